@@ -9,13 +9,16 @@ import java.util.List;
  */
 public final class FeatureLevel {
   /** The first version that supports each level. */
-  private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.4.0");
+  private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.4.0", "0.5.0");
 
   /** Transactions, whose commits are single oplog entries. */
   public static final int TRANSACTIONS = 2;
 
   /** Change streams, which need oplog entries that say what a client did. */
   public static final int CHANGE_STREAMS = 2;
+
+  /** Views, validators, collations, clustered collections and special kinds of indexes. */
+  public static final int DEFINITIONS = 3;
 
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
