@@ -73,6 +73,7 @@
     <snappy-java.version>1.1.10.12</snappy-java.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <ycsb.version>0.17.0</ycsb.version>
 
     <!-- tests -->
@@ -370,6 +371,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
       </dependency>
       <dependency>
         <groupId>site.ycsb</groupId>

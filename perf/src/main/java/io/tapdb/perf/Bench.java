@@ -3,6 +3,7 @@ package io.tapdb.perf;
 
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
+import io.tapdb.perf.query.QueryBenchmark;
 import io.tapdb.perf.set.FailoverBenchmark;
 import io.tapdb.perf.set.FlowBenchmark;
 import io.tapdb.perf.set.MirrorBenchmark;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
       MirrorBenchmark.class,
       TransactionBenchmark.class,
       StreamBenchmark.class,
+      QueryBenchmark.class,
       ReplicationBenchmark.class,
       YcsbBenchmark.class,
       StartupBenchmark.class,

@@ -47,6 +47,15 @@ class BenchTest {
   }
 
   @Test
+  void queriesAreMeasuredAfterTheirAnswersAreChecked() throws IOException {
+    List<Document> findings =
+        run("queries", "--securities=3", "--warm-up=0", "--pairs=1", "--seconds=0");
+    assertThat(findings)
+        .hasSize(6)
+        .allSatisfy(finding -> assertThat(finding.getDouble("millis")).isPositive());
+  }
+
+  @Test
   void startupTellsTimeAndMemory() throws IOException {
     List<Document> findings = run("startup", "--runs=1", "--idle=0");
     assertThat(findings)

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.perf.query;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A PostgreSQL server of its own, on a free port of the loopback address. It has the default
+ * settings, except for as much memory as a node has for its cache and its sorts.
+ */
+final class PostgresServer implements AutoCloseable {
+  private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
+  private static final String MEMORY = "-c shared_buffers=1GB -c work_mem=100MB";
+
+  /** PostgreSQL refuses to run as root. */
+  private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
+
+  private final Path programs;
+  private final Path folder;
+  private final int port;
+
+  /** Starts a server in an empty folder that any user can reach. */
+  PostgresServer(Path programs, Path folder) throws IOException {
+    this.programs = programs;
+    this.folder = folder;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      this.port = free.getLocalPort();
+    }
+    if (IS_ROOT) {
+      Files.setOwner(
+          folder,
+          folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+    }
+    run("initdb", "--username=bench", "--auth=trust", "--no-locale", "--no-sync");
+    String options = "-h 127.0.0.1 -k '' -p " + port + " " + MEMORY;
+    run("pg_ctl", "--log=" + folder.resolve("log"), "--options=" + options, "start");
+  }
+
+  /** The folder of the programs of the newest version that Debian's packages have installed. */
+  static Optional<Path> installed() throws IOException {
+    if (!Files.isDirectory(DEBIAN)) {
+      return Optional.empty();
+    }
+    try (Stream<Path> versions = Files.list(DEBIAN)) {
+      return versions
+          .map(version -> version.resolve("bin"))
+          .filter(programs -> Files.isExecutable(programs.resolve("initdb")))
+          .max(Comparator.naturalOrder());
+    }
+  }
+
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench");
+  }
+
+  private void run(String program, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>();
+    if (IS_ROOT) {
+      command.addAll(List.of("runuser", "-u", "nobody", "--"));
+    }
+    command.add(programs.resolve(program).toString());
+    command.add("--pgdata=" + folder.resolve("data"));
+    command.addAll(List.of(arguments));
+    Process process =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IOException(program + " failed: " + output);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    run("pg_ctl", "--mode=immediate", "stop");
+  }
+}
