@@ -46,6 +46,9 @@
     <bson.version>5.15.0</bson.version>
     <big-math.version>2.3.2</big-math.version>
     <t-digest.version>3.3</t-digest.version>
+    <!-- Indexes store what these two compute: see StoredTermsTest and StoredCellsTest before an upgrade. -->
+    <lucene.version>10.6.0</lucene.version>
+    <s2-geometry.version>2.0.0</s2-geometry.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>
     <chronicle-map.version>2026.1</chronicle-map.version>
@@ -222,6 +225,16 @@
         <groupId>com.tdunning</groupId>
         <artifactId>t-digest</artifactId>
         <version>${t-digest.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-common</artifactId>
+        <version>${lucene.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.geometry</groupId>
+        <artifactId>s2-geometry</artifactId>
+        <version>${s2-geometry.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

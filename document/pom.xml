@@ -31,6 +31,14 @@
       <artifactId>t-digest</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-analysis-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.geometry</groupId>
+      <artifactId>s2-geometry</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-testkit</artifactId>
       <scope>test</scope>
