@@ -62,6 +62,27 @@ public final class CatalogChanges {
         .submit(new StoppableTask<>(task, operation), false, listener);
   }
 
+  /** Throws what {@link #create} would fail with now; changes nothing. */
+  public void tryCreate(Namespace namespace, Doc options) {
+    tryOut(namespace, new CreateCollection(namespace, options, Uuids.random(ports.random())));
+  }
+
+  /** Throws what {@link #modify} would fail with now; changes nothing. */
+  public void tryModify(Namespace namespace, Doc changes) {
+    tryOut(namespace, new ModifyCollection(namespace, changes));
+  }
+
+  /** Throws what {@link #createIndexes} would fail with before it builds; changes nothing. */
+  public void tryCreateIndexes(Namespace namespace, List<Doc> specs) {
+    tryOut(namespace, new CreateIndexes(namespace, specs, Uuids.random(ports.random())));
+  }
+
+  private void tryOut(Namespace namespace, WriteTask<?> task) {
+    try (ReadView moment = sets.apply(namespace).readView()) {
+      var unused = task.plan(moment);
+    }
+  }
+
   private <R> void submit(
       Namespace namespace, WriteTask<R> task, Operation operation, WriteListener<R> listener) {
     sets.apply(namespace).lane().submit(new StoppableTask<>(task, operation), false, listener);

@@ -229,7 +229,7 @@ public final class Commands {
         new RenameCollectionCommand(data, slow, acknowledgement),
         new CollModCommand(data, node.levels(), acknowledgement),
         new ConvertToCappedCommand(data, acknowledgement),
-        new CreateIndexesCommand(data, node.log(), node.clock(), acknowledgement),
+        new CreateIndexesCommand(data, node.levels(), node.log(), node.clock(), acknowledgement),
         new DropIndexesCommand(data, acknowledgement),
         new ListCollectionsCommand(data, member, replies),
         new ListIndexesCommand(data, replies),

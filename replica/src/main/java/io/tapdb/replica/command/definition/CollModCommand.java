@@ -7,7 +7,6 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.engine.image.PreImages;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
@@ -17,7 +16,6 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.node.FeatureLevels;
 import java.util.Set;
 
@@ -63,25 +61,18 @@ public final class CollModCommand extends Command {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE, "cannot change system collection " + namespace);
     }
-    if (PreImages.areAsked(namespace, arguments.value(PreImages.OPTION))) {
-      levels.run(
-          FeatureLevel.CHANGE_STREAMS,
-          "images of documents before changes",
-          invocation.operation(),
-          () -> modify(invocation, namespace),
-          invocation::fail);
-    } else {
-      modify(invocation, namespace);
-    }
+    Doc changes = changes(invocation.command());
+    DefinitionGate.pass(levels, invocation, namespace, changes,
+       () -> data.engine().catalogChanges().tryModify(namespace, changes),
+       () -> modify(invocation, namespace, changes));
   }
 
-  private void modify(Invocation invocation, Namespace namespace) {
+  private void modify(Invocation invocation, Namespace namespace, Doc changes) {
     WriteConcern concern = acknowledgement.concern(invocation);
     data.engine()
         .catalogChanges()
         .modify(
-            namespace,
-            changes(invocation.command()),
+            namespace, changes,
             invocation.operation(),
             acknowledgement.listener(
                 invocation, concern, changed -> new DocWriter(64).copyAll(changed)));

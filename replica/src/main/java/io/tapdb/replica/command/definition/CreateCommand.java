@@ -9,7 +9,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Reads;
-import io.tapdb.engine.image.PreImages;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
@@ -19,7 +18,6 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.node.FeatureLevels;
 import java.util.Set;
 
@@ -84,25 +82,18 @@ public final class CreateCommand extends Command {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "a collection cannot be created without its index on _id");
     }
-    if (PreImages.areAsked(namespace, arguments.value(PreImages.OPTION))) {
-      levels.run(
-          FeatureLevel.CHANGE_STREAMS,
-          "images of documents before changes",
-          invocation.operation(),
-          () -> create(invocation, namespace),
-          invocation::fail);
-    } else {
-      create(invocation, namespace);
-    }
+    Doc options = options(invocation.command());
+    DefinitionGate.pass(levels, invocation, namespace, options,
+       () -> data.engine().catalogChanges().tryCreate(namespace, options),
+       () -> create(invocation, namespace, options));
   }
 
-  private void create(Invocation invocation, Namespace namespace) {
+  private void create(Invocation invocation, Namespace namespace, Doc options) {
     WriteConcern concern = acknowledgement.concern(invocation);
     data.engine()
         .catalogChanges()
         .create(
-            namespace,
-            options(invocation.command()),
+            namespace, options,
             invocation.transaction(),
             invocation.operation(),
             acknowledgement.listener(invocation, concern, made -> new DocWriter(16)));
@@ -127,7 +118,7 @@ public final class CreateCommand extends Command {
       case "collation", "autoIndexId" -> true;
       case "storageEngine", "indexOptionDefaults" -> value.isDocument() && value.doc().isEmpty();
       case "changeStreamPreAndPostImages" ->
-          value.isDocument() && value.doc().get("enabled").sameBytes(Value.FALSE);
+          value.isDocument() && value.doc().size() == 1 && value.doc().get("enabled").sameBytes(Value.FALSE);
       case "temp" -> value.sameBytes(Value.FALSE);
       default -> false;
     };

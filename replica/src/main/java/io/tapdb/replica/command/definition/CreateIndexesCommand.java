@@ -20,6 +20,7 @@ import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
 import java.util.List;
@@ -38,15 +39,17 @@ public final class CreateIndexesCommand extends Command {
       Set.of("indexes", "commitQuorum", "ignoreUnknownIndexOptions", "v");
 
   private final NodeData data;
-  private final NodeLog log;
+  private final FeatureLevels levels;
+private final NodeLog log;
   private final NodeClock clock;
   private final Acknowledgement acknowledgement;
 
   public CreateIndexesCommand(
-      NodeData data, NodeLog log, NodeClock clock, Acknowledgement acknowledgement) {
+      NodeData data, FeatureLevels levels, NodeLog log, NodeClock clock, Acknowledgement acknowledgement) {
     super(SPEC);
     this.data = data;
-    this.log = log;
+    this.levels = levels;
+this.log = log;
     this.clock = clock;
     this.acknowledgement = acknowledgement;
   }
@@ -62,9 +65,13 @@ public final class CreateIndexesCommand extends Command {
     checkQuorum(arguments);
     // only checked for its type: each specification names its own version
     arguments.number("v", 0);
-    if (arguments.flag("ignoreUnknownIndexOptions", false)) {
-      specs = CreateIndexes.withoutUnknownOptions(specs);
-    }
+    List<Doc> known = arguments.flag("ignoreUnknownIndexOptions", false) ? CreateIndexes.withoutUnknownOptions(specs) : specs;
+    DefinitionGate.pass(levels, invocation, DefinitionNeeds.ofIndexes(known),
+      () -> data.engine().catalogChanges().tryCreateIndexes(namespace, known),
+      () -> create(invocation, namespace, known));
+  }
+
+  private void create(Invocation invocation, Namespace namespace, List<Doc> specs) {
     WriteConcern concern = acknowledgement.concern(invocation);
     data.engine()
         .catalogChanges()

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.definition;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.image.PreImages;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.node.FeatureLevels;
+
+/**
+ * Lets a command define what earlier versions would misread only once the data have {@link
+ * FeatureLevel#DEFINITIONS}. Every option of a collection or index is first stored by {@code
+ * create}, {@code collMod} or {@code createIndexes}; other commands only copy what those stored.
+ */
+final class DefinitionGate {
+  private DefinitionGate() {}
+
+  /**
+   * Runs a command, after raising the level if it needs that.
+   *
+   * @param feature what needs the level, from {@link DefinitionNeeds}; null for nothing
+   * @param trial throws what the command would fail with. A level is never lowered, so a mistyped
+   *     request must not raise it.
+   */
+  static void pass(
+      FeatureLevels levels,
+      Invocation invocation,
+      String feature,
+      Runnable trial,
+      Runnable command) {
+    if (feature == null || levels.isSettled(FeatureLevel.DEFINITIONS)) {
+      command.run();
+      return;
+    }
+    trial.run();
+    levels.run(
+        FeatureLevel.DEFINITIONS, feature, invocation.operation(), command, invocation::fail);
+  }
+
+  /** The same for the options of a collection, which may also ask for images of documents. */
+  static void pass(
+      FeatureLevels levels,
+      Invocation invocation,
+      Namespace namespace,
+      Doc options,
+      Runnable trial,
+      Runnable command) {
+    boolean images = PreImages.areAsked(namespace, options.get(PreImages.OPTION));
+    String feature = DefinitionNeeds.ofCollection(options);
+    if (feature == null && images) {
+      levels.run(
+          FeatureLevel.CHANGE_STREAMS,
+          "images of documents before changes",
+          invocation.operation(),
+          command,
+          invocation::fail);
+    } else {
+      pass(levels, invocation, feature, trial, command);
+    }
+  }
+}
