@@ -12,6 +12,7 @@ import java.util.UUID;
  */
 public record Namespace(String database, String collection) {
   private static final String PROFILE = "system.profile";
+  private static final String VIEWS = "system.views";
   private static final String UNFINISHED = "system.tmp.agg_out.";
   private static final int MAX_BYTES = 255;
   private static final int MAX_DATABASE_BYTES = 63;
@@ -66,6 +67,11 @@ public record Namespace(String database, String collection) {
     return new Namespace(database, PROFILE);
   }
 
+  /** The collection that shows the definitions of the views of a database. */
+  public static Namespace viewList(String database) {
+    return new Namespace(database, VIEWS);
+  }
+
   /** The collection in which {@code $out} collects its results before they replace the target. */
   public static Namespace unfinishedOutput(String database, UUID uuid) {
     return new Namespace(database, UNFINISHED + uuid);
@@ -93,6 +99,11 @@ public record Namespace(String database, String collection) {
   /** Whether this is the profiler's collection. */
   public boolean isProfile() {
     return collection.equals(PROFILE);
+  }
+
+  /** Whether this is the {@link #viewList} of its database. */
+  public boolean isViewList() {
+    return collection.equals(VIEWS);
   }
 
   /** Whether this collection has the results of an unfinished {@code $out}, which no user sees. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -11,6 +12,8 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.define.ConvertToCapped;
 import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.define.CreateIndexes;
+import io.tapdb.engine.define.CreateView;
+import io.tapdb.engine.define.DefinitionParser;
 import io.tapdb.engine.define.DropCollection;
 import io.tapdb.engine.define.DropDatabase;
 import io.tapdb.engine.define.DropIndexes;
@@ -32,14 +35,16 @@ import java.util.function.Function;
 /** All DDL operations. Thread-safe. */
 public final class CatalogChanges {
   private final Function<Namespace, DataSet> sets;
+  private final DefinitionParser parser;
   private final EnginePorts ports;
 
-  CatalogChanges(Function<Namespace, DataSet> sets, EnginePorts ports) {
+  CatalogChanges(Function<Namespace, DataSet> sets, DefinitionParser parser, EnginePorts ports) {
     this.sets = sets;
+    this.parser = parser;
     this.ports = ports;
   }
 
-  /** Creates a collection; the result is false if it already existed. */
+  /** Creates a collection or view; the result is false if it already existed. */
   public void create(
       Namespace namespace, Doc options, Operation operation, WriteListener<Boolean> listener) {
     create(namespace, options, null, operation, listener);
@@ -56,7 +61,12 @@ public final class CatalogChanges {
       Transaction transaction,
       Operation operation,
       WriteListener<Boolean> listener) {
-    CreateCollection task = new CreateCollection(namespace, options, Uuids.random(ports.random()));
+    if (transaction != null && CreateView.isAsked(options)) {
+      throw new TapdbException(
+          ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
+          "Cannot create a view in a multi-document transaction");
+    }
+    WriteTask<Boolean> task = creation(namespace, options);
     sets.apply(namespace)
         .writer(transaction)
         .submit(new StoppableTask<>(task, operation), false, listener);
@@ -64,12 +74,18 @@ public final class CatalogChanges {
 
   /** Throws what {@link #create} would fail with now; changes nothing. */
   public void tryCreate(Namespace namespace, Doc options) {
-    tryOut(namespace, new CreateCollection(namespace, options, Uuids.random(ports.random())));
+    tryOut(namespace, creation(namespace, options));
+  }
+
+  private WriteTask<Boolean> creation(Namespace namespace, Doc options) {
+    return CreateView.isAsked(options)
+        ? new CreateView(namespace, options, parser)
+        : new CreateCollection(namespace, options, Uuids.random(ports.random()));
   }
 
   /** Throws what {@link #modify} would fail with now; changes nothing. */
   public void tryModify(Namespace namespace, Doc changes) {
-    tryOut(namespace, new ModifyCollection(namespace, changes));
+    tryOut(namespace, new ModifyCollection(namespace, changes, parser));
   }
 
   /** Throws what {@link #createIndexes} would fail with before it builds; changes nothing. */
@@ -171,7 +187,7 @@ public final class CatalogChanges {
   /** Changes options of a collection or index; the result has the old and new values. */
   public void modify(
       Namespace namespace, Doc changes, Operation operation, WriteListener<Doc> listener) {
-    submit(namespace, new ModifyCollection(namespace, changes), operation, listener);
+    submit(namespace, new ModifyCollection(namespace, changes, parser), operation, listener);
   }
 
   /**

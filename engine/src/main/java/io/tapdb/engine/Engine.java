@@ -74,10 +74,11 @@ public final class Engine implements AutoCloseable {
         new Outputs(
             sets,
             replicated,
+            reads,
             aggregations,
             operation -> writes.context(new Writes.Call(operation, false)),
             ports.workers());
-    this.catalogChanges = new CatalogChanges(sets, ports);
+    this.catalogChanges = new CatalogChanges(sets, aggregations::checkView, ports);
     this.listings = new Listings(replicated, local);
     this.sessions = new SessionRecords(replicated);
     this.role =

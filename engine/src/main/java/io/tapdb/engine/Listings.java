@@ -6,13 +6,16 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.query.CollectionDigest;
 import io.tapdb.engine.query.Validation;
 import io.tapdb.engine.store.CollectionTotals;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,12 +61,15 @@ public final class Listings {
         moment.catalog().all().stream()
             .filter(Listings::isShown)
             .forEach(each -> names.add(each.namespace().database()));
+        moment.catalog().views().forEach(each -> names.add(each.namespace().database()));
       }
     }
     return names;
   }
 
-  /** One document for each collection of a database, as {@code listCollections} shows it. */
+  /**
+   * One document for each collection and view of a database, as {@code listCollections} shows it.
+   */
   public List<Doc> collectionsOf(String database) {
     List<Doc> shown = new ArrayList<>();
     for (CollectionEntry each : collections(database)) {
@@ -79,7 +85,49 @@ public final class Listings {
               .put("idIndex", each.idIndex().spec())
               .build());
     }
+    Collection<ViewEntry> views = views(database);
+    views.forEach(view -> shown.add(readOnly(view.namespace(), "view", view.options())));
+    if (!views.isEmpty()) {
+      shown.add(readOnly(Namespace.viewList(database), "collection", Doc.EMPTY));
+    }
     return shown;
+  }
+
+  /** The row of {@code listCollections} for something that cannot be written to. */
+  public static Doc readOnly(Namespace namespace, String type, Doc options) {
+    return new DocWriter()
+        .put("name", namespace.collection())
+        .put("type", type)
+        .put("options", options)
+        .open("info")
+        .put("readOnly", true)
+        .close()
+        .build();
+  }
+
+  private Collection<ViewEntry> views(String database) {
+    return catalog(Namespace.viewList(database)).viewsIn(database);
+  }
+
+  private Catalog catalog(Namespace namespace) {
+    try (ReadView moment = set(namespace).readView()) {
+      return moment.catalog();
+    }
+  }
+
+  /** Whether there is a view of that name. */
+  public boolean isView(Namespace namespace) {
+    return catalog(namespace).view(namespace) != null;
+  }
+
+  /** Fails if there is a view of that name, for commands that need a collection. */
+  public void refuseView(Namespace namespace) {
+    catalog(namespace).refuseView(namespace);
+  }
+
+  /** The number of views in a database. */
+  public int viewCount(String database) {
+    return views(database).size();
   }
 
   /** The specification of each finished index, or null if there is no such collection. */
@@ -94,10 +142,7 @@ public final class Listings {
   }
 
   private CollectionEntry find(Namespace namespace) {
-    DataSet set = set(namespace);
-    try (ReadView moment = set.readView()) {
-      return moment.find(namespace);
-    }
+    return catalog(namespace).find(namespace);
   }
 
   /** Whether there is such a collection and it is capped. */
@@ -244,6 +289,7 @@ public final class Listings {
     DataSet set = set(namespace);
     try (ReadView moment = set.readView()) {
       CollectionEntry collection = moment.find(namespace);
+      moment.catalog().refuseView(namespace);
       return collection == null ? null : Validation.run(collection, moment, operation);
     }
   }
@@ -278,6 +324,11 @@ public final class Listings {
             capped.add(name);
           }
         }
+      }
+      Collection<ViewEntry> views = moment.catalog().viewsIn(database);
+      String list = Namespace.viewList(database).collection();
+      if (!views.isEmpty() && (names.isEmpty() || names.contains(list))) {
+        digests.put(list, CollectionDigest.of(views));
       }
     }
     return new Digests(digests, uuids, capped);

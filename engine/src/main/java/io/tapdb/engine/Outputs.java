@@ -21,6 +21,7 @@ import java.util.function.Function;
 public final class Outputs {
   private final Function<Namespace, DataSet> sets;
   private final DataSet replicated;
+  private final Reads reads;
   private final Aggregations aggregations;
   private final Function<Operation, WriteContext> contexts;
   private final Executor workers;
@@ -29,11 +30,13 @@ public final class Outputs {
   Outputs(
       Function<Namespace, DataSet> sets,
       DataSet replicated,
+      Reads reads,
       Aggregations aggregations,
       Function<Operation, WriteContext> contexts,
       Executor workers) {
     this.sets = sets;
     this.replicated = replicated;
+    this.reads = reads;
     this.aggregations = aggregations;
     this.contexts = contexts;
     this.workers = workers;
@@ -56,10 +59,11 @@ public final class Outputs {
    * @throws io.tapdb.document.TapdbException when the request is not valid
    */
   public void run(
-      AggregateRequest request,
+      AggregateRequest asked,
       Operation operation,
       OutputMonitor monitor,
       WriteListener<Boolean> listener) {
+    AggregateRequest request = reads.resolve(asked);
     DataSet source = sets.apply(request.namespace());
     OutputRows output =
         aggregations.output(request, source.readView(request.options().at()), operation);
@@ -82,10 +86,12 @@ public final class Outputs {
     OutputRun.Environment environment =
         new OutputRun.Environment(replicated.lane(), workers, operation, monitor);
     WriteContext context = contexts.apply(operation);
+    Namespace target = output.stage().target(request.namespace().database());
+    replicated.catalogs().newest().refuseView(target);
     if (output.stage() instanceof Merge merge) {
       return new MergeRun(environment, merge, request, output.rows(), context, listener);
     }
-    Namespace target = output.stage().target(request.namespace().database());
+
     return new OutRun(environment, target, output.rows(), context, unfinished, listener);
   }
 

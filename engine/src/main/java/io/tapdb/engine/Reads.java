@@ -15,6 +15,8 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.Aggregations;
 import io.tapdb.engine.query.Queries;
+import io.tapdb.engine.query.ResolvedView;
+import io.tapdb.engine.query.ViewResults;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
@@ -25,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** All operations that read documents. Thread-safe. */
+/** All operations that read documents; those on a view become aggregations here. Thread-safe. */
 public final class Reads {
   private final Function<Namespace, DataSet> sets;
   private final Queries queries;
@@ -47,10 +49,31 @@ public final class Reads {
     DataSet set = sets.apply(request.namespace());
     Supplier<ReadView> moments = set.readViews(request.options().at());
     ReadView first = moments.get();
+    ResolvedView view = ResolvedView.of(first.catalog(), request.namespace());
+    if (view != null) {
+      first.close();
+      if (memoryOnly) {
+        throw WouldBlock.INSTANCE;
+      }
+      return run(view.find(request), operation);
+    }
     if (memoryOnly) {
       first.snapshot().memoryOnly();
     }
     return queries.find(request, moments, first, operation);
+  }
+
+  /** The view of that name in the state that a request reads, or null. */
+  private ResolvedView view(Namespace namespace, FindRequest.Options options) {
+    try (ReadView moment = sets.apply(namespace).readView(options.at())) {
+      return ResolvedView.of(moment.catalog(), namespace);
+    }
+  }
+
+  /** The request on the collection if it is for a view, otherwise the request itself. */
+  AggregateRequest resolve(AggregateRequest request) {
+    ResolvedView view = view(request.namespace(), request.options());
+    return view == null ? request : view.aggregate(request);
   }
 
   /**
@@ -75,6 +98,11 @@ public final class Reads {
 
   /** The number of matching documents. */
   public long count(FindRequest request, Operation operation) {
+    ResolvedView view = view(request.namespace(), request.options());
+    if (view != null) {
+      return ViewResults.count(run(view.count(request), operation), operation);
+    }
+
     DataSet set = sets.apply(request.namespace());
     return queries.count(request, set.readViews(request.options().at()), operation);
   }
@@ -85,12 +113,21 @@ public final class Reads {
    * @return an array value
    */
   public Value distinct(FindRequest request, String path, Operation operation) {
+    ResolvedView view = view(request.namespace(), request.options());
+    if (view != null) {
+      return ViewResults.distinct(run(view.find(request), operation), path, operation);
+    }
+
     DataSet set = sets.apply(request.namespace());
     return queries.distinct(request, path, set.readViews(request.options().at()), operation);
   }
 
   /** Begins an aggregation. */
   public QueryCursor aggregate(AggregateRequest request, Operation operation) {
+    return run(resolve(request), operation);
+  }
+
+  private QueryCursor run(AggregateRequest request, Operation operation) {
     DataSet set = sets.apply(request.namespace());
     return aggregations.run(request, set.readViews(request.options().at()), operation);
   }
@@ -156,6 +193,7 @@ public final class Reads {
   public List<Doc> indexUses(Namespace namespace, String host) {
     try (ReadView moment = sets.apply(namespace).readView()) {
       CollectionEntry collection = moment.find(namespace);
+      moment.catalog().refuseView(namespace);
       return collection == null ? List.of() : queries.indexUses(collection, host);
     }
   }
@@ -169,6 +207,7 @@ public final class Reads {
   public List<Doc> planCacheStats(Namespace namespace, String host) {
     try (ReadView moment = sets.apply(namespace).readView()) {
       CollectionEntry collection = moment.find(namespace);
+      moment.catalog().refuseView(namespace);
       return collection == null ? List.of() : queries.planCacheStats(collection, host);
     }
   }
@@ -181,6 +220,7 @@ public final class Reads {
   public void clearPlanCache(Namespace namespace, FindRequest like, Operation operation) {
     try (ReadView moment = sets.apply(namespace).readView()) {
       CollectionEntry collection = moment.find(namespace);
+      moment.catalog().refuseView(namespace);
       if (collection != null) {
         queries.clearPlanCache(collection, like, operation);
       }
@@ -195,6 +235,12 @@ public final class Reads {
    */
   public Doc explain(
       FindRequest request, boolean counting, Verbosity verbosity, Operation operation) {
+    ResolvedView view = view(request.namespace(), request.options());
+    if (view != null) {
+      return explainResolved(
+          counting ? view.count(request) : view.find(request), verbosity, operation);
+    }
+
     DataSet set = sets.apply(request.namespace());
     return queries.explain(
         request, counting, verbosity, set.readView(request.options().at()), operation);
@@ -206,6 +252,10 @@ public final class Reads {
    * @return the sections of a find, if the pipeline is equivalent to one; otherwise {@code stages}
    */
   public Doc explain(AggregateRequest request, Verbosity verbosity, Operation operation) {
+    return explainResolved(resolve(request), verbosity, operation);
+  }
+
+  private Doc explainResolved(AggregateRequest request, Verbosity verbosity, Operation operation) {
     DataSet set = sets.apply(request.namespace());
     return aggregations.explain(
         request, verbosity, set.readViews(request.options().at()), operation);

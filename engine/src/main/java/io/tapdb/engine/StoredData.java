@@ -3,6 +3,7 @@ package io.tapdb.engine;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.store.CollectionTotals;
@@ -23,8 +24,9 @@ import java.util.function.Predicate;
  *
  * @param upTo the newest entry that it holds, with everything before it
  * @param collections in order of their names
+ * @param views likewise
  */
-public record StoredData(OpTime upTo, List<StoredCollection> collections) {
+public record StoredData(OpTime upTo, List<StoredCollection> collections, List<StoredView> views) {
 
   /**
    * One collection as the store has it.
@@ -33,6 +35,9 @@ public record StoredData(OpTime upTo, List<StoredCollection> collections) {
    */
   public record StoredCollection(
       String namespace, UUID uuid, long documents, long bytes, int indexes) {}
+
+  /** One view, with the name of the collection or view that it reads. */
+  public record StoredView(String namespace, String viewOn) {}
 
   /**
    * Passes on every document of a collection in natural order, and closes the store.
@@ -66,7 +71,8 @@ public record StoredData(OpTime upTo, List<StoredCollection> collections) {
     try (VersionStore store = open(base);
         Snapshot snapshot = store.open()) {
       List<StoredCollection> collections = new ArrayList<>();
-      for (CollectionEntry each : new CatalogHistory(snapshot).newest().all()) {
+      Catalog catalog = new CatalogHistory(snapshot).newest();
+      for (CollectionEntry each : catalog.all()) {
         CollectionTotals totals = snapshot.totals(each.recordTable());
         collections.add(
             new StoredCollection(
@@ -76,7 +82,11 @@ public record StoredData(OpTime upTo, List<StoredCollection> collections) {
                 totals.bytes(),
                 each.indexes().size()));
       }
-      return new StoredData(store.flushed(), collections);
+      List<StoredView> views =
+          catalog.views().stream()
+              .map(view -> new StoredView(view.namespace().toString(), view.source().collection()))
+              .toList();
+      return new StoredData(store.flushed(), collections, views);
     }
   }
 }

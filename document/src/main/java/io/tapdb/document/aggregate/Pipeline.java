@@ -108,6 +108,14 @@ public final class Pipeline {
     return new Pipeline(PipelineOptimizer.arrange(stages));
   }
 
+  /** The stages of this pipeline and then those of another, optimized together. */
+  public Pipeline followedBy(Pipeline rest) {
+    List<Stage> both = new ArrayList<>(stages);
+    both.addAll(rest.stages);
+    checkSource(both);
+    return of(both);
+  }
+
   public List<Stage> stages() {
     return stages;
   }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.catalog;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.EntryCursor;
@@ -16,27 +18,34 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * All collections at one timestamp; immutable. The rows it is read from are versioned like any
- * other data, so DDL rolls back and replays with the documents.
+ * All collections and views at one timestamp; immutable. The rows it is read from are versioned
+ * like any other data, so DDL rolls back and replays with the documents.
  */
 public final class Catalog {
-  /** Key of the row with the next free table number; collections' keys are their UUIDs. */
+  /**
+   * Key of the row with the next free table number; the key of a collection is its UUID, that of a
+   * view its name.
+   */
   private static final byte[] NEXT_TABLE_KEY = {0};
 
-  private static final Catalog EMPTY = new Catalog(Map.of(), new TreeMap<>(), Tables.FIRST_FREE, 0);
+  private static final Catalog EMPTY =
+      new Catalog(Map.of(), new TreeMap<>(), new TreeMap<>(), Tables.FIRST_FREE, 0);
 
   private final Map<UUID, CollectionEntry> byUuid;
   private final NavigableMap<String, CollectionEntry> byName;
+  private final NavigableMap<String, ViewEntry> views;
   private final int nextTable;
   private final long version;
 
   private Catalog(
       Map<UUID, CollectionEntry> byUuid,
       NavigableMap<String, CollectionEntry> byName,
+      NavigableMap<String, ViewEntry> views,
       int nextTable,
       long version) {
     this.byUuid = byUuid;
     this.byName = byName;
+    this.views = views;
     this.nextTable = nextTable;
     this.version = version;
   }
@@ -46,6 +55,7 @@ public final class Catalog {
     Catalog catalog = EMPTY;
     Map<UUID, CollectionEntry> byUuid = new HashMap<>();
     NavigableMap<String, CollectionEntry> byName = new TreeMap<>();
+    NavigableMap<String, ViewEntry> views = new TreeMap<>();
     int nextTable = Tables.FIRST_FREE;
     long version = 0;
     try (EntryCursor rows = snapshot.scan(Tables.CATALOG, KeyRange.ALL, false)) {
@@ -53,17 +63,21 @@ public final class Catalog {
         Doc row = new Doc(rows.value());
         if (rows.key().length == NEXT_TABLE_KEY.length) {
           nextTable = row.get("next").int32();
-          continue;
+        } else if (ViewEntry.isRow(row)) {
+          ViewEntry view = ViewEntry.decode(row);
+          views.put(view.namespace().toString(), view);
+          version = Math.max(version, view.version());
+        } else {
+          CollectionEntry collection = CollectionEntry.decode(row);
+          byUuid.put(collection.uuid(), collection);
+          byName.put(collection.namespace().toString(), collection);
+          version = Math.max(version, collection.version());
         }
-        CollectionEntry collection = CollectionEntry.decode(row);
-        byUuid.put(collection.uuid(), collection);
-        byName.put(collection.namespace().toString(), collection);
-        version = Math.max(version, collection.version());
       }
     }
-    return byUuid.isEmpty() && nextTable == Tables.FIRST_FREE
+    return byUuid.isEmpty() && views.isEmpty() && nextTable == Tables.FIRST_FREE
         ? catalog
-        : new Catalog(byUuid, byName, nextTable, version);
+        : new Catalog(byUuid, byName, views, nextTable, version);
   }
 
   /** The collection of that name, or null. */
@@ -85,6 +99,33 @@ public final class Catalog {
     return byName.subMap(database + ".", true, database + "/", false).values();
   }
 
+  /** The view of that name, or null. {@link #find} knows collections only. */
+  public ViewEntry view(Namespace namespace) {
+    return views.isEmpty() ? null : views.get(namespace.toString());
+  }
+
+  public Collection<ViewEntry> views() {
+    return views.values();
+  }
+
+  /** The views of one database, in order of their names. */
+  public Collection<ViewEntry> viewsIn(String database) {
+    return views.subMap(database + ".", true, database + "/", false).values();
+  }
+
+  /**
+   * For operations that need a collection, when there is none of that name.
+   *
+   * @throws TapdbException if it is the name of a view
+   */
+  public void refuseView(Namespace namespace) {
+    if (view(namespace) != null) {
+      throw new TapdbException(
+          ErrorCode.COMMAND_NOT_SUPPORTED_ON_VIEW,
+          "Namespace " + namespace + " is a view, not a collection");
+    }
+  }
+
   /** The timestamp of the newest DDL operation. */
   public long version() {
     return version;
@@ -97,7 +138,7 @@ public final class Catalog {
 
   /** The same collections, with other numbers for further tables. */
   public Catalog numberedFrom(int table) {
-    return new Catalog(byUuid, byName, table, version);
+    return new Catalog(byUuid, byName, views, table, version);
   }
 
   /** This catalog with the collection added or changed. */
@@ -111,7 +152,7 @@ public final class Catalog {
     }
     names.put(collection.namespace().toString(), collection);
     return new Catalog(
-        uuids, names, nextTable + tablesUsed, Math.max(version, collection.version()));
+        uuids, names, views, nextTable + tablesUsed, Math.max(version, collection.version()));
   }
 
   Catalog without(CollectionEntry collection, long timestamp) {
@@ -119,7 +160,20 @@ public final class Catalog {
     uuids.remove(collection.uuid());
     NavigableMap<String, CollectionEntry> names = new TreeMap<>(byName);
     names.remove(collection.namespace().toString());
-    return new Catalog(uuids, names, nextTable, Math.max(version, timestamp));
+    return new Catalog(uuids, names, views, nextTable, Math.max(version, timestamp));
+  }
+
+  /** This catalog with the view added or changed. */
+  Catalog with(ViewEntry view) {
+    NavigableMap<String, ViewEntry> changed = new TreeMap<>(views);
+    changed.put(view.namespace().toString(), view);
+    return new Catalog(byUuid, byName, changed, nextTable, Math.max(version, view.version()));
+  }
+
+  Catalog without(ViewEntry view, long timestamp) {
+    NavigableMap<String, ViewEntry> changed = new TreeMap<>(views);
+    changed.remove(view.namespace().toString());
+    return new Catalog(byUuid, byName, changed, nextTable, Math.max(version, timestamp));
   }
 
   static byte[] key(UUID uuid) {

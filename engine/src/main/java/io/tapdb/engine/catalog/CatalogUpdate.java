@@ -59,7 +59,7 @@ public final class CatalogUpdate {
   /**
    * Applies an entry.
    *
-   * @param uuid the collection's UUID, or null if the command has none
+   * @param uuid the collection's UUID; null if the command is about a view or a database
    * @param command the entry's {@code o}, whose first field is the name of the command
    */
   public static Outcome apply(
@@ -70,10 +70,10 @@ public final class CatalogUpdate {
   private Outcome apply() {
     String name = command.firstName();
     return switch (name) {
-      case "create" -> create();
-      case "drop" -> drop();
+      case "create" -> uuid == null ? defineView(name) : create();
+      case "drop" -> uuid == null ? dropView() : drop();
       case "renameCollection" -> rename();
-      case "collMod" -> modify();
+      case "collMod" -> uuid == null ? defineView(name) : modify();
       case "createIndexes" -> addIndexes(List.of(optionsAfter("createIndexes")), false);
       case "startIndexBuild" -> addIndexes(documents("indexes"), true);
       case "commitIndexBuild" -> changeIndexes(IndexEntry::finished);
@@ -94,6 +94,23 @@ public final class CatalogUpdate {
             List.of(IndexEntry.of(ID_INDEX, Tables.id(next + 1, Tables.POINT), false)),
             timestamp);
     return changed(created, 2);
+  }
+
+  /** The entry contains the complete definition. */
+  private Outcome defineView(String name) {
+    Namespace namespace = new Namespace(database, command.get(name).string());
+    ViewEntry view = new ViewEntry(namespace, optionsAfter(name), timestamp);
+    Row row = new Row(view.key(), view.encode().toByteArray());
+    return new Outcome(before.with(view), List.of(row), List.of());
+  }
+
+  private Outcome dropView() {
+    ViewEntry gone = before.view(new Namespace(database, command.get("drop").string()));
+    if (gone == null) {
+      throw new IllegalStateException("no view for " + command);
+    }
+    return new Outcome(
+        before.without(gone, timestamp), List.of(new Row(gone.key(), null)), List.of());
   }
 
   private Doc optionsAfter(String name) {

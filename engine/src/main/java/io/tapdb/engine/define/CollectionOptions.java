@@ -60,6 +60,11 @@ final class CollectionOptions {
 
   /** The present options with some of them replaced, to store. */
   static Doc with(Doc present, Doc changes) {
+    return check(merged(present, changes));
+  }
+
+  /** The same, not validated. */
+  static Doc merged(Doc present, Doc changes) {
     DocWriter merged = new DocWriter().copyAll(changes);
     FieldCursor field = present.fields();
     while (field.next()) {
@@ -67,7 +72,7 @@ final class CollectionOptions {
         merged.copy(field);
       }
     }
-    return check(merged.build());
+    return merged.build();
   }
 
   private static boolean flag(Value value, String name) {
@@ -120,7 +125,7 @@ final class CollectionOptions {
     return Numbers.toLong(value);
   }
 
-  private static TapdbException wrongType(String name, Value value, String expected) {
+  static TapdbException wrongType(String name, Value value, String expected) {
     return new TapdbException(
         ErrorCode.TYPE_MISMATCH,
         "BSON field 'create."

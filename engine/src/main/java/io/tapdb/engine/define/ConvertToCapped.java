@@ -32,6 +32,7 @@ public final class ConvertToCapped implements WriteTask<Boolean> {
   public Planned<Boolean> plan(ReadView moment) {
     CollectionEntry collection = moment.find(namespace);
     if (collection == null) {
+      moment.catalog().refuseView(namespace);
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "source collection " + namespace + " does not exist");
     }

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
 import java.util.UUID;
@@ -40,6 +41,10 @@ public final class CreateCollection implements WriteTask<Boolean> {
   public Planned<Boolean> plan(ReadView moment) {
     CollectionEntry present = moment.find(namespace);
     if (present == null) {
+      ViewEntry view = moment.catalog().view(namespace);
+      if (view != null) {
+        throw CreateView.exists(view);
+      }
       PlanBuilder plan = new PlanBuilder(moment);
       create(plan, namespace, options, uuid);
       return new Planned<>(plan.build(), true);
@@ -63,6 +68,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
           ErrorCode.INVALID_NAMESPACE,
           "cannot create '" + namespace + "': names that begin with system. are reserved");
     }
+    plan.catalog().refuseView(namespace);
     return createInternal(plan, namespace, options, uuid);
   }
 

@@ -2,13 +2,20 @@
 package io.tapdb.engine.define;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
+import java.util.Collection;
+import java.util.List;
 
-/** Drops a collection; returns how many indexes it had, or -1 if it did not exist. */
+/**
+ * Drops a collection or view; returns how many indexes it had, or -1 if it did not exist. Dropping
+ * {@code system.views} drops all views of the database.
+ */
 public final class DropCollection implements WriteTask<Integer> {
   private final Namespace namespace;
 
@@ -20,11 +27,27 @@ public final class DropCollection implements WriteTask<Integer> {
   public Planned<Integer> plan(ReadView moment) {
     CollectionEntry collection = moment.find(namespace);
     if (collection == null) {
-      return new Planned<>(PlanBuilder.nothing(moment), -1);
+      return planForViews(moment);
     }
     PlanBuilder plan = new PlanBuilder(moment);
     drop(plan, collection);
     return new Planned<>(plan.build(), collection.indexes().size());
+  }
+
+  private Planned<Integer> planForViews(ReadView moment) {
+    ViewEntry named = moment.catalog().view(namespace);
+    Collection<ViewEntry> views = named == null ? List.of() : List.of(named);
+    if (namespace.isViewList()) {
+      views = moment.catalog().viewsIn(namespace.database());
+    }
+    PlanBuilder plan = new PlanBuilder(moment);
+    views.forEach(view -> drop(plan, view));
+    return new Planned<>(plan.build(), views.isEmpty() ? -1 : 0);
+  }
+
+  static void drop(PlanBuilder plan, ViewEntry view) {
+    Doc command = new DocWriter().put("drop", view.namespace().collection()).build();
+    plan.define(view.namespace().database(), null, command);
   }
 
   static void drop(PlanBuilder plan, CollectionEntry collection) {

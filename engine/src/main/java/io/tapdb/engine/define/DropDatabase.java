@@ -4,10 +4,12 @@ package io.tapdb.engine.define;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
+import java.util.Collection;
 
-/** Drops every collection of a database; returns whether the database existed. */
+/** Drops every collection and view of a database; returns whether the database existed. */
 public final class DropDatabase implements WriteTask<Boolean> {
   private final String database;
   private final boolean exists;
@@ -28,7 +30,10 @@ public final class DropDatabase implements WriteTask<Boolean> {
     for (CollectionEntry collection : moment.catalog().inDatabase(database)) {
       DropCollection.drop(plan, collection);
     }
-    boolean existed = exists || !moment.catalog().inDatabase(database).isEmpty();
+    Collection<ViewEntry> views = moment.catalog().viewsIn(database);
+    views.forEach(view -> DropCollection.drop(plan, view));
+    boolean existed =
+        exists || !views.isEmpty() || !moment.catalog().inDatabase(database).isEmpty();
     if (existed) {
       plan.define(database, null, new DocWriter().put("dropDatabase", 1).build());
     }

@@ -35,6 +35,7 @@ public final class DropIndexes implements WriteTask<Integer> {
   public Planned<Integer> plan(ReadView moment) {
     CollectionEntry collection = moment.find(namespace);
     if (collection == null) {
+      moment.catalog().refuseView(namespace);
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns not found " + namespace);
     }
     Set<String> names = names(collection);

@@ -12,32 +12,39 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.WritePlan;
 import io.tapdb.engine.write.WriteTask;
 import java.util.List;
 
 /**
- * Changes options of a collection or of one of its indexes; returns the old and new values as shown
- * by {@code collMod}.
+ * Changes a view, or options of a collection or of one of its indexes; returns the old and new
+ * values as shown by {@code collMod}.
  */
 public final class ModifyCollection implements WriteTask<Doc> {
   private final Namespace namespace;
   private final Doc changes;
+  private final DefinitionParser parser;
 
   /**
    * Creates the request.
    *
-   * @param changes the fields of the command: {@code index}, {@code cappedSize}, {@code cappedMax},
-   *     {@code changeStreamPreAndPostImages}
+   * @param changes the fields of the command that say what to change
    */
-  public ModifyCollection(Namespace namespace, Doc changes) {
+  public ModifyCollection(Namespace namespace, Doc changes, DefinitionParser parser) {
     this.namespace = namespace;
     this.changes = changes;
+    this.parser = parser;
   }
 
   @Override
   public Planned<Doc> plan(ReadView moment) {
+    ViewEntry view = moment.catalog().view(namespace);
+    if (view != null) {
+      return new Planned<>(changeView(moment, view), Doc.EMPTY);
+    }
     CollectionEntry collection = moment.find(namespace);
     if (collection == null) {
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns does not exist: " + namespace);
@@ -56,6 +63,9 @@ public final class ModifyCollection implements WriteTask<Doc> {
         }
         case "cappedSize" -> options.put("size", capped(collection, field.value()));
         case "cappedMax" -> options.put("max", capped(collection, field.value()));
+        case ViewEntry.VIEW_ON, ViewEntry.PIPELINE ->
+            throw new TapdbException(
+                ErrorCode.INVALID_OPTIONS, "option only supported on a view: " + field.name());
         case PreImages.OPTION -> options.put(PreImages.OPTION, field.value());
         default ->
             throw new TapdbException(
@@ -70,6 +80,12 @@ public final class ModifyCollection implements WriteTask<Doc> {
     PlanBuilder plan = new PlanBuilder(moment);
     plan.define(namespace.database(), collection.uuid(), command.build(), before.build());
     return new Planned<>(plan.build(), answer.build());
+  }
+
+  private WritePlan changeView(ReadView moment, ViewEntry view) {
+    Doc options = ViewOptions.check(namespace, CollectionOptions.merged(view.options(), changes));
+    parser.checkView(options);
+    return CreateView.define(moment, "collMod", namespace, options);
   }
 
   private static Value capped(CollectionEntry collection, Value limit) {

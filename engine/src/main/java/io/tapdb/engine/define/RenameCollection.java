@@ -43,8 +43,13 @@ public final class RenameCollection implements WriteTask<Boolean> {
   public Planned<Boolean> plan(ReadView moment) {
     CollectionEntry source = moment.find(from);
     if (source == null) {
+      moment.catalog().refuseView(from);
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "Source collection " + from + " does not exist");
+    }
+    if (moment.catalog().view(to) != null) {
+      throw new TapdbException(
+          ErrorCode.NAMESPACE_EXISTS, "a view already exists with that name: " + to);
     }
     CollectionEntry target = moment.find(to);
     if (target != null && !dropTarget) {

@@ -24,6 +24,7 @@ record TargetDefinition(Doc options, List<Doc> indexes) {
   static TargetDefinition of(Namespace target, ReadView moment) {
     CollectionEntry present = moment.find(target);
     if (present == null) {
+      moment.catalog().refuseView(target);
       return NONE;
     }
     if (present.isCapped()) {

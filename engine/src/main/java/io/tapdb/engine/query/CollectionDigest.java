@@ -4,11 +4,13 @@ package io.tapdb.engine.query;
 import io.tapdb.document.Operation;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
 import java.util.HexFormat;
 
 /**
@@ -37,6 +39,13 @@ public final class CollectionDigest {
             collection.isCapped() ? entries.value() : record(collection, moment, entries));
       }
     }
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  /** The checksum of {@code system.views}. */
+  public static String of(Collection<ViewEntry> views) {
+    MessageDigest digest = md5();
+    views.forEach(view -> digest.update(view.definition().toByteArray()));
     return HexFormat.of().formatHex(digest.digest());
   }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
 import io.tapdb.document.aggregate.CollectionReader;
@@ -36,7 +35,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
   private final Queries queries;
   private final PipelineViews views;
-  private final Namespace namespace;
+  private final JoinedViews joined;
   private final FindRequest.Options options;
   private final CurrentOperation operation;
   private final StageContext context;
@@ -56,7 +55,8 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
       Resources resources) {
     this.queries = queries;
     this.views = views;
-    this.namespace = first.namespace();
+    this.joined =
+        new JoinedViews(first.namespace().database(), views, () -> queries.parsing(operation));
     this.options = first.options();
     this.operation = operation;
     this.context =
@@ -79,9 +79,14 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
   @Override
   public Rows read(String collection, Pipeline pipeline) {
-    Namespace other = new Namespace(namespace.database(), collection);
-    PushedDownFind part = pipeline.findPart();
-    return part.rest().run(documents(FindRequest.of(other, Doc.EMPTY, options), part), context);
+    JoinedViews.Source source = joined.source(collection);
+    Pipeline whole = source.before(pipeline);
+    if (whole.hasSource()) {
+      return whole.run(NONE, context);
+    }
+    PushedDownFind part = whole.findPart();
+    FindRequest request = FindRequest.of(source.collection(), Doc.EMPTY, options);
+    return part.rest().run(documents(request, part), context);
   }
 
   /** The documents found by the plan for the beginning of a pipeline. */

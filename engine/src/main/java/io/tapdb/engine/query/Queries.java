@@ -197,6 +197,7 @@ public final class Queries {
   public Found findOne(ParsedQuery query, ReadView moment, Operation operation) {
     CollectionEntry collection = moment.find(query.request().namespace());
     if (collection == null) {
+      moment.catalog().refuseView(query.request().namespace());
       return null;
     }
     Reader reader = borrowed(moment, collection);
@@ -224,6 +225,7 @@ public final class Queries {
     CollectionEntry collection = first.find(query.request().namespace());
     if (collection == null) {
       first.close();
+      first.catalog().refuseView(query.request().namespace());
       return RecordIds.none();
     }
     Reader reader = new Reader(moments, first, collection, false);

@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -71,9 +72,9 @@ final class CommitTransaction implements WriteTask<Integer> {
     CollectionEntry present = plan.catalog().find(definition.uuid());
     if ("create".equals(command.firstName())) {
       String name = command.get("create").string();
-      if (plan.catalog().find(new io.tapdb.document.Namespace(definition.database(), name))
-          != null) {
-        throw conflict(definition.database() + "." + name + " was created by others");
+      Namespace created = new Namespace(definition.database(), name);
+      if (plan.catalog().find(created) != null || plan.catalog().view(created) != null) {
+        throw conflict(created + " was created by others");
       }
     } else if (present == null) {
       throw PlanBuilder.changedCollection(command.get(command.firstName()).string());

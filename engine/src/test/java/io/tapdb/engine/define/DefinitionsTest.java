@@ -66,7 +66,6 @@ class DefinitionsTest {
             {capped: true, size: -5} | 2 | not -5
             {capped: true, size: 1, max: -1} | 2 | not -1
             {capped: true, size: 1, max: NumberLong(2147483648)} | 2 | not 2147483648
-            {viewOn: "c"} | 72 | the option 'viewOn' of create is not supported
             {validator: {}} | 72 | the option 'validator' of create is not supported
             {idIndex: {key: {a: 1}}} | 2 | the 'idIndex' must be on {_id: 1}
             """)) {

@@ -11,6 +11,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
@@ -58,6 +59,14 @@ public final class VirtualCollections {
     if (has(namespace)) {
       throw new TapdbException(
           ErrorCode.COMMAND_NOT_SUPPORTED, command + " is not supported on " + namespace);
+    }
+  }
+
+  /** Refuses options that would make one of these collections the source of a view. */
+  public static void refuseAsSource(Namespace view, Doc options) {
+    Value source = options.get(ViewEntry.VIEW_ON);
+    if (source.isString()) {
+      refuse(new Namespace(view.database(), source.string()), "a view");
     }
   }
 

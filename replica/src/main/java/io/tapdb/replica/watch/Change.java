@@ -96,7 +96,15 @@ final class Change {
   }
 
   boolean isExpanded() {
-    return EXPANDED.contains(type);
+    return EXPANDED.contains(type) || isOfView();
+  }
+
+  /** Whether it creates, changes or drops a view, which has no UUID. */
+  boolean isOfView() {
+    return switch (type) {
+      case "create", "modify", "drop" -> !operation.has("ui");
+      default -> false;
+    };
   }
 
   /** The place behind it. */
@@ -240,7 +248,7 @@ final class Change {
       case "create" ->
           event
               .put("operationDescription", without(command, command.firstName()))
-              .put("nsType", "collection");
+              .put("nsType", isOfView() ? "view" : "collection");
       case "createIndexes", "dropIndexes" -> {
         event.open("operationDescription");
         if (about.isDocument()) {
@@ -252,9 +260,11 @@ final class Change {
       }
       case "modify" -> {
         event.put("operationDescription", without(command, command.firstName()));
-        event.open("stateBeforeChange");
-        event.put("collectionOptions", about.doc().get("options"));
-        event.put("indexOptions", about.doc().get("index")).close();
+        if (!isOfView()) {
+          event.open("stateBeforeChange");
+          event.put("collectionOptions", about.doc().get("options"));
+          event.put("indexOptions", about.doc().get("index")).close();
+        }
       }
       case "rename" -> {
         event.open("operationDescription").put("dropTarget", command.get("dropTarget"));

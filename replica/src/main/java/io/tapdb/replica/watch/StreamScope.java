@@ -33,6 +33,9 @@ public record StreamScope(String database, String collection) {
 
   /** Whether it has the collection or, for a rename, the new name. */
   boolean has(Change change) {
+    if (collection != null && change.isOfView()) {
+      return false;
+    }
     return has(change.namespace()) || (change.target() != null && has(change.target()));
   }
 

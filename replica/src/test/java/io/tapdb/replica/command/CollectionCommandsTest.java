@@ -79,7 +79,7 @@ class CollectionCommandsTest {
     node.fails(2, "{create: 'c', capped: true, size: 4096, max: -1}");
     node.fails(72, "{create: 'c', autoIndexId: false}");
     node.fails(2, "{create: 'c', idIndex: {key: {a: 1}, name: 'a_1'}}");
-    assertThat(node.fails(72, "{create: 'v', viewOn: 'c', pipeline: []}")).contains("viewOn");
+    assertThat(node.fails(72, "{create: 'v', pipeline: []}")).contains("viewOn");
     assertThat(node.fails(72, "{create: 'c', validator: {a: 1}}")).contains("validator");
     assertThat(node.fails(72, "{create: 'c', timeseries: {timeField: 't'}}"))
         .contains("timeseries");

@@ -76,7 +76,17 @@ final class JsonReport {
           .put("indexes", each.indexes())
           .close();
     }
-    out.close().close();
+    out.close();
+    if (!stored.views().isEmpty()) {
+      out.openArray("views");
+      stored
+          .views()
+          .forEach(
+              each ->
+                  out.addOpen().put("ns", each.namespace()).put("viewOn", each.viewOn()).close());
+      out.close();
+    }
+    out.close();
   }
 
   private void oplog() {

@@ -219,6 +219,9 @@ final class TextReport {
           "%-46s%12d%12s%10d%n",
           each.namespace(), each.documents(), size(each.bytes()), each.indexes());
     }
+    for (StoredData.StoredView each : stored.views()) {
+      out.format("%-46s  view on %s%n", each.namespace(), each.viewOn());
+    }
   }
 
   private static String brief(OpTime opTime) {

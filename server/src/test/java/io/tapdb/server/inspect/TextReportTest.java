@@ -38,7 +38,7 @@ class TextReportTest {
         "data",
         new StoredFormat("2 (TapDB 0.2.0 or later)", "rocksdb", 1, 1),
         member,
-        new StoredData(FIRST, List.of()),
+        new StoredData(FIRST, List.of(), List.of()),
         new LogReport(files, damage, LAST, null, true, damage.isEmpty() ? null : "refused"),
         Map.of("oplog", 3L << 30),
         List.of());

@@ -127,7 +127,7 @@
       return this.runCommand({ dbStats: 1, ...(typeof scale === 'object' ? scale : { scale }) });
     }
     printCollectionStats() {
-      for (const name of this.getCollectionNames()) {
+      for (const { name } of this.getCollectionInfos({ type: 'collection' }, { nameOnly: true })) {
         globalThis.print(name);
         globalThis.printjson(this.getCollection(name).stats());
       }

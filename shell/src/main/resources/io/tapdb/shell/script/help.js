@@ -24,6 +24,7 @@
         ['db.getSiblingDB(NAME)', 'another database'],
         ['db.getCollectionNames(), db.getCollectionInfos()', 'collections of the database'],
         ['db.createCollection(NAME, OPTIONS)', 'creates a collection'],
+        ['db.createView(NAME, SOURCE, PIPELINE)', 'creates a view: a named, read-only pipeline'],
         ['db.dropDatabase()', 'drops the database with all its collections'],
         ['db.aggregate(PIPELINE)', 'aggregation without a collection, such as $currentOp'],
         ['db.watch(PIPELINE, OPTIONS)', 'changes of all collections; db.getMongo().watch() of all databases'],

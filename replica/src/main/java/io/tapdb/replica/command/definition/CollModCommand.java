@@ -14,6 +14,7 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
+import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.node.FeatureLevels;
@@ -62,9 +63,14 @@ public final class CollModCommand extends Command {
           ErrorCode.INVALID_NAMESPACE, "cannot change system collection " + namespace);
     }
     Doc changes = changes(invocation.command());
-    DefinitionGate.pass(levels, invocation, namespace, changes,
-       () -> data.engine().catalogChanges().tryModify(namespace, changes),
-       () -> modify(invocation, namespace, changes));
+    VirtualCollections.refuseAsSource(namespace, changes);
+    DefinitionGate.pass(
+        levels,
+        invocation,
+        namespace,
+        changes,
+        () -> data.engine().catalogChanges().tryModify(namespace, changes),
+        () -> modify(invocation, namespace, changes));
   }
 
   private void modify(Invocation invocation, Namespace namespace, Doc changes) {
@@ -72,7 +78,8 @@ public final class CollModCommand extends Command {
     data.engine()
         .catalogChanges()
         .modify(
-            namespace, changes,
+            namespace,
+            changes,
             invocation.operation(),
             acknowledgement.listener(
                 invocation, concern, changed -> new DocWriter(64).copyAll(changed)));

@@ -53,6 +53,7 @@ public final class CollStatsCommand extends Command {
     if (VirtualCollections.isLog(namespace)) {
       log(scale, stats);
     } else {
+      data.engine().listings().refuseView(namespace);
       Listings.Size size = data.engine().listings().sizeOf(namespace);
       write(size == null ? NONE : size, scale, stats);
     }

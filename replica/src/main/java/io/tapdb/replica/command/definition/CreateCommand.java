@@ -16,6 +16,7 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
+import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.node.FeatureLevels;
@@ -83,9 +84,14 @@ public final class CreateCommand extends Command {
           ErrorCode.INVALID_OPTIONS, "a collection cannot be created without its index on _id");
     }
     Doc options = options(invocation.command());
-    DefinitionGate.pass(levels, invocation, namespace, options,
-       () -> data.engine().catalogChanges().tryCreate(namespace, options),
-       () -> create(invocation, namespace, options));
+    VirtualCollections.refuseAsSource(namespace, options);
+    DefinitionGate.pass(
+        levels,
+        invocation,
+        namespace,
+        options,
+        () -> data.engine().catalogChanges().tryCreate(namespace, options),
+        () -> create(invocation, namespace, options));
   }
 
   private void create(Invocation invocation, Namespace namespace, Doc options) {
@@ -93,7 +99,8 @@ public final class CreateCommand extends Command {
     data.engine()
         .catalogChanges()
         .create(
-            namespace, options,
+            namespace,
+            options,
             invocation.transaction(),
             invocation.operation(),
             acknowledgement.listener(invocation, concern, made -> new DocWriter(16)));
@@ -118,7 +125,9 @@ public final class CreateCommand extends Command {
       case "collation", "autoIndexId" -> true;
       case "storageEngine", "indexOptionDefaults" -> value.isDocument() && value.doc().isEmpty();
       case "changeStreamPreAndPostImages" ->
-          value.isDocument() && value.doc().size() == 1 && value.doc().get("enabled").sameBytes(Value.FALSE);
+          value.isDocument()
+              && value.doc().size() == 1
+              && value.doc().get("enabled").sameBytes(Value.FALSE);
       case "temp" -> value.sameBytes(Value.FALSE);
       default -> false;
     };

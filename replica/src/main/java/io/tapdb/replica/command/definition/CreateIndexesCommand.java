@@ -40,16 +40,20 @@ public final class CreateIndexesCommand extends Command {
 
   private final NodeData data;
   private final FeatureLevels levels;
-private final NodeLog log;
+  private final NodeLog log;
   private final NodeClock clock;
   private final Acknowledgement acknowledgement;
 
   public CreateIndexesCommand(
-      NodeData data, FeatureLevels levels, NodeLog log, NodeClock clock, Acknowledgement acknowledgement) {
+      NodeData data,
+      FeatureLevels levels,
+      NodeLog log,
+      NodeClock clock,
+      Acknowledgement acknowledgement) {
     super(SPEC);
     this.data = data;
     this.levels = levels;
-this.log = log;
+    this.log = log;
     this.clock = clock;
     this.acknowledgement = acknowledgement;
   }
@@ -65,10 +69,16 @@ this.log = log;
     checkQuorum(arguments);
     // only checked for its type: each specification names its own version
     arguments.number("v", 0);
-    List<Doc> known = arguments.flag("ignoreUnknownIndexOptions", false) ? CreateIndexes.withoutUnknownOptions(specs) : specs;
-    DefinitionGate.pass(levels, invocation, DefinitionNeeds.ofIndexes(known),
-      () -> data.engine().catalogChanges().tryCreateIndexes(namespace, known),
-      () -> create(invocation, namespace, known));
+    List<Doc> known =
+        arguments.flag("ignoreUnknownIndexOptions", false)
+            ? CreateIndexes.withoutUnknownOptions(specs)
+            : specs;
+    DefinitionGate.pass(
+        levels,
+        invocation,
+        DefinitionNeeds.ofIndexes(known),
+        () -> data.engine().catalogChanges().tryCreateIndexes(namespace, known),
+        () -> create(invocation, namespace, known));
   }
 
   private void create(Invocation invocation, Namespace namespace, List<Doc> specs) {

@@ -39,7 +39,7 @@ public final class DbStatsCommand extends Command {
         new DocWriter()
             .put("db", invocation.database())
             .putCount("collections", size.collections())
-            .put("views", 0)
+            .put("views", data.engine().listings().viewCount(invocation.database()))
             .putCount("objects", size.documents())
             .put("avgObjSize", average(size))
             .put("dataSize", scaled(size.bytes(), scale))

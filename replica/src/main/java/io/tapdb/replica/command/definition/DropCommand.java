@@ -70,6 +70,9 @@ public final class DropCommand extends Command {
   private DocWriter reply(Namespace namespace, int indexes) {
     slow.uses().forget(namespace::equals);
     DocWriter reply = new DocWriter(64);
-    return indexes < 0 ? reply : reply.put("nIndexesWas", indexes).put("ns", namespace.toString());
+    if (indexes > 0) {
+      reply.put("nIndexesWas", indexes);
+    }
+    return indexes < 0 ? reply : reply.put("ns", namespace.toString());
   }
 }

@@ -4,6 +4,7 @@ package io.tapdb.replica.command.definition;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.Listings;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.session.SessionTable;
 import io.tapdb.replica.command.Action;
@@ -100,15 +101,7 @@ public final class ListCollectionsCommand extends Command {
   }
 
   private static Doc readOnly(Namespace collection) {
-    return new DocWriter()
-        .put("name", collection.collection())
-        .put("type", "collection")
-        .open("options")
-        .close()
-        .open("info")
-        .put("readOnly", true)
-        .close()
-        .build();
+    return Listings.readOnly(collection, "collection", Doc.EMPTY);
   }
 
   private static Doc nameOf(Doc collection) {

@@ -55,12 +55,12 @@ public final class ListDatabasesCommand extends Command {
         nameOnly ? reply : reply.put("totalSize", total).put("totalSizeMb", total >> 20));
   }
 
-  private static Doc show(String name, Listings.DatabaseSize size) {
+  private Doc show(String name, Listings.DatabaseSize size) {
     DocWriter shown = new DocWriter(64).put("name", name);
     if (size != null) {
       shown
           .put("sizeOnDisk", size.storageBytes() + size.indexBytes())
-          .put("empty", size.collections() == 0);
+          .put("empty", size.collections() == 0 && data.engine().listings().viewCount(name) == 0);
     }
     return shown.build();
   }

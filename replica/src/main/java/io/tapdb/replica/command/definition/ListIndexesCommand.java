@@ -38,6 +38,7 @@ public final class ListIndexesCommand extends Command {
     Namespace namespace = Targets.collection(invocation, arguments);
     List<Doc> indexes = data.engine().listings().indexesOf(namespace);
     if (indexes == null) {
+      data.engine().listings().refuseView(namespace);
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns does not exist: " + namespace);
     }
     replies.list(invocation, namespace, indexes, arguments.document("cursor", Doc.EMPTY));

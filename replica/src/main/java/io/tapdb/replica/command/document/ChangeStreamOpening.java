@@ -35,6 +35,7 @@ public final class ChangeStreamOpening {
           "The $changeStream stage is only supported on replica sets; start this node with"
               + " --replSet and run rs.initiate()");
     }
+    node.engine().listings().refuseView(request.namespace());
     // reports errors of the request before it waits
     var unused = ChangeStreamStage.parse(request, invocation, streams::now);
     if (node.levels().hasStored(FeatureLevel.CHANGE_STREAMS)) {

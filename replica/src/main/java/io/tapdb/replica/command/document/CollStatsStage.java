@@ -56,7 +56,9 @@ public final class CollStatsStage {
     }
     int scale = options(given, "storageStats", "scale").scale();
     options(given, "count");
-    Doc stats = sizes.stats(namespace, scale);
+    // a view has latencies only
+    boolean sized = given.has("storageStats") || given.has("count");
+    Doc stats = sized ? sizes.stats(namespace, scale) : Doc.EMPTY;
     if (given.has("storageStats")) {
       row.put("storageStats", stats);
     }

@@ -67,6 +67,15 @@ public final class DocumentReads {
         : signals.collection(namespace, at);
   }
 
+  boolean isView(Namespace namespace) {
+    return data.engine().listings().isView(namespace);
+  }
+
+  /** Fails if a write that is only explained would be refused because its target is a view. */
+  void refuseView(Namespace namespace) {
+    data.engine().listings().refuseView(namespace);
+  }
+
   /** Whether a collection is capped, so that tailable cursors can read it. */
   boolean isCapped(Namespace namespace) {
     return VirtualCollections.isLog(namespace) || data.engine().listings().isCapped(namespace);

@@ -178,6 +178,7 @@ public final class ExplainCommand extends Command {
   }
 
   private Doc write(Asked asked, ExplainedWrite write) {
+    reads.refuseView(asked.namespace());
     return write.account(plan(asked, write.query(), false));
   }
 

@@ -164,6 +164,11 @@ public final class FindCommand extends Command {
             "cannot use tailable option with a sort other than {$natural: 1}");
       }
     }
+    if (reads.isView(namespace)) {
+      throw new TapdbException(
+          ErrorCode.INVALID_PIPELINE_OPERATOR,
+          "tailable cursors are not supported on the view " + namespace);
+    }
     boolean capped = reads.isCapped(namespace);
     if (!capped) {
       throw new TapdbException(

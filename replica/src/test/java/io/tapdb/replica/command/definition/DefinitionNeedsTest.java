@@ -12,7 +12,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Goal: exactly what earlier versions would misread needs the level of definitions. */
 class DefinitionNeedsTest {
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
       {capped: true, size: 1, max: 1}                 |
       {changeStreamPreAndPostImages: {enabled: true}} |
       {collation: {locale: 'simple'}}                 |
@@ -30,7 +34,11 @@ class DefinitionNeedsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
       {key: {a: -1}, name: 'a', unique: true, sparse: true} |
       {key: {a: 1}, collation: {locale: 'simple'}}          |
       {key: {a: 1}, collation: {locale: 'de'}}              | collations

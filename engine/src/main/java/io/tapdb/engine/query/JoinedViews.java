@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.query;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.aggregate.Pipeline;
+import io.tapdb.document.expression.ParseContext;
+import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.ReadView;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The views that the stages of one aggregation join. Each is resolved and parsed when it is first
+ * read, and keeps that definition to the end of the aggregation.
+ */
+final class JoinedViews {
+  /**
+   * What a name stands for.
+   *
+   * @param view the stages of a view; null for a collection
+   */
+  record Source(Namespace collection, Pipeline view) {
+    /** The pipeline to run on the collection for one on this source. */
+    Pipeline before(Pipeline rest) {
+      return view == null ? rest : view.followedBy(rest);
+    }
+  }
+
+  private final String database;
+  private final PipelineViews moments;
+  private final Supplier<ParseContext> parsing;
+  private final Map<String, Source> known = new HashMap<>();
+
+  JoinedViews(String database, PipelineViews moments, Supplier<ParseContext> parsing) {
+    this.database = database;
+    this.moments = moments;
+    this.parsing = parsing;
+  }
+
+  Source source(String name) {
+    return known.computeIfAbsent(name, this::resolve);
+  }
+
+  private Source resolve(String name) {
+    Namespace namespace = new Namespace(database, name);
+    ReadView moment = moments.open();
+    Catalog catalog = moment.catalog();
+    moments.close(moment);
+    ResolvedView view = ResolvedView.of(catalog, namespace);
+    return view == null
+        ? new Source(namespace, null)
+        : new Source(view.collection(), view.pipeline(parsing.get()));
+  }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.query;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.aggregate.Pipeline;
+import io.tapdb.document.aggregate.PipelineContext;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ParseContext;
+import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.engine.request.FindRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A view with the views below it expanded. It turns each request for the view into an aggregation
+ * on the collection.
+ *
+ * @param collection where the documents are stored
+ * @param stages those of the lowest view first
+ */
+public record ResolvedView(Namespace collection, List<Value> stages) {
+  private static final String NATURAL = "$natural";
+
+  /** The view of that name, or null. {@code system.views} is a view of the catalog. */
+  public static ResolvedView of(Catalog catalog, Namespace namespace) {
+    ViewEntry top = catalog.view(namespace);
+    if (top == null && !namespace.isViewList()) {
+      return null;
+    }
+    List<Value> stages = new ArrayList<>();
+    Namespace source = namespace;
+    for (ViewEntry view = top; view != null; view = catalog.view(source)) {
+      stages.addAll(0, elements(view.pipeline()));
+      source = view.source();
+    }
+    if (source.isViewList()) {
+      stages.addFirst(definitions(catalog, source.database()));
+      source = new Namespace(source.database(), AggregateRequest.NO_COLLECTION);
+    }
+    return new ResolvedView(source, List.copyOf(stages));
+  }
+
+  private static List<Value> elements(Value array) {
+    List<Value> elements = new ArrayList<>();
+    FieldCursor element = array.doc().fields();
+    while (element.next()) {
+      elements.add(element.value());
+    }
+    return elements;
+  }
+
+  private static Value definitions(Catalog catalog, String database) {
+    DocWriter stage = new DocWriter().open(DocumentsStage.NAME).openArray("$literal");
+    catalog.viewsIn(database).forEach(view -> stage.add(view.definition()));
+    return Value.of(stage.close().close().build());
+  }
+
+  static Pipeline parse(Value stages, ParseContext parsing) {
+    return Pipeline.parse(
+        stages, new PipelineContext(parsing, Map.of(DocumentsStage.NAME, DocumentsStage::parse)));
+  }
+
+  /** Its stages, parsed. */
+  Pipeline pipeline(ParseContext parsing) {
+    return parse(begin().buildArray(), parsing);
+  }
+
+  private DocWriter begin() {
+    DocWriter pipeline = DocWriter.array();
+    stages.forEach(pipeline::add);
+    return pipeline;
+  }
+
+  /** The request with the stages of the view before its own. */
+  public AggregateRequest aggregate(AggregateRequest request) {
+    DocWriter pipeline = begin();
+    elements(request.pipeline()).forEach(pipeline::add);
+    return new AggregateRequest(
+        collection, pipeline.buildArray(), request.hint(), request.let(), request.options());
+  }
+
+  /** The aggregation that returns the documents of a query. */
+  public AggregateRequest find(FindRequest request) {
+    DocWriter pipeline = matching(request);
+    if (!request.projection().isEmpty()) {
+      pipeline.addOpen().put("$project", request.projection()).close();
+    }
+    return request(request, pipeline);
+  }
+
+  /** The aggregation that returns their number as {@code count}, unless there are none. */
+  public AggregateRequest count(FindRequest request) {
+    return request(request, matching(request).addOpen().put("$count", "count").close());
+  }
+
+  private DocWriter matching(FindRequest request) {
+    if (request.options().keys().isBounded() || request.options().keys().isShown()) {
+      throw new TapdbException(
+          ErrorCode.INVALID_PIPELINE_OPERATOR,
+          "min, max, returnKey and showRecordId are not supported on the view "
+              + request.namespace());
+    }
+    DocWriter pipeline = begin();
+    if (!request.filter().isEmpty()) {
+      pipeline.addOpen().put("$match", request.filter()).close();
+    }
+    if (!request.sort().isEmpty() && !isNatural(request.sort())) {
+      pipeline.addOpen().put("$sort", request.sort()).close();
+    }
+    if (request.skip() > 0) {
+      pipeline.addOpen().put("$skip", request.skip()).close();
+    }
+    if (request.limit() > 0) {
+      pipeline.addOpen().put("$limit", request.limit()).close();
+    }
+    return pipeline;
+  }
+
+  /** The natural order of a view is what its stages make of the natural order of its collection. */
+  private static boolean isNatural(Doc sort) {
+    return sort.size() == 1 && sort.has(NATURAL);
+  }
+
+  private AggregateRequest request(FindRequest request, DocWriter pipeline) {
+    Value hint = isNatural(request.sort()) ? Value.of(request.sort()) : request.hint();
+    return new AggregateRequest(
+        collection, pipeline.buildArray(), hint, request.let(), request.options());
+  }
+}
