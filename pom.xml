@@ -51,6 +51,7 @@
     <s2-geometry.version>2.0.0</s2-geometry.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <scram.version>3.4</scram.version>
     <chronicle-map.version>2026.1</chronicle-map.version>
     <grpc.version>1.85.1</grpc.version>
     <!-- The newest generator that is published for every platform; its code runs on later runtimes. -->
@@ -245,6 +246,16 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ongres.scram</groupId>
+        <artifactId>scram-common</artifactId>
+        <version>${scram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ongres.scram</groupId>
+        <artifactId>scram-client</artifactId>
+        <version>${scram.version}</version>
       </dependency>
       <dependency>
         <groupId>net.openhft</groupId>

@@ -43,6 +43,10 @@
       <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.ongres.scram</groupId>
+      <artifactId>scram-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-testkit</artifactId>
       <scope>test</scope>

@@ -10,6 +10,7 @@ import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
@@ -113,6 +114,7 @@ final class NodeAssembly {
             concerns,
             new FeatureLevels(
                 data, member, concerns.waiters(), ports.workers(), ports.log(), ports.peers()),
+            new AccessControl(settings.access(), parameters),
             new ShutdownState(),
             settings.limits(),
             parameters,

@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
@@ -229,6 +230,11 @@ public final class ReplicaNode implements AutoCloseable {
   /** The feature levels that all members support, and how to raise them. */
   public FeatureLevels levels() {
     return context.levels();
+  }
+
+  /** Who the clients are. */
+  public AccessControl access() {
+    return context.access();
   }
 
   /** The fail points for tests. */

@@ -19,6 +19,7 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.HeapStores;
 import io.tapdb.replica.port.Limits;
@@ -173,7 +174,8 @@ public final class TestNode implements AutoCloseable {
               setup.retentionHours,
               setup.volatileStore,
               setup.limits,
-              setup.parameters);
+              setup.parameters,
+              AccessSettings.OFF);
       node =
           setup.membership == null
               ? ReplicaNode.open(settings, ports)

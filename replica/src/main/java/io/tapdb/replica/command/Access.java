@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
+import io.tapdb.replica.identity.Privilege;
 import java.util.List;
 
 /**

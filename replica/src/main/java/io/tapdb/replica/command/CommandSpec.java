@@ -2,6 +2,7 @@
 package io.tapdb.replica.command;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.identity.Privilege;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

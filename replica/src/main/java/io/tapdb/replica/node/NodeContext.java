@@ -3,6 +3,7 @@ package io.tapdb.replica.node;
 
 import io.tapdb.engine.Engine;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
@@ -27,6 +28,7 @@ import java.util.random.RandomGenerator;
  * @param member the node's part in its set
  * @param concerns read and write concerns
  * @param levels the feature levels that all members support
+ * @param access who the clients are
  * @param shutdownState the shutdown of the node
  * @param limits sizes that requests and replies may not exceed
  * @param parameters settings by name
@@ -51,6 +53,7 @@ public record NodeContext(
     Membership member,
     Concerns concerns,
     FeatureLevels levels,
+    AccessControl access,
     ShutdownState shutdownState,
     Limits limits,
     Parameters parameters,

@@ -115,6 +115,10 @@ public final class Parameters {
           Parameter.number(
               "shutdownTimeoutMillisForSignaledShutdown", 15_000, 0, Integer.MAX_VALUE));
 
+  /** Whether clients on this machine may create the first user without a login. */
+  public final Parameter<Boolean> enableLocalhostAuthBypass =
+      add(Parameter.flag("enableLocalhostAuthBypass", true, false));
+
   /** The parameters of flow control, combined. */
   public final FlowSettings flow = new FlowSettings();
 

@@ -2,6 +2,10 @@
 package io.tapdb.replica.port;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.identity.AddressRange;
+import io.tapdb.replica.identity.Identity;
+import java.net.InetAddress;
+import java.security.cert.X509Certificate;
 import java.util.List;
 
 /** A client's connection, or one stream of a shared connection, as commands see it. */
@@ -17,6 +21,13 @@ public final class Connection {
   private volatile List<String> compressors = List.of();
   private volatile int replyBytes = Integer.MAX_VALUE;
   private volatile Dialect dialect = Dialect.UNKNOWN;
+  private volatile String local = "";
+  private volatile X509Certificate certificate;
+  private volatile Identity identity = Identity.NOBODY;
+  private Conversation conversation;
+
+  /** A login that takes several requests and has not ended yet. */
+  public interface Conversation {}
 
   /** Which words a client knows for the state of a member, by its first handshake. */
   private enum Dialect {
@@ -42,6 +53,58 @@ public final class Connection {
 
   public String remote() {
     return remote;
+  }
+
+  /** Whether the peer is on this machine. */
+  public boolean isLoopback() {
+    InetAddress address = AddressRange.addressOf(remote);
+    return address != null && address.isLoopbackAddress();
+  }
+
+  /** Address and port at which the peer reached this node; empty if unknown. */
+  public String local() {
+    return local;
+  }
+
+  /** Sets address and port at which the peer reached this node. */
+  public void local(String endpoint) {
+    local = endpoint;
+  }
+
+  /** The peer's certificate; null if it has shown none that a trusted authority has signed. */
+  public X509Certificate certificate() {
+    return certificate;
+  }
+
+  /** Sets the peer's certificate, which must have been verified. */
+  public void certificate(X509Certificate verified) {
+    certificate = verified;
+  }
+
+  /** Who has logged in, with the privileges that it had when they were last looked up. */
+  public Identity identity() {
+    return identity;
+  }
+
+  /** Sets who the peer is. */
+  public synchronized void identity(Identity proven) {
+    identity = proven;
+  }
+
+  /** Replaces the identity, unless a login or logout has done so meanwhile. */
+  public synchronized boolean replaceIdentity(Identity outdated, Identity current) {
+    if (identity != outdated) {
+      return false;
+    }
+    identity = current;
+    return true;
+  }
+
+  /** Sets the login under way, or null for none, and returns the one that it replaces. */
+  public synchronized Conversation swapConversation(Conversation next) {
+    Conversation before = conversation;
+    conversation = next;
+    return before;
   }
 
   /** The {@code client} metadata from the first {@code hello}. */

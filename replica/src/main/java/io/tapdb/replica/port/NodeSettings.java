@@ -14,6 +14,7 @@ import java.util.Map;
  * @param volatileStore whether the store loses everything at a restart
  * @param limits limits on requests, clients and memory
  * @param parameters initial parameter values by name, as text
+ * @param access how access is controlled
  */
 public record NodeSettings(
     String setName,
@@ -22,7 +23,21 @@ public record NodeSettings(
     double oplogMinRetentionHours,
     boolean volatileStore,
     Limits limits,
-    Map<String, String> parameters) {
+    Map<String, String> parameters,
+    AccessSettings access) {
+
+  /** A copy with other access control. */
+  public NodeSettings withAccess(AccessSettings other) {
+    return new NodeSettings(
+        setName,
+        heapBytes,
+        oplog,
+        oplogMinRetentionHours,
+        volatileStore,
+        limits,
+        parameters,
+        other);
+  }
 
   /** Whether the node was started as a member of a set. */
   public boolean isMember() {

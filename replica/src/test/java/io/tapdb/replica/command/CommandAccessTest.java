@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.replica.TestNode;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Privilege;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -26,6 +26,7 @@ import io.tapdb.replica.ManualClock;
 import io.tapdb.replica.Pending;
 import io.tapdb.replica.SteppedThreads;
 import io.tapdb.replica.TestProcess;
+import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.command.CommandDispatcher;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
@@ -43,6 +44,7 @@ import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
+import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.HeapStores;
 import io.tapdb.replica.port.Limits;
@@ -124,7 +126,14 @@ final class HeapMember implements DirectPeers.Party {
           NodeData.open(
               ports,
               new NodeSettings(
-                  "rs", 64L << 20, LOG, 0, volatileStore, Limits.ofHeap(256L << 20), Map.of()),
+                  "rs",
+                  64L << 20,
+                  LOG,
+                  0,
+                  volatileStore,
+                  Limits.ofHeap(256L << 20),
+                  Map.of(),
+                  AccessSettings.OFF),
               files,
               TransactionRules.SOUND);
     } catch (IOException refused) {
@@ -143,6 +152,7 @@ final class HeapMember implements DirectPeers.Party {
             concerns,
             new FeatureLevels(
                 data, membership, concerns.waiters(), threads, process, ports.peers()),
+            new AccessControl(AccessSettings.OFF, parameters),
             new ShutdownState(),
             Limits.ofHeap(256L << 20),
             parameters,

@@ -31,6 +31,7 @@ import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
+import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.HeapStores;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodePorts;
@@ -88,7 +89,14 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
             faults::add);
     NodeSettings settings =
         new NodeSettings(
-            PlaneScene.SET, 64L << 20, oplog, 0, false, Limits.ofHeap(256L << 20), Map.of());
+            PlaneScene.SET,
+            64L << 20,
+            oplog,
+            0,
+            false,
+            Limits.ofHeap(256L << 20),
+            Map.of(),
+            AccessSettings.OFF);
     try {
       data = NodeData.open(ports, settings, new MemberFiles(disk), TransactionRules.SOUND);
     } catch (IOException failed) {

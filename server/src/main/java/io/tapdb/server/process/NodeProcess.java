@@ -8,6 +8,7 @@ import io.tapdb.engine.store.io.RocksLibrary;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.oplog.io.FileDisk;
 import io.tapdb.replica.ReplicaNode;
+import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
@@ -112,7 +113,8 @@ public final class NodeProcess implements AutoCloseable {
                 options.oplogMinRetentionHours(),
                 options.isVolatile(),
                 limits,
-                options.parameters()),
+                options.parameters(),
+                AccessSettings.OFF),
             ports(options, process));
     node.failPoints().onDropConnections(network::cutOff);
     port.setConnectionListener(node.log());

@@ -57,6 +57,7 @@ class ParametersTest {
   private static final String TABLE =
       """
       enableTestCommands | START | true | true | 'maybe'
+      enableLocalhostAuthBypass | START | true | false | 'maybe'
       allowMultipleArbiters | START | false | true | 'maybe'
       changeSyncSourceThresholdMillis | ALWAYS | 5 | 7 | -1
       clockOffsetMillis | ALWAYS | 0 | 1000 | 99999999999999

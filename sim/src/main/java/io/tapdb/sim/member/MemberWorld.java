@@ -2,6 +2,7 @@
 package io.tapdb.sim.member;
 
 import io.tapdb.oplog.OplogSettings;
+import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeSettings;
@@ -39,7 +40,8 @@ public record MemberWorld(
   /** Settings of a node. */
   public static NodeSettings settings(
       String setName, OplogSettings oplog, Map<String, String> parameters) {
-    return new NodeSettings(setName, HEAP, oplog, 0, false, Limits.ofHeap(HEAP), parameters);
+    return new NodeSettings(
+        setName, HEAP, oplog, 0, false, Limits.ofHeap(HEAP), parameters, AccessSettings.OFF);
   }
 
   void logged(SimMember member, NodeLog.Event event) {

@@ -2,11 +2,11 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
 /**

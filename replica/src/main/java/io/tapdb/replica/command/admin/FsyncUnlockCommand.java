@@ -4,13 +4,13 @@ package io.tapdb.replica.command.admin;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.WriteLock;
 import java.util.Set;
 

@@ -5,11 +5,11 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.port.ProcessFacts;
 import java.util.Set;
 

@@ -5,12 +5,12 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.OperationRegistry;
 import java.util.Set;
 

@@ -2,11 +2,11 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.TapdbException;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.ShutdownSequence;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeLog;

@@ -2,7 +2,6 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -10,6 +9,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.slow.SlowOperations;
 import java.util.Set;
 

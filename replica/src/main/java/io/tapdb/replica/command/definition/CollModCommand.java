@@ -8,7 +8,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.replica.command.Acknowledgement;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -17,6 +16,7 @@ import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.FeatureLevels;
 import java.util.Set;
 

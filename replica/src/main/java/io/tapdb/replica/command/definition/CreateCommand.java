@@ -10,7 +10,6 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Reads;
 import io.tapdb.replica.command.Acknowledgement;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -19,6 +18,7 @@ import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.FeatureLevels;
 import java.util.Set;
 

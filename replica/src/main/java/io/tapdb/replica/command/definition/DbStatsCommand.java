@@ -3,12 +3,12 @@ package io.tapdb.replica.command.definition;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Listings;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.port.ProcessFacts;
 import java.util.Set;
 

@@ -5,7 +5,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.command.Acknowledgement;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -13,6 +12,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
 /** Drops indexes of a collection. */

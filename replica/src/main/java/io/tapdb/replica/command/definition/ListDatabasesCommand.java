@@ -4,12 +4,12 @@ package io.tapdb.replica.command.definition;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Listings;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import java.util.Set;
 import java.util.function.Predicate;
 

@@ -5,7 +5,6 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -13,6 +12,7 @@ import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import java.util.List;
 import java.util.Set;
 

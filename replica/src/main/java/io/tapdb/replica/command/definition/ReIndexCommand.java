@@ -3,11 +3,11 @@ package io.tapdb.replica.command.definition;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 
 /** Refuses to rebuild all indexes and says what to do instead. */

@@ -7,7 +7,6 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.command.Acknowledgement;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -15,6 +14,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.slow.SlowOperations;
 import java.util.Set;
 

@@ -2,10 +2,10 @@
 package io.tapdb.replica.command.definition;
 
 import io.tapdb.document.aggregate.Pipeline;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.identity.Action;
 import java.util.List;
 
 /**

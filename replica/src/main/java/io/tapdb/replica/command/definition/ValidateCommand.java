@@ -6,7 +6,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -14,6 +13,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
 /** Checks all documents of a collection and all keys of its indexes. */

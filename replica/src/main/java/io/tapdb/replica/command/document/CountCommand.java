@@ -8,13 +8,13 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Reads;
 import io.tapdb.engine.request.FindRequest;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
+import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
 /** Counts the documents that match a query. */

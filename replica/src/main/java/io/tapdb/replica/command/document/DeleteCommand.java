@@ -13,7 +13,6 @@ import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.DeleteResult;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -21,6 +20,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
 /** Deletes documents of a collection, statement by statement. */

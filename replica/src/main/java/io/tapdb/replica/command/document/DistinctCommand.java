@@ -8,7 +8,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Reads;
 import io.tapdb.engine.request.FindRequest;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -17,6 +16,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
 /** Returns the distinct values of a field. */

@@ -16,7 +16,6 @@ import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.Acknowledgement;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -26,6 +25,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import java.util.List;
 import java.util.Set;
 

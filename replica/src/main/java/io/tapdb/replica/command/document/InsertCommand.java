@@ -7,7 +7,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -17,6 +16,7 @@ import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
 import io.tapdb.replica.concern.WriteConcern;
+import io.tapdb.replica.identity.Action;
 import java.util.List;
 import java.util.Set;
 

@@ -7,13 +7,13 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.Acknowledgement;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import java.util.Set;
 

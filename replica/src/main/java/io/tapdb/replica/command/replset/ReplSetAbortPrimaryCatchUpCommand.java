@@ -2,10 +2,10 @@
 package io.tapdb.replica.command.replset;
 
 import io.tapdb.election.core.Event;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import java.util.Set;
 

@@ -3,12 +3,12 @@ package io.tapdb.replica.command.replset;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.sync.CheckpointRequests;
 import io.tapdb.replica.sync.Checkpoints;
 import java.io.IOException;

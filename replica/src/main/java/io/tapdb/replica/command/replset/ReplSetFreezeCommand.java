@@ -6,10 +6,10 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.core.Event;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import java.util.Set;
 

@@ -2,7 +2,6 @@
 package io.tapdb.replica.command.replset;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -13,6 +12,7 @@ import io.tapdb.replica.flow.FlowStatus;
 import io.tapdb.replica.health.Diagnosis;
 import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.health.Symptoms;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.node.WriteLock;

@@ -5,11 +5,11 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.election.message.HeartbeatRequest;
 import io.tapdb.election.message.MessageException;
-import io.tapdb.replica.command.Action;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.BsonDocuments;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import java.util.Set;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.command;
+package io.tapdb.replica.identity;
 
 /** An action together with the kind of resource it is for. */
 public record Privilege(Action action, Resource resource) {
