@@ -49,6 +49,8 @@
     <!-- Indexes store what these two compute: see StoredTermsTest and StoredCellsTest before an upgrade. -->
     <lucene.version>10.6.0</lucene.version>
     <s2-geometry.version>2.0.0</s2-geometry.version>
+    <!-- Indexes store its sort keys: see docs/collation.md before changing the version. -->
+    <icu4j.version>79.1</icu4j.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>
     <scram.version>3.4</scram.version>
@@ -236,6 +238,11 @@
         <groupId>com.google.geometry</groupId>
         <artifactId>s2-geometry</artifactId>
         <version>${s2-geometry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ibm.icu</groupId>
+        <artifactId>icu4j</artifactId>
+        <version>${icu4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

@@ -39,6 +39,10 @@
       <artifactId>s2-geometry</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-testkit</artifactId>
       <scope>test</scope>

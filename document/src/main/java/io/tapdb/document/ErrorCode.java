@@ -88,6 +88,7 @@ public enum ErrorCode implements AnyErrorCode {
   EXCEEDED_MEMORY_LIMIT(146, "ExceededMemoryLimit"),
   READ_CONCERN_MAJORITY_NOT_ENABLED(148, "ReadConcernMajorityNotEnabled"),
   MAX_STALENESS_OUT_OF_RANGE(160, "MaxStalenessOutOfRange"),
+  INCOMPATIBLE_COLLATION_VERSION(161, "IncompatibleCollationVersion"),
   VIEW_DEPTH_LIMIT_EXCEEDED(165, "ViewDepthLimitExceeded"),
   COMMAND_NOT_SUPPORTED_ON_VIEW(166, "CommandNotSupportedOnView"),
   OPTION_NOT_SUPPORTED_ON_VIEW(167, "OptionNotSupportedOnView"),

@@ -6,10 +6,12 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.ParseContext;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The registry of accumulators. */
@@ -27,12 +29,12 @@ final class Accumulators {
     Map<String, Parser> parsers = new HashMap<>();
     unary(parsers, "$sum", SumFold::new);
     unary(parsers, "$avg", AverageFold::new);
-    unary(parsers, "$min", () -> new MinMaxFold(-1));
-    unary(parsers, "$max", () -> new MinMaxFold(1));
+    comparing(parsers, "$min", collation -> new MinMaxFold(-1, collation));
+    comparing(parsers, "$max", collation -> new MinMaxFold(1, collation));
     unary(parsers, "$first", () -> new FirstLastFold(true));
     unary(parsers, "$last", () -> new FirstLastFold(false));
     unary(parsers, "$push", PushFold::new);
-    unary(parsers, "$addToSet", SetFold::new);
+    comparing(parsers, "$addToSet", SetFold::new);
     unary(parsers, "$stdDevPop", () -> new DeviationFold(false));
     unary(parsers, "$stdDevSamp", () -> new DeviationFold(true));
     unary(parsers, "$mergeObjects", MergeFold::new);
@@ -50,6 +52,13 @@ final class Accumulators {
 
   private static void unary(
       Map<String, Parser> parsers, String name, Supplier<ValueAccumulator.ValueFold> folds) {
+    comparing(parsers, name, collation -> folds.get());
+  }
+
+  private static void comparing(
+      Map<String, Parser> parsers,
+      String name,
+      Function<Collation, ValueAccumulator.ValueFold> folds) {
     parsers.put(
         name,
         (argument, context) -> {
@@ -63,7 +72,8 @@ final class Accumulators {
             }
             operand = operands.get("0");
           }
-          return new ValueAccumulator(ExpressionParser.parse(operand, context), folds);
+          return new ValueAccumulator(
+              ExpressionParser.parse(operand, context), () -> folds.apply(context.collation()));
         });
   }
 

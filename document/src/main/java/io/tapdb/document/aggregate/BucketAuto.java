@@ -5,13 +5,13 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
@@ -27,11 +27,13 @@ final class BucketAuto implements Stage {
   private record Keyed(Value key, Doc row) {}
 
   private final Value specification;
+  private final Collation collation;
   private Expression groupBy;
   private int buckets;
   private final GroupFields fields = new GroupFields();
 
-  private BucketAuto(Value specification) {
+  private BucketAuto(Value specification, Collation collation) {
+    this.collation = collation;
     this.specification = specification;
   }
 
@@ -42,7 +44,7 @@ final class BucketAuto implements Stage {
           "The argument to $bucketAuto must be an object, but found type: "
               + BsonTypes.name(specification.type()));
     }
-    BucketAuto stage = new BucketAuto(specification);
+    BucketAuto stage = new BucketAuto(specification, context.expressions().collation());
     FieldCursor option = specification.doc().fields();
     while (option.next()) {
       stage.option(option.name(), option.value(), context);
@@ -122,7 +124,7 @@ final class BucketAuto implements Stage {
             throw context.memoryLimitExceeded("$bucketAuto");
           }
         }
-        rows.sort(Comparator.comparing(Keyed::key, BsonOrder.COMPARATOR));
+        rows.sort(Comparator.comparing(Keyed::key, collation));
         return new ListRows(split(rows, variables));
       }
     };
@@ -135,7 +137,7 @@ final class BucketAuto implements Stage {
       int size = Math.max(1, (int) Math.round((double) (rows.size() - from) / (buckets - i)));
       int to = Math.min(rows.size(), from + size);
       // rows with equal keys belong to the same bucket
-      while (to < rows.size() && BsonOrder.equal(rows.get(to - 1).key(), rows.get(to).key())) {
+      while (to < rows.size() && collation.equal(rows.get(to - 1).key(), rows.get(to).key())) {
         to++;
       }
       documents.add(bucket(rows, from, to, variables));

@@ -5,11 +5,11 @@ import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.sort.SortPattern;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.List;
 /** {@code $bucket}: shorthand for a group by range and a sort. */
 final class Buckets {
   private final PipelineContext context;
+  private final Collation collation;
   private Value groupBy;
   private Value otherwise;
   private Value output;
@@ -25,6 +26,7 @@ final class Buckets {
 
   private Buckets(PipelineContext context) {
     this.context = context;
+    this.collation = context.expressions().collation();
   }
 
   static List<Stage> parse(Value specification, PipelineContext context) {
@@ -106,7 +108,7 @@ final class Buckets {
     }
   }
 
-  private static void checkAscending(Value lower, Value upper) {
+  private void checkAscending(Value lower, Value upper) {
     if (BsonTypes.rank(lower.type()) != BsonTypes.rank(upper.type())) {
       throw new TapdbException(
           QueryErrorCode.BUCKET_BOUNDARY_TYPES,
@@ -116,7 +118,7 @@ final class Buckets {
               + " and "
               + BsonTypes.name(upper.type()));
     }
-    if (BsonOrder.compare(lower, upper) >= 0) {
+    if (collation.compare(lower, upper) >= 0) {
       throw new TapdbException(
           QueryErrorCode.BUCKET_BOUNDARY_ORDER,
           "The 'boundaries' option to $bucket must be sorted, but elements "
@@ -156,7 +158,7 @@ final class Buckets {
     }
     return List.of(
         Group.parse(Value.of(group.build()), context),
-        new Sort(SortPattern.parse(new DocWriter().put("_id", 1).build()), 0));
+        new Sort(SortPattern.parse(new DocWriter().put("_id", 1).build(), collation), 0));
   }
 
   private void bound(DocWriter group, String operator, Value boundary) {
@@ -167,8 +169,8 @@ final class Buckets {
   private void checkDefault() {
     boolean inside =
         BsonTypes.rank(otherwise.type()) == BsonTypes.rank(boundaries.getFirst().type())
-            && BsonOrder.compare(otherwise, boundaries.getFirst()) >= 0
-            && BsonOrder.compare(otherwise, boundaries.getLast()) < 0;
+            && collation.compare(otherwise, boundaries.getFirst()) >= 0
+            && collation.compare(otherwise, boundaries.getLast()) < 0;
     if (inside) {
       throw new TapdbException(
           QueryErrorCode.BUCKET_DEFAULT_INSIDE,

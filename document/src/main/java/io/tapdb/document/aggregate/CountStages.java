@@ -68,6 +68,9 @@ final class CountStages {
         new DocWriter().put("_id", specification).open("count").put("$sum", 1).close().build();
     return List.of(
         Group.parse(Value.of(group), context),
-        new Sort(SortPattern.parse(new DocWriter().put("count", -1).build()), 0));
+        new Sort(
+            SortPattern.parse(
+                new DocWriter().put("count", -1).build(), context.expressions().collation()),
+            0));
   }
 }

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
@@ -30,7 +31,8 @@ record Densify(
     FieldPath field,
     DensifyRange range,
     List<PartitionField> partitionBy,
-    SortPattern partitionOrder)
+    SortPattern partitionOrder,
+    Collation collation)
     implements Stage {
   /** A path, and the expression that reads it. */
   record PartitionField(FieldPath path, Expression value) {}
@@ -64,16 +66,20 @@ record Densify(
           QueryErrorCode.DENSIFY_WITHOUT_PARTITION,
           "$densify with the bounds 'partition' requires 'partitionByFields'");
     }
+    Collation collation = context.expressions().collation();
     Doc leading = range.full() ? Doc.EMPTY : writer.build();
     return List.of(
         new Sort(
-            SortPattern.parse(new DocWriter().copyAll(leading).put(field.text(), 1).build()), 0),
+            SortPattern.parse(
+                new DocWriter().copyAll(leading).put(field.text(), 1).build(), collation),
+            0),
         new Densify(
             specification,
             field,
             range,
             partitionBy,
-            leading.isEmpty() ? null : SortPattern.parse(leading)));
+            leading.isEmpty() ? null : SortPattern.parse(leading, collation),
+            collation));
   }
 
   /** The partition fields of a row. */

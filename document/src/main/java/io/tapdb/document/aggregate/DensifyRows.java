@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Variables;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.TreeMap;
 
 /** The rows of {@link Densify}: before each input row, the steps that its partition lacks. */
@@ -36,7 +37,7 @@ final class DensifyRows extends TransformedRows {
    * The partitions that may get more rows. Even in rows sorted by partition these can be several,
    * because null and missing fields sort as equal.
    */
-  private final TreeMap<Doc, Series> open = new TreeMap<>(BsonOrder::compare);
+  private final TreeMap<Doc, Series> open;
 
   private long bytes;
   private int generated;
@@ -54,6 +55,7 @@ final class DensifyRows extends TransformedRows {
   DensifyRows(Densify stage, Rows input, StageContext context) {
     super(input, context.operation());
     this.stage = stage;
+    this.open = new TreeMap<>(Comparator.comparing(Value::of, stage.collation()));
     this.range = stage.range();
     this.memoryBytes = context.memoryBytes();
     this.variables = new Variables(context.operation());

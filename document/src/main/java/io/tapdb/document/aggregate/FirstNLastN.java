@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.ValueLimits;
@@ -37,18 +37,20 @@ final class FirstNLastN implements ValueAccumulator.ValueFold {
 
   private final Kind kind;
   private final long count;
+  private final Collation collation;
   private final Queue<Value> values;
   private long bytes;
 
-  private FirstNLastN(Kind kind, long count) {
+  private FirstNLastN(Kind kind, long count, Collation collation) {
     this.kind = kind;
+    this.collation = collation;
     this.count = count;
     // the value to be dropped when there are more than n comes first
     this.values =
         switch (kind) {
           case FIRST, LAST -> new ArrayDeque<>();
-          case MIN -> new PriorityQueue<>(BsonOrder.COMPARATOR.reversed());
-          case MAX -> new PriorityQueue<>(BsonOrder.COMPARATOR);
+          case MIN -> new PriorityQueue<>(collation.reversed());
+          case MAX -> new PriorityQueue<>(collation);
         };
   }
 
@@ -58,7 +60,7 @@ final class FirstNLastN implements ValueAccumulator.ValueFold {
     long count = AccumulatorNArguments.count(kind.operator, arguments.get("n"), context);
     return new ValueAccumulator(
         ExpressionParser.parse(arguments.get("input"), context),
-        () -> new FirstNLastN(kind, count));
+        () -> new FirstNLastN(kind, count, context.collation()));
   }
 
   @Override
@@ -86,7 +88,7 @@ final class FirstNLastN implements ValueAccumulator.ValueFold {
   public Value result() {
     List<Value> ordered = new ArrayList<>(values);
     if (isSorted()) {
-      ordered.sort(kind == Kind.MIN ? BsonOrder.COMPARATOR : BsonOrder.COMPARATOR.reversed());
+      ordered.sort(kind == Kind.MIN ? collation : collation.reversed());
     }
     DocWriter array = DocWriter.array();
     ordered.forEach(array::add);

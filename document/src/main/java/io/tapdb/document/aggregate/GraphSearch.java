@@ -40,7 +40,7 @@ final class GraphSearch {
   private final StageContext context;
   private final Variables variables;
   private final Set<Value> foundIds = new TreeSet<>(BsonOrder.COMPARATOR);
-  private final Set<Value> followed = new TreeSet<>(BsonOrder.COMPARATOR);
+  private final Set<Value> followed;
 
   /** The values to search for at the next depth. */
   private final List<Value> frontier = new ArrayList<>();
@@ -50,6 +50,7 @@ final class GraphSearch {
 
   GraphSearch(Graph graph, ParseContext expressions, StageContext context, Variables variables) {
     this.graph = graph;
+    this.followed = new TreeSet<>(expressions.collation());
     this.expressions = expressions;
     this.context = context;
     this.variables = variables;

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
@@ -18,8 +19,10 @@ final class Group implements Stage {
   private final Value specification;
   private final Expression id;
   private final GroupFields fields;
+  private final Collation collation;
 
-  private Group(Value specification, Expression id, GroupFields fields) {
+  private Group(Value specification, Expression id, GroupFields fields, Collation collation) {
+    this.collation = collation;
     this.specification = specification;
     this.id = id;
     this.fields = fields;
@@ -47,7 +50,7 @@ final class Group implements Stage {
       throw new TapdbException(
           QueryErrorCode.GROUP_WITHOUT_ID, "a group specification must include an _id");
     }
-    return new Group(specification, id, fields);
+    return new Group(specification, id, fields, context.expressions().collation());
   }
 
   @Override
@@ -58,6 +61,10 @@ final class Group implements Stage {
   Value idOf(Doc row, Variables variables) {
     Value value = id.evaluate(row, variables);
     return value.isMissing() ? Value.NULL : value;
+  }
+
+  Collation collation() {
+    return collation;
   }
 
   GroupFields fields() {

@@ -123,7 +123,8 @@ final class GroupRows extends TransformedRows {
    */
   private boolean fold(Doc row) {
     Value id = group.idOf(row, variables);
-    Key key = new Key(keys.reset().add(id, false).end().toByteArray());
+    Key key =
+        new Key(keys.reset().add(group.collation().comparable(id), false).end().toByteArray());
     Entry entry = table.get(key);
     if (entry == null) {
       full |= bytes > context.memoryBytes();

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 
 /** {@code $min} and {@code $max}: the least or greatest value that is not null or missing. */
 final class MinMaxFold implements ValueAccumulator.ValueFold {
   private final int direction;
+  private final Collation collation;
   private Value best = Value.MISSING;
 
   /**
@@ -14,14 +15,15 @@ final class MinMaxFold implements ValueAccumulator.ValueFold {
    *
    * @param direction 1 for the greatest, -1 for the least
    */
-  MinMaxFold(int direction) {
+  MinMaxFold(int direction, Collation collation) {
+    this.collation = collation;
     this.direction = direction;
   }
 
   @Override
   public long add(Value value) {
     if (value.isNullish()
-        || (!best.isMissing() && BsonOrder.compare(value, best) * direction <= 0)) {
+        || (!best.isMissing() && collation.compare(value, best) * direction <= 0)) {
       return 0;
     }
     long before = best.length();

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ValueLimits;
 import java.util.TreeSet;
 
@@ -11,8 +11,12 @@ import java.util.TreeSet;
 final class SetFold implements ValueAccumulator.ValueFold {
   private static final int OVERHEAD = 96;
 
-  private final TreeSet<Value> values = new TreeSet<>(BsonOrder.COMPARATOR);
+  private final TreeSet<Value> values;
   private long bytes;
+
+  SetFold(Collation collation) {
+    this.values = new TreeSet<>(collation);
+  }
 
   @Override
   public long add(Value value) {

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
@@ -35,6 +36,7 @@ final class SetWindowFields implements Stage {
   private final Doc description;
   private final Expression partitionBy;
   private final SortPattern sortBy;
+  private final Collation collation;
   private final List<FieldPath> paths = new ArrayList<>();
   private final List<WindowFunction> functions = new ArrayList<>();
 
@@ -43,8 +45,11 @@ final class SetWindowFields implements Stage {
     this.description =
         new DocWriter().put("partitionBy", key).put("sortBy", order).put("output", output).build();
     this.partitionBy = ExpressionParser.parse(key, context);
+    this.collation = context.collation();
     this.sortBy =
-        order.isMissing() || order.doc().isEmpty() ? null : SortPattern.parse(order.doc());
+        order.isMissing() || order.doc().isEmpty()
+            ? null
+            : SortPattern.parse(order.doc(), collation);
     Dependencies written = new Dependencies();
     FieldCursor field = output.doc().fields();
     while (field.next()) {
@@ -117,7 +122,8 @@ final class SetWindowFields implements Stage {
     Doc pattern = writer.build();
     return pattern.isEmpty()
         ? List.of(stage)
-        : List.of(new Sort(SortPattern.parse(pattern), 0), stage);
+        : List.of(
+            new Sort(SortPattern.parse(pattern, context.expressions().collation()), 0), stage);
   }
 
   @Override
@@ -126,6 +132,7 @@ final class SetWindowFields implements Stage {
         new WindowScan(
             input,
             partitionBy,
+            collation,
             functions,
             new WindowScan.Resources(context.memoryBytes(), context.spill(), context.operation()));
     return new Rows() {

@@ -30,7 +30,7 @@ final class Sort implements Stage {
       throw new TapdbException(
           QueryErrorCode.SORT_NOT_OBJECT, "the $sort key specification must be an object");
     }
-    return new Sort(SortPattern.parse(specification.doc()), 0);
+    return new Sort(SortPattern.parse(specification.doc(), context.expressions().collation()), 0);
   }
 
   SortPattern pattern() {

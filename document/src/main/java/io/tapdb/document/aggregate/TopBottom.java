@@ -77,7 +77,7 @@ final class TopBottom implements Accumulator {
     }
     return new TopBottom(
         kind,
-        SortPattern.parse(sortBy.doc()),
+        SortPattern.parse(sortBy.doc(), context.collation()),
         ExpressionParser.parse(arguments.get("output"), context),
         kind.single ? 1 : AccumulatorNArguments.count(kind.operator, arguments.get("n"), context));
   }

@@ -20,6 +20,15 @@ public final class BsonOrder {
   }
 
   public static int compare(Value a, Value b) {
+    return compare(a, b, null);
+  }
+
+  /**
+   * Compares two values with another order of strings.
+   *
+   * @param strings compares two strings or symbols; null to compare their bytes
+   */
+  public static int compare(Value a, Value b, Comparator<Value> strings) {
     byte type = a.type();
     if (type != b.type()) {
       int ranks = Integer.compare(BsonTypes.rank(type), BsonTypes.rank(b.type()));
@@ -30,9 +39,11 @@ public final class BsonOrder {
     return switch (type) {
       case BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128 ->
           Numbers.compare(a, b);
-      case BsonTypes.STRING, BsonTypes.SYMBOL, BsonTypes.CODE -> compareText(a, b);
-      case BsonTypes.DOCUMENT -> compare(a.doc(), b.doc(), true);
-      case BsonTypes.ARRAY -> compare(a.doc(), b.doc(), false);
+      case BsonTypes.STRING, BsonTypes.SYMBOL ->
+          strings == null ? compareText(a, b) : strings.compare(a, b);
+      case BsonTypes.CODE -> compareText(a, b);
+      case BsonTypes.DOCUMENT -> compare(a.doc(), b.doc(), true, strings);
+      case BsonTypes.ARRAY -> compare(a.doc(), b.doc(), false, strings);
       case BsonTypes.BINARY -> compareBinary(a, b);
       case BsonTypes.OBJECT_ID -> compareBytes(a, b);
       case BsonTypes.BOOLEAN -> Boolean.compare(a.bool(), b.bool());
@@ -47,11 +58,11 @@ public final class BsonOrder {
 
   /** Compares two documents field by field; a document that is a prefix of the other is less. */
   public static int compare(Doc a, Doc b) {
-    return compare(a, b, true);
+    return compare(a, b, true, null);
   }
 
   /** Names of array elements are ignored, whatever a client wrote there. */
-  private static int compare(Doc a, Doc b, boolean named) {
+  private static int compare(Doc a, Doc b, boolean named, Comparator<Value> strings) {
     FieldCursor left = a.fields();
     FieldCursor right = b.fields();
     while (true) {
@@ -68,7 +79,7 @@ public final class BsonOrder {
       if (names != 0) {
         return names;
       }
-      int values = compare(left.value(), right.value());
+      int values = compare(left.value(), right.value(), strings);
       if (values != 0) {
         return values;
       }

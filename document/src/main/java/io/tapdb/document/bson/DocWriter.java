@@ -180,6 +180,15 @@ public final class DocWriter {
     return this;
   }
 
+  /** Writes a field with the name of the field at the cursor and another value. */
+  public DocWriter put(FieldCursor name, Value value) {
+    reserve(1);
+    bytes[size++] = value.type();
+    raw(name.bytes(), name.nameStart(), name.nameLength() + 1);
+    raw(value.bytes(), value.offset(), value.length());
+    return this;
+  }
+
   public DocWriter putNull(String name) {
     element(BsonTypes.NULL, name);
     return this;

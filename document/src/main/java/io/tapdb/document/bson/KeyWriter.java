@@ -53,6 +53,12 @@ public final class KeyWriter {
     return this;
   }
 
+  /** Marks the key as one whose values cannot be read back, such as hashes or collation keys. */
+  public KeyWriter unreadable() {
+    typesLost = true;
+    return this;
+  }
+
   /** Ends the values of a stored key. */
   public KeyWriter end() {
     byteOut(KeyBytes.KEY_END);

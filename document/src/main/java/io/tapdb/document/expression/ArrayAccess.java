@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 
 /** Operators that read arrays: elements by position, positions by element, size and slices. */
 final class ArrayAccess {
@@ -18,8 +19,8 @@ final class ArrayAccess {
     registry.fixed("$arrayElemAt", 2, ArrayAccess::elementAt);
     registry.unary("$first", array -> end("$first", array, 0));
     registry.unary("$last", array -> end("$last", array, -1));
-    registry.fixed("$in", 2, ArrayAccess::isIn);
-    registry.ranged("$indexOfArray", 2, 4, ArrayAccess::indexOf);
+    registry.fixed("$in", 2, ComparingFunction.of(ArrayAccess::isIn));
+    registry.ranged("$indexOfArray", 2, 4, ComparingFunction.of(ArrayAccess::indexOf));
     registry.ranged("$slice", 2, 3, (operands, variables) -> slice(operands));
   }
 
@@ -78,26 +79,28 @@ final class ArrayAccess {
     return Value.MISSING;
   }
 
-  private static Value isIn(Value[] operands, Variables variables) {
+  private static Value isIn(Value[] operands, Variables variables, Collation collation) {
     require(operands[1], QueryErrorCode.IN_NON_ARRAY, "$in's second argument");
-    return Value.of(indexOf(operands[1], operands[0], 0, Integer.MAX_VALUE, variables) >= 0);
+    return Value.of(
+        indexOf(operands[1], operands[0], 0, Integer.MAX_VALUE, variables, collation) >= 0);
   }
 
-  private static Value indexOf(Value[] operands, Variables variables) {
+  private static Value indexOf(Value[] operands, Variables variables, Collation collation) {
     if (operands[0].isNullish()) {
       return Value.NULL;
     }
     require(operands[0], QueryErrorCode.INDEX_OF_IN_NON_ARRAY, "$indexOfArray's first argument");
     int from = Substrings.bound("$indexOfArray", operands, 2, 0);
     int to = Substrings.bound("$indexOfArray", operands, 3, Integer.MAX_VALUE);
-    return Value.of(indexOf(operands[0], operands[1], from, to, variables));
+    return Value.of(indexOf(operands[0], operands[1], from, to, variables, collation));
   }
 
-  private static int indexOf(Value array, Value wanted, int from, int to, Variables variables) {
+  private static int indexOf(
+      Value array, Value wanted, int from, int to, Variables variables, Collation collation) {
     FieldCursor element = array.doc().fields();
     for (int i = 0; i < to && element.next(); i++) {
       variables.countStep();
-      if (i >= from && Comparisons.compare(element.value(), wanted) == 0) {
+      if (i >= from && Comparisons.compare(element.value(), wanted, collation) == 0) {
         return i;
       }
     }

@@ -3,10 +3,10 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -16,30 +16,31 @@ final class ArrayExtremes {
   private ArrayExtremes() {}
 
   static void register(OperatorRegistry registry) {
-    few(registry, "$firstN", (array, n) -> ArrayAccess.slice(array, 0, n));
+    few(registry, "$firstN", (array, n, collation) -> ArrayAccess.slice(array, 0, n));
     few(
         registry,
         "$lastN",
-        (array, n) -> {
+        (array, n, collation) -> {
           int size = array.doc().size();
           return ArrayAccess.slice(array, Math.max(0, size - n), size);
         });
-    few(registry, "$minN", (array, n) -> extremes(array, n, BsonOrder.COMPARATOR));
-    few(registry, "$maxN", (array, n) -> extremes(array, n, BsonOrder.COMPARATOR.reversed()));
+    few(registry, "$minN", ArrayExtremes::extremes);
+    few(registry, "$maxN", (array, n, collation) -> extremes(array, n, collation.reversed()));
   }
 
   private interface Few {
-    Value of(Value array, long count);
+    Value of(Value array, long count, Collation collation);
   }
 
   private static void few(OperatorRegistry registry, String name, Few few) {
     registry.named(
         NamedArguments.of(name).required("input").required("n"),
-        (operands, variables) -> {
-          long count = count(operands[1], name);
-          ArrayAccess.require(operands[0], QueryErrorCode.FEW_OF_NON_ARRAY, "Input of " + name);
-          return few.of(operands[0], count);
-        });
+        ComparingFunction.of(
+            (operands, variables, collation) -> {
+              long count = count(operands[1], name);
+              ArrayAccess.require(operands[0], QueryErrorCode.FEW_OF_NON_ARRAY, "Input of " + name);
+              return few.of(operands[0], count, collation);
+            }));
   }
 
   /** The value of {@code n}: a whole number greater than zero. */

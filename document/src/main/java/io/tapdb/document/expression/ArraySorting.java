@@ -4,10 +4,10 @@ package io.tapdb.document.expression;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.sort.SortPattern;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,13 +30,14 @@ final class ArraySorting {
   private static Expression parse(Value argument, ExpressionParser parser) {
     Value[] arguments = ARGUMENTS.values(argument);
     Value sortBy = arguments[1];
+    Collation collation = parser.context().collation();
     ValueFunction sort;
     if (sortBy.isDocument()) {
-      SortPattern pattern = SortPattern.parse(sortBy.doc());
+      SortPattern pattern = SortPattern.parse(sortBy.doc(), collation);
       sort = (operands, variables) -> byFields(operands[0], pattern, variables);
     } else {
-      boolean descending = isDescending(sortBy);
-      sort = (operands, variables) -> byElements(operands[0], descending);
+      Comparator<Value> order = isDescending(sortBy) ? collation.reversed() : collation;
+      sort = (operands, variables) -> byElements(operands[0], order, variables);
     }
     return Call.of(sort, new Expression[] {parser.operand(arguments[0])}, parser.context());
   }
@@ -52,12 +53,16 @@ final class ArraySorting {
     return Numbers.toLong(direction) < 0;
   }
 
-  private static Value byElements(Value array, boolean descending) {
+  private static Value byElements(Value array, Comparator<Value> order, Variables variables) {
     if (array.isNullish()) {
       return Value.NULL;
     }
     List<Value> elements = elements(array);
-    elements.sort(descending ? BsonOrder.COMPARATOR.reversed() : BsonOrder.COMPARATOR);
+    elements.sort(
+        (a, b) -> {
+          variables.countStep();
+          return order.compare(a, b);
+        });
     return ArrayBuilding.arrayOf(elements);
   }
 

@@ -21,7 +21,7 @@ final class Call implements Expression {
    * @param operands null for a named argument that was omitted
    */
   static Expression of(ValueFunction function, Expression[] operands, ParseContext context) {
-    return folded(new Call(function, operands), operands, context);
+    return folded(new Call(function.with(context.collation()), operands), operands, context);
   }
 
   /**

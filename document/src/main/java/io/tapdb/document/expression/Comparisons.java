@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.function.IntPredicate;
 
 /**
@@ -14,7 +14,12 @@ final class Comparisons {
   private Comparisons() {}
 
   static void register(OperatorRegistry registry) {
-    registry.binary("$cmp", (a, b) -> Value.of(Integer.signum(compare(a, b))));
+    registry.fixed(
+        "$cmp",
+        2,
+        ComparingFunction.of(
+            (operands, variables, collation) ->
+                Value.of(Integer.signum(compare(operands[0], operands[1], collation)))));
     comparison(registry, "$eq", order -> order == 0);
     comparison(registry, "$ne", order -> order != 0);
     comparison(registry, "$gt", order -> order > 0);
@@ -24,14 +29,19 @@ final class Comparisons {
   }
 
   private static void comparison(OperatorRegistry registry, String name, IntPredicate holds) {
-    registry.binary(name, (a, b) -> Value.of(holds.test(compare(a, b))));
+    registry.fixed(
+        name,
+        2,
+        ComparingFunction.of(
+            (operands, variables, collation) ->
+                Value.of(holds.test(compare(operands[0], operands[1], collation)))));
   }
 
-  static int compare(Value a, Value b) {
+  static int compare(Value a, Value b, Collation collation) {
     if (a.isMissing() || b.isMissing()) {
       return Integer.compare(rank(a), rank(b));
     }
-    return BsonOrder.compare(a, b);
+    return collation.compare(a, b);
   }
 
   private static int rank(Value value) {

@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -19,19 +20,31 @@ import java.util.random.RandomGenerator;
  * @param nowMillis the value of {@code $$NOW}, in milliseconds since the epoch
  * @param random the source of {@code $rand} and {@code $sample}
  * @param variables the values of the command's variables
+ * @param collation how strings are compared
  */
 public record ParseContext(
-    Operation operation, long nowMillis, RandomGenerator random, Map<String, Value> variables) {
+    Operation operation,
+    long nowMillis,
+    RandomGenerator random,
+    Map<String, Value> variables,
+    Collation collation) {
 
   public ParseContext(Operation operation, long nowMillis, RandomGenerator random) {
-    this(operation, nowMillis, random, Map.of());
+    this(operation, nowMillis, random, Map.of(), Collation.SIMPLE);
+  }
+
+  /** The same context with another collation. */
+  public ParseContext withCollation(Collation other) {
+    return other.equals(collation)
+        ? this
+        : new ParseContext(operation, nowMillis, random, variables, other);
   }
 
   /** The same context with one more variable. */
   public ParseContext with(String name, Value value) {
     Map<String, Value> more = new LinkedHashMap<>(variables);
     more.put(name, value);
-    return new ParseContext(operation, nowMillis, random, more);
+    return new ParseContext(operation, nowMillis, random, more, collation);
   }
 
   /**

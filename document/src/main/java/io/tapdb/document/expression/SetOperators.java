@@ -4,9 +4,9 @@ package io.tapdb.document.expression;
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,11 +19,11 @@ final class SetOperators {
   private SetOperators() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$setUnion", SetOperators::union);
-    registry.variadic("$setIntersection", SetOperators::intersection);
-    registry.fixed("$setDifference", 2, SetOperators::difference);
-    registry.variadic("$setEquals", SetOperators::areEqual);
-    registry.fixed("$setIsSubset", 2, SetOperators::isSubset);
+    registry.variadic("$setUnion", ComparingFunction.of(SetOperators::union));
+    registry.variadic("$setIntersection", ComparingFunction.of(SetOperators::intersection));
+    registry.fixed("$setDifference", 2, ComparingFunction.of(SetOperators::difference));
+    registry.variadic("$setEquals", ComparingFunction.of(SetOperators::areEqual));
+    registry.fixed("$setIsSubset", 2, ComparingFunction.of(SetOperators::isSubset));
     registry.unary(
         "$anyElementTrue", array -> any(array, true, QueryErrorCode.ANY_ELEMENT_OF_NON_ARRAY));
     registry.unary(
@@ -32,9 +32,9 @@ final class SetOperators {
   }
 
   private static Set<Value> setOf(
-      Value array, AnyErrorCode notArray, String what, Variables variables) {
+      Value array, AnyErrorCode notArray, String what, Variables variables, Collation collation) {
     ArrayAccess.require(array, notArray, what);
-    Set<Value> set = new TreeSet<>(BsonOrder.COMPARATOR);
+    Set<Value> set = new TreeSet<>(collation);
     FieldCursor element = array.doc().fields();
     while (element.next()) {
       variables.countStep();
@@ -43,8 +43,8 @@ final class SetOperators {
     return set;
   }
 
-  private static Value union(Value[] operands, Variables variables) {
-    Set<Value> union = new TreeSet<>(BsonOrder.COMPARATOR);
+  private static Value union(Value[] operands, Variables variables, Collation collation) {
+    Set<Value> union = new TreeSet<>(collation);
     for (Value operand : operands) {
       if (operand.isNullish()) {
         return Value.NULL;
@@ -54,12 +54,13 @@ final class SetOperators {
               operand,
               QueryErrorCode.SET_UNION_OF_NON_ARRAY,
               "All operands of $setUnion",
-              variables));
+              variables,
+              collation));
     }
     return ArrayBuilding.arrayOf(union);
   }
 
-  private static Value intersection(Value[] operands, Variables variables) {
+  private static Value intersection(Value[] operands, Variables variables, Collation collation) {
     Set<Value> shared = null;
     for (Value operand : operands) {
       if (operand.isNullish()) {
@@ -70,7 +71,8 @@ final class SetOperators {
               operand,
               QueryErrorCode.SET_INTERSECTION_OF_NON_ARRAY,
               "All operands of $setIntersection",
-              variables);
+              variables,
+              collation);
       if (shared == null) {
         shared = set;
       } else {
@@ -80,7 +82,7 @@ final class SetOperators {
     return ArrayBuilding.arrayOf(shared == null ? List.of() : shared);
   }
 
-  private static Value difference(Value[] operands, Variables variables) {
+  private static Value difference(Value[] operands, Variables variables, Collation collation) {
     if (operands[0].isNullish() || operands[1].isNullish()) {
       return Value.NULL;
     }
@@ -91,7 +93,8 @@ final class SetOperators {
             operands[1],
             QueryErrorCode.SET_DIFFERENCE_BY_NON_ARRAY,
             "$setDifference's second operand",
-            variables);
+            variables,
+            collation);
     List<Value> rest = new ArrayList<>();
     for (Value element : ArrayBuilding.elements(operands[0])) {
       if (seen.add(element)) {
@@ -101,7 +104,7 @@ final class SetOperators {
     return ArrayBuilding.arrayOf(rest);
   }
 
-  private static Value areEqual(Value[] operands, Variables variables) {
+  private static Value areEqual(Value[] operands, Variables variables, Collation collation) {
     if (operands.length < 2) {
       throw new TapdbException(
           QueryErrorCode.SET_EQUALS_OPERANDS,
@@ -114,7 +117,8 @@ final class SetOperators {
               operand,
               QueryErrorCode.SET_EQUALS_OF_NON_ARRAY,
               "All operands of $setEquals",
-              variables);
+              variables,
+              collation);
       if (first == null) {
         first = set;
       } else if (first.size() != set.size() || !first.containsAll(set)) {
@@ -124,19 +128,21 @@ final class SetOperators {
     return Value.TRUE;
   }
 
-  private static Value isSubset(Value[] operands, Variables variables) {
+  private static Value isSubset(Value[] operands, Variables variables, Collation collation) {
     Set<Value> part =
         setOf(
             operands[0],
             QueryErrorCode.SET_IS_SUBSET_OF_NON_ARRAY,
             "$setIsSubset's first operand",
-            variables);
+            variables,
+            collation);
     Set<Value> whole =
         setOf(
             operands[1],
             QueryErrorCode.SET_IS_SUBSET_IN_NON_ARRAY,
             "$setIsSubset's second operand",
-            variables);
+            variables,
+            collation);
     return Value.of(whole.containsAll(part));
   }
 

@@ -4,6 +4,7 @@ package io.tapdb.document.expression;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,8 +18,8 @@ final class Statistics {
   static void register(OperatorRegistry registry) {
     registry.variadic("$sum", (operands, variables) -> sum(spread(operands, variables)));
     registry.variadic("$avg", (operands, variables) -> average(spread(operands, variables)));
-    registry.variadic("$min", (operands, variables) -> extreme(spread(operands, variables), -1));
-    registry.variadic("$max", (operands, variables) -> extreme(spread(operands, variables), 1));
+    registry.variadic("$min", extreme(-1));
+    registry.variadic("$max", extreme(1));
     registry.variadic(
         "$stdDevPop", (operands, variables) -> deviation(spread(operands, variables), false));
     registry.variadic(
@@ -60,11 +61,16 @@ final class Statistics {
     return count == 0 ? Value.NULL : sum.average(count);
   }
 
-  private static Value extreme(List<Value> values, int direction) {
+  private static ComparingFunction extreme(int direction) {
+    return (operands, variables, collation) ->
+        extreme(spread(operands, variables), direction, collation);
+  }
+
+  private static Value extreme(List<Value> values, int direction, Collation collation) {
     Value best = Value.NULL;
     for (Value value : values) {
       if (!value.isNullish()
-          && (best == Value.NULL || Comparisons.compare(value, best) * direction > 0)) {
+          && (best == Value.NULL || Comparisons.compare(value, best, collation) * direction > 0)) {
         best = value;
       }
     }

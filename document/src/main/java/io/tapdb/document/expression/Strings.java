@@ -5,6 +5,7 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 
 /** Operators on whole strings: concatenation, splitting, length and case. */
 final class Strings {
@@ -73,7 +74,7 @@ final class Strings {
   private static Value compareIgnoringCase(Value a, Value b) {
     Value left = cased(StringOperands.of(a), 'a', 'z', 'A' - 'a');
     Value right = cased(StringOperands.of(b), 'a', 'z', 'A' - 'a');
-    return Value.of(Integer.signum(Comparisons.compare(left, right)));
+    return Value.of(Integer.signum(Comparisons.compare(left, right, Collation.SIMPLE)));
   }
 
   private static Value split(Value[] operands, Variables variables) {

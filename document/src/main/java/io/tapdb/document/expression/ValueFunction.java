@@ -2,6 +2,7 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 
 /** An operator that is a function of the values of all its operands, as most are. */
 interface ValueFunction {
@@ -13,4 +14,9 @@ interface ValueFunction {
    * @param variables for loops that must be interruptible
    */
   Value apply(Value[] operands, Variables variables);
+
+  /** The function in a query with this collation. */
+  default ValueFunction with(Collation collation) {
+    return this;
+  }
 }

@@ -33,7 +33,9 @@ final class ArrayArguments {
       }
     }
     // an empty $all matches nothing
-    return tests.isEmpty() ? new InList(argument, List.of(), List.of()) : new AllOfMatcher(tests);
+    return tests.isEmpty()
+        ? new InList(argument, List.of(), List.of(), parser.collation())
+        : new AllOfMatcher(tests);
   }
 
   private static ValueMatcher oneOfAll(Value value, FilterParser parser) {
@@ -43,7 +45,7 @@ final class ArrayArguments {
     if (value.isDocument() && LeafOperators.BY_NAME.containsKey(firstName(value.doc()))) {
       throw LeafOperators.bad("no $ expressions in $all");
     }
-    return LeafOperators.equality(value);
+    return LeafOperators.equality(value, parser);
   }
 
   private static String firstName(Doc document) {

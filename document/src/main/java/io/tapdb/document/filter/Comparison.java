@@ -5,6 +5,7 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 
 /**
  * {@code $lt $lte $gt $gte}: compares with values of the operand's type. Only MinKey and MaxKey are
@@ -38,7 +39,14 @@ final class Comparison implements ValueMatcher {
   private final int rank;
   private final boolean nan;
 
-  Comparison(Side side, Value operand) {
+  private final Collation collation;
+
+  /** The comparable form of the operand. */
+  private final Value bound;
+
+  Comparison(Side side, Value operand, Collation collation) {
+    this.collation = collation.forOperand(operand);
+    this.bound = collation.comparable(operand);
     this.side = side;
     this.operand = operand;
     this.rank = BsonTypes.rank(operand.type());
@@ -56,7 +64,7 @@ final class Comparison implements ValueMatcher {
     if (nan || Numbers.isNaN(value)) {
       return side.inclusive && nan && Numbers.isNaN(value);
     }
-    int order = BsonOrder.compare(value, operand);
+    int order = BsonOrder.compare(collation.comparable(value), bound);
     return order == 0 ? side.inclusive : (order < 0) == side.below;
   }
 
@@ -84,12 +92,13 @@ final class Comparison implements ValueMatcher {
 
   private Intervals withinBracket() {
     Interval bracket = TypeBracket.of(operand.type());
+
     if (!side.below) {
       return Intervals.exactly(
-          new Interval(operand, side.inclusive, bracket.high(), bracket.highInclusive()));
+          new Interval(bound, side.inclusive, bracket.high(), bracket.highInclusive()));
     }
     Value low = operand.isNumber() ? TypeBracket.LEAST_NUMBER : bracket.low();
-    return Intervals.exactly(new Interval(low, true, operand, side.inclusive));
+    return Intervals.exactly(new Interval(low, true, bound, side.inclusive));
   }
 
   @Override

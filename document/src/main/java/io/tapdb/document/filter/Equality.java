@@ -4,13 +4,19 @@ package io.tapdb.document.filter;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 
 /** {@code $eq}: matches equal values; null also matches undefined and missing ones. */
 final class Equality implements ValueMatcher {
   private final Value wanted;
   private final boolean nullish;
 
-  Equality(Value wanted) {
+  private final Collation collation;
+  private final Value comparable;
+
+  Equality(Value wanted, Collation collation) {
+    this.collation = collation.forOperand(wanted);
+    this.comparable = collation.comparable(wanted);
     this.wanted = wanted;
     this.nullish = wanted.isNullish();
   }
@@ -20,12 +26,12 @@ final class Equality implements ValueMatcher {
     if (nullish || value.isMissing()) {
       return nullish && value.isNullish();
     }
-    return BsonOrder.equal(value, wanted);
+    return BsonOrder.equal(collation.comparable(value), comparable);
   }
 
   @Override
   public Intervals intervals() {
-    return intervals(wanted);
+    return intervals(comparable);
   }
 
   /**

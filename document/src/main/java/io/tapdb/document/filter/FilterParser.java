@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,10 @@ final class FilterParser {
 
   ParseContext context() {
     return context;
+  }
+
+  Collation collation() {
+    return context.collation();
   }
 
   /** The random numbers of one operator for each document; see {@link Filters#parseForStored}. */
@@ -99,7 +104,7 @@ final class FilterParser {
     if (value.type() == BsonTypes.REGEX) {
       return new PathFilter(path, RegexArguments.literal(value, this), false);
     }
-    return new PathFilter(path, LeafOperators.equality(value), false);
+    return new PathFilter(path, LeafOperators.equality(value, this), false);
   }
 
   /** Applies tests to a path; each of them may match a different element of an array. */

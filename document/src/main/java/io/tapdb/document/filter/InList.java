@@ -3,6 +3,7 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,15 +11,21 @@ import java.util.List;
 /** {@code $in}: matches any of several values, or strings that match any of several patterns. */
 final class InList implements ValueMatcher {
   private final Value argument;
+  private final Collation collation;
+
+  /** The comparable forms of the values. */
   private final Value[] sorted;
+
   private final RegexMatcher[] patterns;
   private final boolean nullish;
 
-  InList(Value argument, List<Value> values, List<RegexMatcher> patterns) {
+  InList(Value argument, List<Value> values, List<RegexMatcher> patterns, Collation collation) {
+    this.collation = collation.forOperand(argument);
     this.argument = argument;
     this.sorted =
         values.stream()
             .filter(value -> !value.isNullish())
+            .map(collation::comparable)
             .sorted(BsonOrder.COMPARATOR)
             .toArray(Value[]::new);
     this.patterns = patterns.toArray(new RegexMatcher[0]);
@@ -30,7 +37,7 @@ final class InList implements ValueMatcher {
     if (value.isNullish()) {
       return nullish;
     }
-    if (Arrays.binarySearch(sorted, value, BsonOrder.COMPARATOR) >= 0) {
+    if (Arrays.binarySearch(sorted, collation.comparable(value), BsonOrder.COMPARATOR) >= 0) {
       return true;
     }
     for (RegexMatcher pattern : patterns) {

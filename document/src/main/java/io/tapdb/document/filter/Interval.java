@@ -3,6 +3,7 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 
 /** A range of values in ascending index order. */
 public record Interval(Value low, boolean lowInclusive, Value high, boolean highInclusive) {
@@ -20,6 +21,16 @@ public record Interval(Value low, boolean lowInclusive, Value high, boolean high
   /** Whether the range is a single value. */
   public boolean isPoint() {
     return lowInclusive && highInclusive && BsonOrder.equal(low, high);
+  }
+
+  /** Whether an end lies among strings, where its place depends on the collation. */
+  boolean dependsOnCollation() {
+    return (Collation.hasString(low) && !(lowInclusive && isLeastString(low)))
+        || (Collation.hasString(high) && !(!highInclusive && isLeastString(high)));
+  }
+
+  private static boolean isLeastString(Value value) {
+    return value.isString() && value.length() == 5;
   }
 
   boolean isEmpty() {

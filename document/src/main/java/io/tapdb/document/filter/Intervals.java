@@ -3,12 +3,14 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The index bounds of a condition on one path: every matching document has at least one index key
- * in these intervals. Immutable.
+ * in these intervals. Their ends are {@linkplain Collation#comparable comparable} values of the
+ * filter's collation. Immutable.
  */
 public final class Intervals {
   static final Intervals NONE = new Intervals(List.of(), true);
@@ -60,6 +62,11 @@ public final class Intervals {
    */
   public boolean isExact() {
     return exact;
+  }
+
+  /** Whether the bounds hold only for an index with the collation of the filter. */
+  public boolean dependsOnCollation() {
+    return list.stream().anyMatch(Interval::dependsOnCollation);
   }
 
   public boolean contains(Value value) {

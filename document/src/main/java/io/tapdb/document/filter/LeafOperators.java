@@ -36,10 +36,11 @@ final class LeafOperators {
 
   private static Map<String, Parser> all() {
     Map<String, Parser> operators = new HashMap<>();
-    operators.put("$eq", (argument, siblings, parser) -> equality(argument));
-    operators.put("$ne", (argument, siblings, parser) -> inequality(argument));
+    operators.put("$eq", (argument, siblings, parser) -> equality(argument, parser));
+    operators.put("$ne", (argument, siblings, parser) -> inequality(argument, parser));
     for (Comparison.Side side : Comparison.Side.values()) {
-      operators.put(side.operator(), (argument, siblings, parser) -> comparison(side, argument));
+      operators.put(
+          side.operator(), (argument, siblings, parser) -> comparison(side, argument, parser));
     }
     operators.put("$in", (argument, siblings, parser) -> list("$in", argument, parser));
     operators.put(
@@ -73,9 +74,9 @@ final class LeafOperators {
         name.equals("$where") ? "$where cannot be applied to a field" : name + " is not supported");
   }
 
-  static ValueMatcher equality(Value argument) {
+  static ValueMatcher equality(Value argument, FilterParser parser) {
     requireDefined(argument);
-    return new Equality(argument);
+    return new Equality(argument, parser.collation());
   }
 
   private static void requireDefined(Value argument) {
@@ -84,19 +85,20 @@ final class LeafOperators {
     }
   }
 
-  private static ValueMatcher inequality(Value argument) {
+  private static ValueMatcher inequality(Value argument, FilterParser parser) {
     if (argument.type() == BsonTypes.REGEX) {
       throw bad("Can't have regex as arg to $ne.");
     }
-    return new NotMatcher(equality(argument));
+    return new NotMatcher(equality(argument, parser));
   }
 
-  private static ValueMatcher comparison(Comparison.Side side, Value argument) {
+  private static ValueMatcher comparison(
+      Comparison.Side side, Value argument, FilterParser parser) {
     if (argument.type() == BsonTypes.REGEX) {
       throw bad("Can't have RegEx as arg to " + side.operator() + ".");
     }
     requireDefined(argument);
-    return new Comparison(side, argument);
+    return new Comparison(side, argument, parser.collation());
   }
 
   private static ValueMatcher list(String name, Value argument, FilterParser parser) {
@@ -119,8 +121,8 @@ final class LeafOperators {
       }
     }
     return values.size() == 1 && patterns.isEmpty()
-        ? new Equality(values.getFirst())
-        : new InList(argument, values, patterns);
+        ? new Equality(values.getFirst(), parser.collation())
+        : new InList(argument, values, patterns, parser.collation());
   }
 
   private static ValueMatcher not(Value argument, FilterParser parser) {

@@ -15,7 +15,8 @@ final class RegexArguments {
   /** The test for a value of type regular expression. */
   static RegexMatcher literal(Value regex, FilterParser parser) {
     return new RegexMatcher(
-        RegexProgram.of(regex.regexPattern(), regex.regexOptions(), parser.context().operation()));
+        RegexProgram.of(regex.regexPattern(), regex.regexOptions(), parser.context().operation()),
+        parser.collation());
   }
 
   static ValueMatcher regex(Value argument, Doc siblings, FilterParser parser) {
@@ -26,7 +27,8 @@ final class RegexArguments {
     String letters = options.isMissing() ? "" : options.string();
     if (argument.isString()) {
       return new RegexMatcher(
-          RegexProgram.of(argument.string(), letters, parser.context().operation()));
+          RegexProgram.of(argument.string(), letters, parser.context().operation()),
+          parser.collation());
     }
     if (argument.type() != BsonTypes.REGEX) {
       throw LeafOperators.bad("$regex has to be a string");
@@ -38,7 +40,8 @@ final class RegexArguments {
     }
     return new RegexMatcher(
         RegexProgram.of(
-            argument.regexPattern(), own.isEmpty() ? letters : own, parser.context().operation()));
+            argument.regexPattern(), own.isEmpty() ? letters : own, parser.context().operation()),
+        parser.collation());
   }
 
   /** Returns no test: {@code $regex} reads the options. */

@@ -3,6 +3,7 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.regex.RegexProgram;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,7 +15,11 @@ final class RegexMatcher implements ValueMatcher {
   private final RegexProgram program;
   private final Value same;
 
-  RegexMatcher(RegexProgram program) {
+  /** Whether strings with a common prefix are neighbours, which a collation does not promise. */
+  private final boolean byteOrder;
+
+  RegexMatcher(RegexProgram program, Collation collation) {
+    this.byteOrder = collation.isSimple();
     this.program = program;
     this.same = regexValue(program.pattern(), program.options());
   }
@@ -35,9 +40,9 @@ final class RegexMatcher implements ValueMatcher {
 
   @Override
   public Intervals intervals() {
-    String prefix = program.literalPrefix();
+    String prefix = byteOrder ? program.literalPrefix() : "";
     Interval texts = prefix.isEmpty() ? TypeBracket.of(BsonTypes.STRING) : startingWith(prefix);
-    return Intervals.of(List.of(texts, Interval.point(same)), program.isPrefixOnly());
+    return Intervals.of(List.of(texts, Interval.point(same)), byteOrder && program.isPrefixOnly());
   }
 
   /** The strings that start with the prefix. */

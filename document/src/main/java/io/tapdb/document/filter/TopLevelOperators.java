@@ -41,7 +41,7 @@ final class TopLevelOperators {
       operators.put(name, (argument, parser) -> refuse(name));
     }
     for (String name : new String[] {"$ref", "$id", "$db"}) {
-      operators.put(name, (argument, parser) -> reference(name, argument));
+      operators.put(name, (argument, parser) -> reference(name, argument, parser));
     }
     return Map.copyOf(operators);
   }
@@ -88,7 +88,7 @@ final class TopLevelOperators {
   }
 
   /** A field of a DBRef, whose name starts with a dollar sign. */
-  private static Filter reference(String name, Value argument) {
-    return new PathFilter(FieldPath.of(name), LeafOperators.equality(argument), false);
+  private static Filter reference(String name, Value argument, FilterParser parser) {
+    return new PathFilter(FieldPath.of(name), LeafOperators.equality(argument, parser), false);
   }
 }

@@ -11,6 +11,7 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -26,10 +27,17 @@ public final class SortPattern {
 
   private final List<Part> parts;
   private final KeyTuples tuples;
+  private final Collation collation;
 
-  private SortPattern(List<Part> parts) {
+  private SortPattern(List<Part> parts, Collation collation) {
+    this.collation = collation;
     this.parts = List.copyOf(parts);
     this.tuples = new KeyTuples(parts.stream().map(Part::path).toList(), ErrorCode.BAD_VALUE);
+  }
+
+  /** Parses a pattern that compares strings by their bytes. */
+  public static SortPattern parse(Doc pattern) {
+    return parse(pattern, Collation.SIMPLE);
   }
 
   /**
@@ -37,7 +45,7 @@ public final class SortPattern {
    *
    * @param pattern at least one field
    */
-  public static SortPattern parse(Doc pattern) {
+  public static SortPattern parse(Doc pattern, Collation collation) {
     List<Part> parts = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     FieldCursor field = pattern.fields();
@@ -58,7 +66,7 @@ public final class SortPattern {
           QueryErrorCode.SORT_TOO_MANY_FIELDS,
           "too many compound keys: at most 32 are allowed in a sort");
     }
-    return new SortPattern(parts);
+    return new SortPattern(parts, collation);
   }
 
   private static FieldPath path(String name) {
@@ -109,6 +117,10 @@ public final class SortPattern {
     return Numbers.toLong(direction) < 0;
   }
 
+  public Collation collation() {
+    return collation;
+  }
+
   public List<Part> parts() {
     return parts;
   }
@@ -131,7 +143,7 @@ public final class SortPattern {
     public void tuple(Value[] values) {
       writer.reset();
       for (int i = 0; i < values.length; i++) {
-        writer.add(values[i], parts.get(i).descending());
+        collation.write(writer, values[i], parts.get(i).descending());
       }
       byte[] candidate = writer.end().toByteArray();
       if (key == null || Arrays.compareUnsigned(candidate, key) < 0) {

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.window;
 
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** {@code $min} and {@code $max} of a window that slides. */
 final class SlidingExtreme extends ValueWindow {
   private final int direction;
+  private final Collation collation;
 
   /** The values of the window that no later one beats, so the first is the result. */
   private final Deque<Value> candidates = new ArrayDeque<>();
@@ -21,6 +22,7 @@ final class SlidingExtreme extends ValueWindow {
   SlidingExtreme(Input input, int direction) {
     super(input);
     this.direction = direction;
+    this.collation = input.collation();
   }
 
   @Override
@@ -29,7 +31,7 @@ final class SlidingExtreme extends ValueWindow {
       return;
     }
     while (!candidates.isEmpty()
-        && BsonOrder.compare(value, candidates.getLast()) * direction > 0) {
+        && collation.compare(value, candidates.getLast()) * direction > 0) {
       partition.hold(-bytes(candidates.removeLast()));
     }
     partition.hold(bytes(value));
@@ -38,7 +40,7 @@ final class SlidingExtreme extends ValueWindow {
 
   @Override
   void remove(Value value) {
-    if (!value.isNullish() && BsonOrder.equal(value, result())) {
+    if (!value.isNullish() && collation.equal(value, result())) {
       partition.hold(-bytes(candidates.removeFirst()));
     }
   }

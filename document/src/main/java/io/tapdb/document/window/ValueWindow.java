@@ -3,6 +3,7 @@ package io.tapdb.document.window;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Expression;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,7 +20,12 @@ abstract class ValueWindow extends Frame {
    *
    * @param random whether the expression may give another value each time
    */
-  record Input(Partition partition, Bounds bounds, Expression expression, boolean random) {}
+  record Input(
+      Partition partition,
+      Bounds bounds,
+      Expression expression,
+      boolean random,
+      Collation collation) {}
 
   private final Expression expression;
 

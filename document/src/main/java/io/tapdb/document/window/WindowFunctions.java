@@ -110,7 +110,9 @@ public final class WindowFunctions {
     Expression expression = ExpressionParser.parse(input, context);
     boolean random = ExpressionText.mentions(input, "$rand");
     return new WindowFunction(
-        partition -> columns.apply(new ValueWindow.Input(partition, bounds, expression, random)),
+        partition ->
+            columns.apply(
+                new ValueWindow.Input(partition, bounds, expression, random, context.collation())),
         expression::addDependencies);
   }
 

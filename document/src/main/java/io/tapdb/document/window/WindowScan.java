@@ -5,9 +5,9 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.sort.Spill;
@@ -30,6 +30,7 @@ public final class WindowScan implements AutoCloseable {
 
   private final Rows input;
   private final Expression partitionBy;
+  private final Collation collation;
   private final List<WindowFunction> functions;
   private final Resources resources;
   private final Variables variables;
@@ -48,9 +49,14 @@ public final class WindowScan implements AutoCloseable {
    * @param input closed by the caller
    */
   public WindowScan(
-      Rows input, Expression partitionBy, List<WindowFunction> functions, Resources resources) {
+      Rows input,
+      Expression partitionBy,
+      Collation collation,
+      List<WindowFunction> functions,
+      Resources resources) {
     this.input = input;
     this.partitionBy = partitionBy;
+    this.collation = collation;
     this.functions = functions;
     this.resources = resources;
     this.variables = new Variables(resources.operation());
@@ -98,7 +104,7 @@ public final class WindowScan implements AutoCloseable {
     Value found = value.isMissing() ? Value.NULL : value;
     if (key == null) {
       key = found.detached();
-    } else if (!BsonOrder.equal(key, found)) {
+    } else if (!collation.equal(key, found)) {
       waiting = row;
       return null;
     }

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.collation;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The fields of a collation's specification.
+ *
+ * @param values the options by name, each a string, a boolean or an integer; the locale decides
+ *     those that are absent
+ */
+record CollationOptions(String locale, Map<String, Object> values) {
+  static final String SIMPLE = "simple";
+
+  /** What MongoDB records as the version, and so what its dumps contain. */
+  private static final String MONGODB_VERSION = "57.1";
+
+  private static final int MAX_STRENGTH = 5;
+
+  static CollationOptions parse(Value spec) {
+    require(spec.isDocument(), "", spec, "object");
+    String locale = null;
+    Map<String, Object> values = new LinkedHashMap<>();
+    FieldCursor field = spec.doc().fields();
+    while (field.next()) {
+      switch (field.name()) {
+        case "locale" -> locale = text("locale", field.value());
+        case "version" -> checkVersion(text("version", field.value()));
+        default -> values.put(field.name(), option(field.name(), field.value()));
+      }
+    }
+    if (locale == null) {
+      throw new TapdbException(
+          ErrorCode.IDL_FAILED_TO_PARSE,
+          "BSON field 'collation.locale' is missing but a required field");
+    }
+    if (locale.equals(SIMPLE) && spec.doc().size() > 1) {
+      throw new TapdbException(
+          ErrorCode.FAILED_TO_PARSE, "the locale 'simple' takes no other options, as in: " + spec);
+    }
+    return new CollationOptions(locale, values);
+  }
+
+  private static Object option(String name, Value value) {
+    return switch (name) {
+      case "caseLevel", "numericOrdering", "normalization", "backwards" -> flag(name, value);
+      case "caseFirst" -> oneOf(name, value, List.of("upper", "lower", "off"));
+      case "alternate" -> oneOf(name, value, List.of("non-ignorable", "shifted"));
+      case "maxVariable" -> oneOf(name, value, List.of("punct", "space"));
+      case "strength" -> strength(value);
+      default ->
+          throw new TapdbException(
+              ErrorCode.IDL_UNKNOWN_FIELD,
+              "BSON field 'collation." + name + "' is an unknown field.");
+    };
+  }
+
+  private static boolean flag(String name, Value value) {
+    require(value.type() == BsonTypes.BOOLEAN, "." + name, value, "bool");
+    return value.bool();
+  }
+
+  private static String text(String name, Value value) {
+    require(value.isString(), "." + name, value, "string");
+    return value.string();
+  }
+
+  private static String oneOf(String name, Value value, List<String> allowed) {
+    String text = text(name, value);
+    if (!allowed.contains(text)) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE,
+          "collation." + name + " must be one of " + allowed + ", not " + value);
+    }
+    return text;
+  }
+
+  private static int strength(Value value) {
+    require(value.isNumber(), ".strength", value, "int");
+    double strength = Numbers.toDouble(value);
+    if (!Numbers.isIntegral(value) || strength < 1 || strength > MAX_STRENGTH) {
+      throw new TapdbException(
+          strength < 0 || strength > MAX_STRENGTH
+              ? ErrorCode.IDL_OUT_OF_RANGE
+              : ErrorCode.BAD_VALUE,
+          "collation.strength must be an integer from 1 to 5, not " + value);
+    }
+    return (int) strength;
+  }
+
+  private static void checkVersion(String version) {
+    if (!version.equals(Collation.VERSION) && !version.equals(MONGODB_VERSION)) {
+      throw new TapdbException(
+          ErrorCode.INCOMPATIBLE_COLLATION_VERSION,
+          "Requested collation version "
+              + version
+              + " but the only available collator version was "
+              + Collation.VERSION);
+    }
+  }
+
+  private static void require(boolean hasType, String path, Value value, String type) {
+    if (!hasType) {
+      throw new TapdbException(
+          ErrorCode.TYPE_MISMATCH,
+          "BSON field 'collation%s' is the wrong type '%s', expected type '%s'"
+              .formatted(path, BsonTypes.name(value.type()), type));
+    }
+  }
+
+  boolean isSimple() {
+    return locale.equals(SIMPLE);
+  }
+
+  /** The specification, with the options in the order of {@link #values}. */
+  Doc describe() {
+    DocWriter spec = new DocWriter().put("locale", locale);
+    values.forEach(
+        (name, value) -> {
+          switch (value) {
+            case Boolean flag -> spec.put(name, flag.booleanValue());
+            case Integer number -> spec.put(name, number.intValue());
+            default -> spec.put(name, value.toString());
+          }
+        });
+    return spec.put("version", Collation.VERSION).build();
+  }
+}
