@@ -68,6 +68,7 @@
     <logback.version>1.6.8</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <jline.version>4.6.0</jline.version>
     <!-- The newest release whose parts are all published. -->
     <graaljs.version>25.5.5.0.3</graaljs.version>
@@ -323,6 +324,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>

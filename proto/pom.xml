@@ -11,8 +11,7 @@
 
   <artifactId>tapdb-proto</artifactId>
   <name>TapDB proto</name>
-  <description>The .proto files and their generated code; documents travel as opaque BSON bytes.</description>
-
+  <description>What both ends of a connection share: the .proto files with their generated code, and PEM files for TLS.</description>
 
   <dependencies>
     <dependency>
@@ -26,6 +25,17 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
+    </dependency>
+    <!-- for private keys that are encrypted or not in PKCS#8 format -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -66,6 +76,9 @@
                     <exclude>net.openhft:*</exclude>
                     <exclude>io.micrometer:*</exclude>
                   </excludes>
+                  <includes>
+                    <include>io.tapdb:tapdb-testkit</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>
@@ -94,7 +107,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- all of it is generated -->
+          <!-- nearly all of it is generated -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
         </configuration>

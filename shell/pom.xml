@@ -52,6 +52,11 @@
       <artifactId>tika-encoding-detector-mojibuster</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-server</artifactId>
       <scope>test</scope>

@@ -12,4 +12,13 @@
   <artifactId>tapdb-testkit</artifactId>
   <name>TapDB test kit</name>
   <description>What the tests of all modules share.</description>
+
+  <dependencies>
+    <!-- for TestAuthority; modules whose tests use that have it themselves -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <optional>true</optional>
+    </dependency>
+  </dependencies>
 </project>
