@@ -31,6 +31,21 @@ public final class PathFilter implements Filter {
     return path;
   }
 
+  /** The name of the operator, without any negation. */
+  public String operator() {
+    return test.operator();
+  }
+
+  /** The argument of the operator. */
+  public Value argument() {
+    return test.argument();
+  }
+
+  /** Whether it matches the documents in which no value passes the operator. */
+  public boolean isNegated() {
+    return negated;
+  }
+
   /**
    * The index bounds at this path.
    *

@@ -3,8 +3,8 @@
  * The collections and indexes at every timestamp that can be read.
  *
  * <p>A {@link io.tapdb.engine.catalog.Catalog} is immutable and is replaced by the commit lane;
- * {@link io.tapdb.engine.catalog.CatalogUpdate} computes the next one from a logged command. {@link
- * io.tapdb.engine.catalog.IndexKeys} computes the keys of a document in an index. A {@link
+ * {@link io.tapdb.engine.catalog.CatalogUpdate} computes the next one from a logged command. An
+ * {@link io.tapdb.engine.catalog.IndexEntry} yields the keys of a document in an index. A {@link
  * io.tapdb.engine.catalog.ReadView} is a snapshot with its catalog.
  */
 package io.tapdb.engine.catalog;

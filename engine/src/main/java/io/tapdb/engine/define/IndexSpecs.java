@@ -8,11 +8,12 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.Collations;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.catalog.IndexKinds;
+import io.tapdb.engine.index.IndexKind;
 import java.util.List;
 
 /**
@@ -48,22 +49,37 @@ final class IndexSpecs {
           ErrorCode.FAILED_TO_PARSE,
           "The 'key' field is a required property of an index specification");
     }
-    checkKeyPattern(key.doc());
+    checkSize(key.doc());
+    IndexKind kind = IndexKinds.of(key.doc());
+    Doc stored = kind.storedKey(key.doc());
     checkIdIndexOptions(given);
     DocWriter spec =
-        new DocWriter().put("v", VERSION).put("key", key.doc()).put("name", name(given, key));
+        new DocWriter().put("v", VERSION).put("key", stored).put("name", name(given, key));
     FieldCursor field = given.fields();
     while (field.next()) {
-      if (!option(field, key.doc(), spec) && !dropsUnknown) {
-        throw new TapdbException(
-            ErrorCode.INVALID_INDEX_SPECIFICATION_OPTION,
-            "The field '" + field.name() + "' is not valid for an index specification");
+      if (!kind.options().contains(field.name()) && !option(field, key.doc(), spec)) {
+        refuseOption(field.name(), dropsUnknown);
       }
     }
+    kind.complete(given, spec);
     return spec.build();
   }
 
-  /** Copies an option; false if it is unknown. */
+  private static void refuseOption(String name, boolean dropsUnknown) {
+    IndexKind owner = IndexKinds.withOption(name);
+    if (owner != null) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE,
+          "The field '" + name + "' is only allowed in a '" + owner.name() + "' index");
+    }
+    if (!dropsUnknown) {
+      throw new TapdbException(
+          ErrorCode.INVALID_INDEX_SPECIFICATION_OPTION,
+          "The field '" + name + "' is not valid for an index specification");
+    }
+  }
+
+  /** Copies an option that all kinds have; false if it is none of them. */
   private static boolean option(FieldCursor field, Doc key, DocWriter spec) {
     Value value = field.value();
     switch (field.name()) {
@@ -73,19 +89,7 @@ final class IndexSpecs {
       case "expireAfterSeconds" -> spec.put("expireAfterSeconds", expiry(value, key));
       // only the simple collation is accepted, which every index has
       case "collation" -> Collations.check(value);
-      case "partialFilterExpression",
-          "storageEngine",
-          "weights",
-          "default_language",
-          "language_override",
-          "textIndexVersion",
-          "2dsphereIndexVersion",
-          "bits",
-          "min",
-          "max",
-          "wildcardProjection",
-          "prepareUnique",
-          "clustered" ->
+      case "partialFilterExpression", "storageEngine", "prepareUnique", "clustered" ->
           throw new TapdbException(
               ErrorCode.CANNOT_CREATE_INDEX,
               "the index option '" + field.name() + "' is not supported");
@@ -148,53 +152,12 @@ final class IndexSpecs {
     return Value.of((int) number);
   }
 
-  private static void checkKeyPattern(Doc key) {
+  private static void checkSize(Doc key) {
     int fields = key.size();
     if (fields == 0 || fields > MAX_FIELDS) {
       throw new TapdbException(
           ErrorCode.CANNOT_CREATE_INDEX,
           "an index key has 1 to " + MAX_FIELDS + " fields, not " + fields);
-    }
-    FieldCursor field = key.fields();
-    while (field.next()) {
-      checkPath(field.name());
-      checkDirection(field);
-    }
-  }
-
-  private static void checkPath(String path) {
-    if (FieldPath.of(path).hasEmptyPart()) {
-      throw new TapdbException(
-          ErrorCode.CANNOT_CREATE_INDEX,
-          "Index keys cannot contain an empty field: '" + path + "'");
-    }
-    if (path.startsWith("$") || path.contains(".$")) {
-      throw new TapdbException(
-          ErrorCode.CANNOT_CREATE_INDEX,
-          path.contains("$**")
-              ? "wildcard indexes are not supported"
-              : "Index key contains an illegal field name: '" + path + "'");
-    }
-  }
-
-  private static void checkDirection(FieldCursor field) {
-    Value direction = field.value();
-    if (direction.isString()) {
-      throw new TapdbException(
-          ErrorCode.CANNOT_CREATE_INDEX,
-          "Unknown index plugin '"
-              + direction.string()
-              + "' in field '"
-              + field.name()
-              + "': indexes of this kind are not supported");
-    }
-    if (!direction.isNumber() || Numbers.isNaN(direction) || Numbers.toDouble(direction) == 0) {
-      throw new TapdbException(
-          ErrorCode.CANNOT_CREATE_INDEX,
-          "Values in the index key pattern must be numbers other than 0, but '"
-              + field.name()
-              + "' is "
-              + direction);
     }
   }
 
@@ -253,7 +216,8 @@ final class IndexSpecs {
     FieldCursor field = key.fields();
     while (field.next()) {
       joined.append(joined.isEmpty() ? "" : "_").append(field.name()).append('_');
-      joined.append(Numbers.toLong(field.value()));
+      Value value = field.value();
+      joined.append(value.isString() ? value.string() : Long.toString(Numbers.toLong(value)));
     }
     return joined.toString();
   }
@@ -300,6 +264,8 @@ final class IndexSpecs {
                     + both(index, spec));
       }
     }
+    IndexKind kind = IndexKinds.of(spec.get("key").doc());
+    present.forEach(index -> kind.checkBeside(spec, index));
     return false;
   }
 
@@ -333,6 +299,8 @@ final class IndexSpecs {
 
   /** Whether they agree in the other options; being hidden does not count. */
   private static boolean hasSameOptions(Doc index, Doc spec) {
-    return BsonOrder.equal(index.get("expireAfterSeconds"), spec.get("expireAfterSeconds"));
+    return BsonOrder.equal(index.get("expireAfterSeconds"), spec.get("expireAfterSeconds"))
+        && IndexKinds.of(spec.get("key").doc()).options().stream()
+            .allMatch(option -> BsonOrder.equal(index.get(option), spec.get(option)));
   }
 }

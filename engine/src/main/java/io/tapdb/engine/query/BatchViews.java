@@ -3,6 +3,7 @@ package io.tapdb.engine.query;
 
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.plan.Reader;
 import java.util.function.Supplier;
 
 /**

@@ -4,6 +4,11 @@ package io.tapdb.engine.query;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.planner.QueryPlan;
 import java.time.InstantSource;
 
 /** Explains a plan and, if it was executed, its statistics: the sections of {@code explain}. */

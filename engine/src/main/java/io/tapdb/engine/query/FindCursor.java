@@ -4,6 +4,10 @@ package io.tapdb.engine.query;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.request.QueryCursor;
 
 /** The results of a plan, projected, in batches. */

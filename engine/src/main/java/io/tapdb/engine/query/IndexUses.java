@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.plan.PlanNode;
 import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -21,11 +22,10 @@ final class IndexUses {
 
   /** Counts the indexes that a plan uses. */
   void add(CollectionEntry collection, PlanNode node) {
-    switch (node) {
-      case IndexScan scan -> add(collection, scan.index());
-      case IdLookup lookup -> add(collection, lookup.index());
-      default -> node.inputs().forEach(input -> add(collection, input));
+    if (node.index() != null) {
+      add(collection, node.index());
     }
+    node.inputs().forEach(input -> add(collection, input));
   }
 
   private void add(CollectionEntry collection, IndexEntry index) {

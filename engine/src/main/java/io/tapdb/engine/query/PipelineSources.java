@@ -11,6 +11,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.request.FindRequest;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.tapdb.engine.query;
 
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.plan.Reader;
 
 /** Opens the snapshots that a pipeline reads: one for each batch, or always the same. */
 interface PipelineViews {

@@ -3,6 +3,9 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.Stage;
 
 /** The documents found by a plan, as the input of a pipeline. */
 final class PlanRows implements Rows {

@@ -11,6 +11,17 @@ import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.plan.CountRows;
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.SortMemory;
+import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.planner.PlanCache;
+import io.tapdb.engine.planner.PlanTrial;
+import io.tapdb.engine.planner.Planner;
+import io.tapdb.engine.planner.QueryPlan;
+import io.tapdb.engine.planner.SpecialAccess;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
@@ -23,6 +34,9 @@ import java.util.random.RandomGenerator;
 
 /** Runs queries: parses and plans them, and returns cursors, single documents, or explanations. */
 public final class Queries {
+  /** The planners of the operators that have their own kinds of indexes. */
+  private static final List<SpecialAccess> SPECIAL = List.of();
+
   private final PlanCache cache = new PlanCache();
   private final IndexUses uses = new IndexUses();
   private final long since;
@@ -143,7 +157,7 @@ public final class Queries {
 
   QueryPlan plan(ParsedQuery query, CollectionEntry collection, ReadView moment) {
     SortMemory memory = memory(query.request());
-    Planner planner = new Planner(collection, query.spec(), memory);
+    Planner planner = new Planner(collection, query.spec(), memory, SPECIAL);
     List<Planner.Candidate> candidates = planner.candidates(query.request().options());
     if (candidates.size() == 1) {
       return new QueryPlan(candidates.getFirst().root(), List.of(), false);

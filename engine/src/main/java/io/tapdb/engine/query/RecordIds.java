@@ -2,6 +2,11 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.filter.Filter;
+import io.tapdb.engine.plan.CollectionScan;
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.Stage;
 import java.util.Arrays;
 
 /**

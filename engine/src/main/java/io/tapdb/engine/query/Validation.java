@@ -7,8 +7,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.catalog.IndexKeys;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
@@ -82,7 +82,7 @@ public final class Validation {
     for (int i = 0; i < expected.length; i++) {
       IndexEntry index = collection.indexes().get(i);
       if (!index.building()) {
-        for (IndexKeys.Key key : IndexKeys.of(index, document).keys()) {
+        for (IndexKeys.Key key : index.keysOf(document).keys()) {
           expected[i].add(key.bytes(), key.bytes().length, recordId);
         }
       }
@@ -94,7 +94,7 @@ public final class Validation {
     walk(
         (recordId, record) -> {
           if (BsonCheck.problem(record, 0, record.length, MAX_DEPTH) == null) {
-            for (IndexKeys.Key key : IndexKeys.of(index, new Doc(record)).keys()) {
+            for (IndexKeys.Key key : index.keysOf(new Doc(record)).keys()) {
               checkKey(index, key.bytes(), recordId);
             }
           }

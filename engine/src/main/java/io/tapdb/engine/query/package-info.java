@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * How queries are planned and executed. {@link io.tapdb.engine.query.Queries} parses a request, the
- * {@code Planner} finds candidate plans ({@code IndexChoice} says what an index can do, {@code
- * PlanTrial} compares them), and the winner is executed: a tree of {@code PlanNode}s, opened into
- * {@code Stage}s that pull rows through a {@code Reader}, which moves on to newer snapshots.
+ * Runs and explains queries. {@link io.tapdb.engine.query.Queries} parses a request, has it planned
+ * and returns a cursor; {@link io.tapdb.engine.query.Aggregations} does the same for the beginning
+ * of a pipeline and runs the other stages over its results.
  */
 package io.tapdb.engine.query;

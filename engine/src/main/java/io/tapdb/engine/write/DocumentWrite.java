@@ -4,7 +4,7 @@ package io.tapdb.engine.write;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.catalog.IndexKeys;
+import io.tapdb.engine.index.IndexKeys;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -59,13 +59,13 @@ final class DocumentWrite {
   }
 
   private void index(int number, IndexEntry index) {
-    if (before != null && after != null && IndexKeysChange.none(index, before, after)) {
+    if (before != null && after != null && index.hasSameKeys(before, after)) {
       return;
     }
-    List<IndexKeys.Key> old = before == null ? List.of() : IndexKeys.of(index, before).keys();
+    List<IndexKeys.Key> old = before == null ? List.of() : index.keysOf(before).keys();
     List<IndexKeys.Key> now = List.of();
     if (after != null) {
-      IndexKeys taken = IndexKeys.of(index, after);
+      IndexKeys taken = index.keysOf(after);
       now = taken.keys();
       multikey[number] = taken.multikey() & ~index.multikey();
     }

@@ -1,26 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
-import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.catalog.IndexKeys;
+import io.tapdb.engine.index.IndexKeys;
 import java.util.Arrays;
 import java.util.List;
 
 /** The difference between the keys of two versions of a document in one index. */
 final class IndexKeysChange {
   private IndexKeysChange() {}
-
-  /** Whether both versions certainly have the same keys, decided without extracting them. */
-  static boolean none(IndexEntry index, Doc before, Doc after) {
-    for (IndexEntry.Field field : index.fields()) {
-      String name = field.path().first();
-      if (!before.get(name).sameBytes(after.get(name))) {
-        return false;
-      }
-    }
-    return true;
-  }
 
   /**
    * Appends the keys to remove and to add; common keys are skipped.

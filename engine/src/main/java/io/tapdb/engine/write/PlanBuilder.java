@@ -9,8 +9,8 @@ import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.catalog.IndexKeys;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.store.CollectionTotals;
@@ -231,7 +231,7 @@ public final class PlanBuilder {
    */
   public void fill(CollectionEntry collection, int index, long recordId, Doc document) {
     IndexEntry entry = collection.indexes().get(index);
-    IndexKeys taken = IndexKeys.of(entry, document);
+    IndexKeys taken = entry.keysOf(document);
     List<KeyChange> keys = new ArrayList<>(taken.keys().size());
     for (IndexKeys.Key key : taken.keys()) {
       KeyChange change = KeyChange.add(entry.table(), key.bytes(), key.types(), entry.unique());

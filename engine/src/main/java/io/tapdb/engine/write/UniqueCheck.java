@@ -9,6 +9,7 @@ import io.tapdb.document.bson.KeyReader;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
@@ -113,7 +114,7 @@ final class UniqueCheck {
     StringBuilder text = new StringBuilder("{ ");
     KeyReader reader = new KeyReader(key.key(), typesOf(key));
     boolean readable = KeyReader.canRestore(typesOf(key));
-    for (IndexEntry.Field field : index.fields()) {
+    for (IndexField field : index.fields()) {
       Value value = readable ? reader.next(field.descending()) : field.path().valueIn(document);
       text.append(text.length() > 2 ? ", " : "").append(field.path()).append(": ").append(value);
       values.put(field.path().text(), value);

@@ -12,6 +12,8 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.KeyReader;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.index.IndexField;
+import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
@@ -33,10 +35,10 @@ class IndexKeysTest {
   private static List<String> keys(String spec, String document) {
     IndexEntry index = index(spec);
     List<String> found = new ArrayList<>();
-    for (IndexKeys.Key key : IndexKeys.of(index, Json.parse(document)).keys()) {
+    for (IndexKeys.Key key : index.keysOf(Json.parse(document)).keys()) {
       KeyReader reader = new KeyReader(key.bytes(), key.types());
       StringBuilder text = new StringBuilder();
-      for (IndexEntry.Field field : index.fields()) {
+      for (IndexField field : index.fields()) {
         text.append(text.isEmpty() ? "" : ",").append(reader.next(field.descending()));
       }
       found.add(text.toString());
@@ -45,7 +47,7 @@ class IndexKeysTest {
   }
 
   private static long multikey(String spec, String document) {
-    return IndexKeys.of(index(spec), Json.parse(document)).multikey();
+    return index(spec).keysOf(Json.parse(document)).multikey();
   }
 
   private static final String A = "{name: 'i', key: {a: 1}}";
@@ -72,7 +74,7 @@ class IndexKeysTest {
   @Test
   void anEmptyArrayCountsAsUndefinedAtTheEndOfAPathAndAsNullOnTheWay() {
     assertThat(keys(A, "{a: []}")).hasSize(1).doesNotContain("null");
-    assertThat(IndexKeys.of(index(A), Json.parse("{a: []}")).keys().getFirst().bytes())
+    assertThat(index(A).keysOf(Json.parse("{a: []}")).keys().getFirst().bytes())
         .isEqualTo(KeyWriter.keyOf(Value.UNDEFINED));
     assertThat(multikey(A, "{a: []}")).isEqualTo(1);
     assertThat(keys(DOTTED, "{a: []}")).containsExactly("null");
@@ -168,10 +170,10 @@ class IndexKeysTest {
     IndexEntry id =
         IndexEntry.of(
             Json.parse("{name: '_id_', key: {_id: 1}}"), Tables.id(21, Tables.POINT), false);
-    IndexKeys.Key key = IndexKeys.of(id, Json.parse("{_id: {a: [1, 2]}}")).keys().getFirst();
+    IndexKeys.Key key = id.keysOf(Json.parse("{_id: {a: [1, 2]}}")).keys().getFirst();
     assertThat(new KeyReader(key.bytes(), key.types()).next(false)).hasToString("{\"a\": [1, 2]}");
-    assertThat(IndexKeys.of(id, Json.parse("{_id: 5}")).keys().getFirst().bytes())
-        .isEqualTo(IndexKeys.of(id, Json.parse("{_id: 5.0}")).keys().getFirst().bytes());
+    assertThat(id.keysOf(Json.parse("{_id: 5}")).keys().getFirst().bytes())
+        .isEqualTo(id.keysOf(Json.parse("{_id: 5.0}")).keys().getFirst().bytes());
     assertThat(keys(A, "{a: [5, 5.0, {$numberLong: '5'}]}")).hasSize(1);
   }
 
@@ -248,7 +250,7 @@ class IndexKeysTest {
             expected.add(new KeyWriter().add(value, descending).end().toByteArray());
           }
           List<byte[]> found =
-              IndexKeys.of(index, document).keys().stream().map(IndexKeys.Key::bytes).toList();
+              index.keysOf(document).keys().stream().map(IndexKeys.Key::bytes).toList();
           assertThat(found).as("%s of %s", path, document).hasSameSizeAs(expected);
           int at = 0;
           for (byte[] key : expected) {
@@ -266,13 +268,13 @@ class IndexKeysTest {
           String b = value(random, 2);
           Doc document = Json.parse("{a: " + a + ", b: " + b + "}");
           if (a.startsWith("[") && b.startsWith("[")) {
-            assertThatThrownBy(() -> IndexKeys.of(index(AB), document))
+            assertThatThrownBy(() -> index(AB).keysOf(document))
                 .hasMessage("cannot index parallel arrays [b] [a]");
             return;
           }
-          IndexKeys both = IndexKeys.of(index(AB), document);
-          int ofA = IndexKeys.of(index(A), document).keys().size();
-          int ofB = IndexKeys.of(index("{name: 'i', key: {b: 1}}"), document).keys().size();
+          IndexKeys both = index(AB).keysOf(document);
+          int ofA = index(A).keysOf(document).keys().size();
+          int ofB = index("{name: 'i', key: {b: 1}}").keysOf(document).keys().size();
           assertThat(both.keys()).as("%s", document).hasSize(ofA * ofB);
           assertThat(both.multikey())
               .isEqualTo((a.startsWith("[") ? 1 : 0) + (b.startsWith("[") ? 2 : 0));

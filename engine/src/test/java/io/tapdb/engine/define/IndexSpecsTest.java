@@ -64,8 +64,8 @@ class IndexSpecsTest {
             {key: {"a..b": 1}} | 67 | Index keys cannot contain an empty field: 'a..b'
             {key: {"$a": 1}} | 67 | Index key contains an illegal field name: '$a'
             {key: {"a.$b": 1}} | 67 | Index key contains an illegal field name: 'a.$b'
-            {key: {"$**": 1}} | 67 | wildcard indexes are not supported
-            {key: {"a.$**": 1}} | 67 | wildcard indexes are not supported
+            {key: {"$**": 1}} | 67 | Index key contains an illegal field name
+            {key: {"a.$**": 1}} | 67 | Index key contains an illegal field name
             {key: {a: 1}, name: ""} | 67 | must be a string that is not empty
             {key: {a: 1}, name: 1} | 14 | must be a string that is not empty
             {key: {a: 1}, name: null} | 14 | must be a string that is not empty
@@ -82,7 +82,6 @@ class IndexSpecsTest {
             {key: {_id: 1}, expireAfterSeconds: 1} | 67 | TTL indexes are single-field indexes
             {key: {a: 1}, collation: {locale: "de"}} | 2 | collation
             {key: {a: 1}, partialFilterExpression: {}} | 67 | the index option 'partialFilterExpression' is not supported
-            {key: {a: 1}, wildcardProjection: {}} | 67 | the index option 'wildcardProjection' is not supported
             {key: {a: 1}, foo: 1} | 197 | The field 'foo' is not valid for an index specification
             {key: {a: 1}, Unique: true} | 197 | The field 'Unique' is not valid for an index specification
             """)) {

@@ -8,8 +8,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.catalog.IndexKeys;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.query.Validation;
 import io.tapdb.oplog.OpTime;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class DamagedIndexTest {
   private void change(boolean add, String document, long recordId) {
     IndexEntry index = scene.catalogs.newest().find(LaneScene.COLL).indexes().getLast();
     OpTime next = new OpTime(scene.store.published().timestamp() + 1, 3);
-    for (IndexKeys.Key key : IndexKeys.of(index, Json.parse(document)).keys()) {
+    for (IndexKeys.Key key : index.keysOf(Json.parse(document)).keys()) {
       KeyChange change =
           add
               ? KeyChange.add(index.table(), key.bytes(), key.types(), false)

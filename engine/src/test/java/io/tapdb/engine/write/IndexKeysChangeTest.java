@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.catalog.IndexKeys;
+import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.testkit.Seeds;
 import java.nio.ByteBuffer;
@@ -31,7 +31,7 @@ class IndexKeysChangeTest {
   private static List<KeyChange> between(IndexEntry index, Doc before, Doc after) {
     List<KeyChange> changes = new ArrayList<>();
     IndexKeysChange.between(
-        IndexKeys.of(index, before).keys(), IndexKeys.of(index, after).keys(), index, changes);
+        index.keysOf(before).keys(), index.keysOf(after).keys(), index, changes);
     return changes;
   }
 
@@ -42,7 +42,7 @@ class IndexKeysChangeTest {
   /** The types of each key, by the key in the index. */
   private static Map<String, String> entries(IndexEntry index, Doc document) {
     Map<String, String> entries = new TreeMap<>();
-    for (IndexKeys.Key key : IndexKeys.of(index, document).keys()) {
+    for (IndexKeys.Key key : index.keysOf(document).keys()) {
       KeyChange entry = KeyChange.add(index.table(), key.bytes(), key.types(), false);
       entries.put(text(entry.key()), text(entry.value()));
     }

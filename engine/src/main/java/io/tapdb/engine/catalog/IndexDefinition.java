@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.catalog;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.index.IndexField;
+import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.index.IndexKind;
+import io.tapdb.engine.index.KeyPatterns;
+import io.tapdb.engine.index.KeySource;
+import io.tapdb.engine.index.PartialFilter;
+import java.util.List;
+
+/**
+ * The specification of an index with everything that is parsed from it, so that writes and queries
+ * parse nothing.
+ *
+ * @param name unique in the collection
+ * @param spec as shown by {@code listIndexes}: v, key, name and the given options
+ * @param keys computes the keys of a document, whatever the partial filter says
+ * @param partial the condition for being in the index, or null if there is none
+ * @param unique whether two documents may not share a key
+ * @param sparse whether documents without any of the fields are left out
+ * @param hidden whether queries must not use it, although it is maintained and enforced
+ */
+public record IndexDefinition(
+    String name,
+    Doc spec,
+    IndexKind kind,
+    KeySource keys,
+    PartialFilter partial,
+    boolean unique,
+    boolean sparse,
+    boolean hidden) {
+
+  /** Parses a validated specification. */
+  static IndexDefinition of(Doc given) {
+    Doc spec = given.detached();
+    String name = spec.get("name").string();
+    boolean isId = name.equals(IndexEntry.ID_NAME);
+    IndexKind kind = IndexKinds.of(spec.get("key").doc());
+    Value partial = spec.get(PartialFilter.OPTION);
+    return new IndexDefinition(
+        name,
+        spec,
+        kind,
+        isId ? new IdKeys() : kind.keys(spec),
+        partial.isMissing() ? null : PartialFilter.of(partial),
+        isId || KeyPatterns.isSet(spec, "unique"),
+        KeyPatterns.isSet(spec, "sparse"),
+        KeyPatterns.isSet(spec, "hidden"));
+  }
+
+  /** The {@code _id} is one key, whatever it contains. */
+  private static final class IdKeys implements KeySource {
+    private static final List<IndexField> FIELDS = List.of(IndexField.of("_id", Value.of(1)));
+
+    @Override
+    public List<IndexField> fields() {
+      return FIELDS;
+    }
+
+    @Override
+    public IndexKeys of(Doc document) {
+      IndexKeys.Builder keys = new IndexKeys.Builder(FIELDS);
+      keys.add(document.get("_id"));
+      return keys.build(0);
+    }
+  }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.index;
+
+import io.tapdb.document.bson.KeyWriter;
+import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The keys of one document in one index.
+ *
+ * @param keys in order, without duplicates
+ * @param multikey a bit for each field with an array on its path; not 0 if there are several keys
+ */
+public record IndexKeys(List<Key> keys, long multikey) {
+  /** The keys of a document that is not in the index. */
+  public static final IndexKeys NONE = new IndexKeys(List.of(), 0);
+
+  /**
+   * One key of an index.
+   *
+   * @param bytes the values with their end byte, without a record id
+   * @param types the type bits: what the bytes lack to restore the exact values
+   */
+  public record Key(byte[] bytes, byte[] types) {}
+
+  /** Collects the keys of one document. */
+  public static final class Builder {
+    private final List<IndexField> fields;
+    private final KeyWriter writer = new KeyWriter();
+    private final List<Key> keys = new ArrayList<>(1);
+
+    public Builder(List<IndexField> fields) {
+      this.fields = fields;
+    }
+
+    /** Adds a key, given a value for each field; a missing one is stored as null. */
+    public void add(Value... values) {
+      writer.reset();
+      for (int i = 0; i < values.length; i++) {
+        writer.add(values[i], fields.get(i).descending());
+      }
+      keys.add(new Key(writer.end().toByteArray(), writer.types()));
+    }
+
+    public IndexKeys build(long multikey) {
+      if (keys.size() > 1) {
+        removeDuplicates();
+      }
+      return new IndexKeys(keys, multikey);
+    }
+
+    private void removeDuplicates() {
+      keys.sort((a, b) -> Arrays.compareUnsigned(a.bytes(), b.bytes()));
+      int kept = 0;
+      for (Key key : keys) {
+        if (kept == 0 || !Arrays.equals(key.bytes(), keys.get(kept - 1).bytes())) {
+          keys.set(kept++, key);
+        }
+      }
+      keys.subList(kept, keys.size()).clear();
+    }
+  }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.index;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.filter.Always;
+import io.tapdb.document.filter.And;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.Or;
+import io.tapdb.document.filter.PathFilter;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** The condition that the documents in a partial index meet. Immutable and thread-safe. */
+public final class PartialFilter {
+  /** Its name in the specification of an index. */
+  public static final String OPTION = "partialFilterExpression";
+
+  private static final int MAX_DEPTH = 4;
+
+  private static final Set<String> OPERATORS =
+      Set.of("$eq", "$gt", "$gte", "$lt", "$lte", "$in", "$exists", "$type");
+
+  private final Filter filter;
+  private final List<String> fields;
+
+  private PartialFilter(Filter filter) {
+    this.filter = filter;
+    this.fields =
+        Filters.dependencies(filter).paths().stream()
+            .map(path -> FieldPath.of(path).first())
+            .distinct()
+            .toList();
+  }
+
+  /**
+   * Parses the option.
+   *
+   * @throws TapdbException when it is no filter, or has an operator that is not allowed here
+   */
+  public static PartialFilter of(Value option) {
+    if (!option.isDocument()) {
+      throw new TapdbException(
+          ErrorCode.TYPE_MISMATCH,
+          "The field '" + OPTION + "' must be an object, but got " + BsonTypes.name(option.type()));
+    }
+    // no allowed operator depends on the time or on chance
+    ParseContext context = new ParseContext(Operation.UNSTOPPABLE, 0, new SplittableRandom(0));
+    Filter filter = Filters.parse(option.doc(), context);
+    check(filter, 0);
+    return new PartialFilter(filter);
+  }
+
+  private static void check(Filter filter, int depth) {
+    if (depth >= MAX_DEPTH) {
+      throw KeyPatterns.refused(OPTION + " depth may not exceed " + MAX_DEPTH);
+    }
+    if (filter instanceof And || filter instanceof Or) {
+      filter.children().forEach(child -> check(child, depth + 1));
+    } else if (filter != Always.TRUE && !isAllowed(filter)) {
+      throw KeyPatterns.refused(
+          "Expression not supported in partial index: " + Filters.describe(filter));
+    }
+  }
+
+  private static boolean isAllowed(Filter filter) {
+    return filter instanceof PathFilter leaf
+        && !leaf.isNegated()
+        && OPERATORS.contains(leaf.operator());
+  }
+
+  public Filter filter() {
+    return filter;
+  }
+
+  /** Whether it certainly decides alike for both versions of a document. */
+  public boolean isSameFor(Doc before, Doc after) {
+    for (String name : fields) {
+      if (!before.get(name).sameBytes(after.get(name))) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

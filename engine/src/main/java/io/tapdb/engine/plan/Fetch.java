@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
+import java.util.List;
+
+/** Reads the documents of rows found by an index, and returns those that match. */
+public final class Fetch implements PlanNode {
+  private final PlanNode input;
+  private final Filter filter;
+
+  /**
+   * Creates a fetch.
+   *
+   * @param filter the condition that the index does not cover, or null
+   */
+  public Fetch(PlanNode input, Filter filter) {
+    this.input = input;
+    this.filter = filter;
+  }
+
+  @Override
+  public String stage() {
+    return "FETCH";
+  }
+
+  @Override
+  public void describe(DocWriter into) {
+    if (filter != null) {
+      into.put("filter", Filters.describe(filter));
+    }
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return List.of(input);
+  }
+
+  @Override
+  public Stage open(Reader reader) {
+    return new Stage(this, List.of(input.open(reader))) {
+      @Override
+      protected boolean advance(Row row) {
+        while (input().next(row)) {
+          if (row.document == null) {
+            stats.docsExamined++;
+            row.document = reader.document(row.recordId);
+          }
+          if (row.document != null && matches(row.document)) {
+            return true;
+          }
+        }
+        return false;
+      }
+    };
+  }
+
+  private boolean matches(Doc document) {
+    return filter == null || filter.matches(document);
+  }
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.KeyWriter;
+import io.tapdb.document.filter.Interval;
+import io.tapdb.document.filter.Intervals;
+import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.index.IndexField;
+import io.tapdb.engine.request.KeyRequest;
+import io.tapdb.engine.store.KeyRange;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The ranges of keys that an index scan has to read.
+ *
+ * <p>There is one range for each combination of values of the leading fields with equality
+ * conditions. The first field with a range condition is the last that bounds the keys; later fields
+ * are tested on each key.
+ */
+public final class IndexBounds {
+  /** With more ranges than this, seeking to each does not pay off. */
+  private static final int MAX_RANGES = 500;
+
+  private final IndexEntry index;
+  private final List<Intervals> fields;
+  private final List<KeyRange> ranges = new ArrayList<>();
+  private final Doc given;
+  private int bounded;
+
+  /**
+   * Computes the ranges.
+   *
+   * @param fields the allowed values of each field of the index, null for any
+   */
+  public IndexBounds(IndexEntry index, List<Intervals> fields) {
+    this.index = index;
+    this.fields = fields;
+    this.given = null;
+    this.bounded = countBounded();
+    extend(new byte[0], 0);
+  }
+
+  /**
+   * The part of an index between two keys given by a user.
+   *
+   * @throws TapdbException when they are not keys of this index, or in the wrong order
+   */
+  public IndexBounds(IndexEntry index, KeyRequest keys) {
+    this.index = index;
+    this.fields = Collections.nCopies(index.fields().size(), null);
+    byte[] low = keys.min().isEmpty() ? null : before(keys.min());
+    byte[] high = keys.max().isEmpty() ? null : before(keys.max());
+    if (low != null && high != null && Arrays.compareUnsigned(low, high) >= 0) {
+      throw new TapdbException(
+          ErrorCode.KEY_BOUNDS_REVERSED,
+          "The value provided for min() does not come before the value provided for max().");
+    }
+    this.ranges.add(new KeyRange(low, high));
+    this.given =
+        new DocWriter()
+            .put("startKey", keys.min())
+            .put("startKeyInclusive", true)
+            .put("endKey", keys.max())
+            .put("endKeyInclusive", false)
+            .build();
+  }
+
+  private byte[] before(Doc key) {
+    KeyWriter bound = new KeyWriter();
+    FieldCursor value = key.fields();
+    for (IndexField field : index.fields()) {
+      if (!value.next() || !value.nameIs(field.path().text())) {
+        throw ofOtherIndex();
+      }
+      bound.add(value.value(), field.descending());
+    }
+    if (value.next()) {
+      throw ofOtherIndex();
+    }
+    return bound.before().toByteArray();
+  }
+
+  private static TapdbException ofOtherIndex() {
+    return new TapdbException(
+        ErrorCode.KEY_BOUNDS_OF_OTHER_INDEX, "The index chosen is not compatible with min/max");
+  }
+
+  private int countBounded() {
+    long combinations = 1;
+    for (int i = 0; i < fields.size(); i++) {
+      Intervals intervals = fields.get(i);
+      if (intervals == null) {
+        return i;
+      }
+      combinations *= Math.max(1, intervals.list().size());
+      if (combinations > MAX_RANGES && i > 0) {
+        return i;
+      }
+      if (!intervals.list().stream().allMatch(Interval::isPoint)) {
+        return i + 1;
+      }
+    }
+    return fields.size();
+  }
+
+  private void extend(byte[] prefix, int field) {
+    if (field == bounded) {
+      ranges.add(
+          new KeyRange(
+              new KeyWriter().raw(prefix).before().toByteArray(),
+              new KeyWriter().raw(prefix).after().toByteArray()));
+      return;
+    }
+    boolean descending = index.fields().get(field).descending();
+    List<Interval> intervals = fields.get(field).list();
+    for (Interval interval : descending ? intervals.reversed() : intervals) {
+      if (interval.isPoint()) {
+        extend(
+            new KeyWriter().raw(prefix).add(interval.low(), descending).toByteArray(), field + 1);
+      } else {
+        ranges.add(range(prefix, interval, descending));
+      }
+    }
+  }
+
+  private static KeyRange range(byte[] prefix, Interval interval, boolean descending) {
+    KeyWriter low = new KeyWriter().raw(prefix);
+    KeyWriter high = new KeyWriter().raw(prefix);
+    if (descending) {
+      low.add(interval.high(), true);
+      high.add(interval.low(), true);
+      close(low, interval.highInclusive(), high, interval.lowInclusive());
+    } else {
+      low.add(interval.low(), false);
+      high.add(interval.high(), false);
+      close(low, interval.lowInclusive(), high, interval.highInclusive());
+    }
+    return new KeyRange(low.toByteArray(), high.toByteArray());
+  }
+
+  private static void close(
+      KeyWriter low, boolean lowInclusive, KeyWriter high, boolean highInclusive) {
+    if (lowInclusive) {
+      low.before();
+    } else {
+      low.after();
+    }
+    if (highInclusive) {
+      high.after();
+    } else {
+      high.before();
+    }
+  }
+
+  /** The ranges in key order, without overlaps. */
+  public List<KeyRange> ranges() {
+    return ranges;
+  }
+
+  /** The bounds given by a user, as shown by {@code explain}, or null. */
+  public Doc given() {
+    return given;
+  }
+
+  /** The number of leading fields for which the ranges match their intervals exactly. */
+  public int bounded() {
+    return bounded;
+  }
+
+  /** The allowed values of each field, null for any. */
+  public List<Intervals> fields() {
+    return fields;
+  }
+
+  /** Whether the field has the same single value in all ranges. */
+  public boolean isConstant(int field) {
+    Intervals intervals = field < bounded ? fields.get(field) : null;
+    return intervals != null
+        && intervals.list().size() == 1
+        && intervals.list().getFirst().isPoint();
+  }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.document.bson.DocWriter;
+import java.util.List;
+
+/** Returns no rows: the plan for a collection that does not exist. */
+public final class NoRows implements PlanNode {
+  @Override
+  public String stage() {
+    return "EOF";
+  }
+
+  @Override
+  public void describe(DocWriter into) {}
+
+  @Override
+  public Stage open(Reader reader) {
+    return new Stage(this, List.of()) {
+      @Override
+      protected boolean advance(Row row) {
+        return false;
+      }
+    };
+  }
+}

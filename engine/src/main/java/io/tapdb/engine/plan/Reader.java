@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.KeyRange;
+import java.util.function.Supplier;
+
+/**
+ * Gives the stages of a plan access to the store: through one snapshot, which is replaced by a
+ * newer one between batches, and during long scans whenever the store has been flushed, so that a
+ * scan keeps neither memory nor old files in use.
+ *
+ * <p>A stage remembers the number of the snapshot at which it opened its cursors; when that has
+ * changed, it opens them again after its last position.
+ */
+public class Reader implements AutoCloseable {
+  public static final int CHECK_EVERY = 128;
+
+  private final Supplier<ReadView> moments;
+  private final CollectionEntry collection;
+  private final boolean pinned;
+  private Operation operation = Operation.UNSTOPPABLE;
+  private ReadView moment;
+  private CollectionEntry present;
+  private int number;
+  private int rows;
+
+  /**
+   * Reads a collection.
+   *
+   * @param moments opens the newest snapshot
+   * @param first the first snapshot; closed with this reader
+   * @param pinned whether everything must be read from that snapshot
+   */
+  public Reader(
+      Supplier<ReadView> moments, ReadView first, CollectionEntry collection, boolean pinned) {
+    this.moments = moments;
+    this.moment = first;
+    this.collection = collection;
+    this.present = collection;
+    this.pinned = pinned;
+  }
+
+  /** Sets the operation for which the next rows are read. */
+  public void operation(Operation current) {
+    operation = current;
+  }
+
+  public Operation operation() {
+    return operation;
+  }
+
+  public CollectionEntry collection() {
+    return collection;
+  }
+
+  /** The number of the current snapshot, which is incremented when it is replaced. */
+  public int number() {
+    if (moment == null) {
+      attach();
+    }
+    return number;
+  }
+
+  /** The timestamp of the current snapshot. */
+  public long timestamp() {
+    number();
+    return moment.timestamp();
+  }
+
+  /** Must be called for each row that is examined. */
+  public void tick() {
+    if (++rows % CHECK_EVERY == 0) {
+      operation.checkForInterrupt();
+      if (!pinned && moment != null && moment.snapshot().isOutdated()) {
+        detach();
+      }
+    }
+  }
+
+  /** The document of a record, or null. */
+  public Doc document(long recordId) {
+    number();
+    byte[] record = moment.snapshot().record(collection.recordTable(), recordId);
+    return record == null ? null : new Doc(record);
+  }
+
+  /** The value of a key of an index, or null. */
+  public byte[] get(int table, byte[] key) {
+    number();
+    checkIndex(table);
+    return moment.snapshot().get(table, key);
+  }
+
+  /** The entries of an index or of the records. */
+  public EntryCursor scan(int table, KeyRange range, boolean reverse) {
+    number();
+    if (table != collection.recordTable()) {
+      checkIndex(table);
+    }
+    return moment.snapshot().scan(table, range, reverse);
+  }
+
+  /** Closes the snapshot; cursors have been closed or will not be used again. */
+  public void detach() {
+    if (moment != null && !pinned) {
+      moment.close();
+      moment = null;
+    }
+  }
+
+  private void attach() {
+    ReadView next = moments.get();
+    CollectionEntry latest = next.catalog().find(collection.uuid());
+    if (latest == null) {
+      next.close();
+      throw new TapdbException(
+          ErrorCode.QUERY_PLAN_KILLED,
+          "collection dropped: the collection " + collection.namespace() + " was read from");
+    }
+    moment = next;
+    present = latest;
+    number++;
+  }
+
+  /** Whether a document in the current snapshot may have several keys in the index. */
+  public boolean isMultikey(IndexEntry index) {
+    number();
+    if (index.isMultikey() || present == collection) {
+      return index.isMultikey();
+    }
+    for (IndexEntry each : present.indexes()) {
+      if (each.table() == index.table()) {
+        return each.isMultikey();
+      }
+    }
+    return false;
+  }
+
+  /** An index dropped since planning would look empty, not missing. */
+  private void checkIndex(int table) {
+    if (present == collection || present.version() == collection.version()) {
+      return;
+    }
+    for (IndexEntry index : present.indexes()) {
+      if (index.table() == table) {
+        return;
+      }
+    }
+    throw new TapdbException(
+        ErrorCode.QUERY_PLAN_KILLED,
+        "an index of " + collection.namespace() + " was dropped while it was read from");
+  }
+
+  @Override
+  public void close() {
+    if (moment != null) {
+      moment.close();
+      moment = null;
+    }
+  }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.document.Rows;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.sort.SortPattern;
+import io.tapdb.document.sort.Sorter;
+import java.util.List;
+
+/**
+ * Sorts all rows. The output consists of documents without record ids.
+ *
+ * @param limit how many rows are needed, 0 for all
+ * @param memory its memory limit
+ */
+public record SortRows(PlanNode input, SortPattern pattern, long limit, SortMemory memory)
+    implements PlanNode {
+  @Override
+  public String stage() {
+    return "SORT";
+  }
+
+  @Override
+  public void describe(DocWriter into) {
+    into.put("sortPattern", pattern.describe()).put("memLimit", memory.bytes());
+    if (limit > 0) {
+      into.put("limitAmount", limit);
+    }
+    into.put("type", "simple");
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return List.of(input);
+  }
+
+  @Override
+  public Stage open(Reader reader) {
+    return new Stage(this, List.of(input.open(reader))) {
+      private Rows sorted;
+
+      @Override
+      protected boolean advance(Row row) {
+        if (sorted == null) {
+          sorted = sort();
+        }
+        Doc next = sorted.next();
+        if (next == null) {
+          return false;
+        }
+        row.recordId = 0;
+        row.key = null;
+        row.document = next;
+        return true;
+      }
+
+      private Rows sort() {
+        Sorter sorter =
+            new Sorter(
+                new Sorter.Settings(
+                    pattern, limit, memory.bytes(), memory.spill(), reader.operation()));
+        try {
+          Row each = new Row();
+          while (input().next(each)) {
+            sorter.add(each.document);
+          }
+          input().detach();
+          return sorter.sorted();
+        } catch (RuntimeException failed) {
+          sorter.close();
+          throw failed;
+        }
+      }
+
+      @Override
+      public long heldBytes() {
+        return super.heldBytes() + (sorted == null ? 0 : sorted.heldBytes());
+      }
+
+      @Override
+      public void close() {
+        if (sorted != null) {
+          sorted.close();
+        }
+        super.close();
+      }
+    };
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.document.bson.DocWriter;
+import java.util.List;
+
+/**
+ * One step of a running plan: it returns one row after another, which it gets from the steps below.
+ * Used by one thread at a time.
+ */
+public abstract class Stage implements AutoCloseable {
+  private final PlanNode node;
+  private final List<Stage> inputs;
+  protected final StageStats stats = new StageStats();
+
+  public Stage(PlanNode node, List<Stage> inputs) {
+    this.node = node;
+    this.inputs = inputs;
+  }
+
+  /** Fills the row with the next result; false at the end. */
+  public final boolean next(Row row) {
+    stats.works++;
+    boolean found = advance(row);
+    if (found) {
+      stats.advanced++;
+    } else {
+      stats.atEnd = true;
+    }
+    return found;
+  }
+
+  protected abstract boolean advance(Row row);
+
+  protected final Stage input() {
+    return inputs.getFirst();
+  }
+
+  protected final List<Stage> inputs() {
+    return inputs;
+  }
+
+  /**
+   * Releases everything that belongs to the current snapshot; the next row is read from another
+   * one.
+   */
+  public void detach() {
+    inputs.forEach(Stage::detach);
+  }
+
+  /** Size in bytes of the rows held by the stage. */
+  public long heldBytes() {
+    long bytes = 0;
+    for (Stage input : inputs) {
+      bytes += input.heldBytes();
+    }
+    return bytes;
+  }
+
+  @Override
+  public void close() {
+    inputs.forEach(Stage::close);
+  }
+
+  public StageStats stats() {
+    return stats;
+  }
+
+  public long keysExamined() {
+    long sum = stats.keysExamined;
+    for (Stage input : inputs) {
+      sum += input.keysExamined();
+    }
+    return sum;
+  }
+
+  public long docsExamined() {
+    long sum = stats.docsExamined;
+    for (Stage input : inputs) {
+      sum += input.docsExamined();
+    }
+    return sum;
+  }
+
+  /** Writes the stage with its statistics, as shown in {@code executionStages}. */
+  public void describe(DocWriter into) {
+    into.put("stage", node.stage());
+    stats.write(into, node.stage());
+    node.describe(into);
+    if (inputs.size() == 1) {
+      into.open("inputStage");
+      input().describe(into);
+      into.close();
+    } else if (inputs.size() > 1) {
+      into.openArray("inputStages");
+      for (Stage input : inputs) {
+        into.addOpen();
+        input.describe(into);
+        into.close();
+      }
+      into.close();
+    }
+  }
+}

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import io.tapdb.engine.plan.PlanNode;
+
+/**
+ * One way to find the documents that match a filter.
+ *
+ * @param name tells it from the other ways for the same query, in the plan cache
+ * @param rows returns each matching document once, with its record id
+ * @param ordered whether the rows need no sort: the query has none, or they come in its order
+ */
+public record Access(String name, PlanNode rows, boolean ordered) {}

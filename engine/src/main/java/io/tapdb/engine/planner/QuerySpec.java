@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.sort.SortPattern;
+
+/**
+ * The input of the planner.
+ *
+ * @param filter the condition
+ * @param sort the sort pattern, or null for any order
+ * @param skip how many documents to skip
+ * @param limit maximum number of documents, 0 for all
+ * @param hint the index to use, {@code {$natural: …}}, or a missing value
+ * @param needed the fields of a document that are used afterwards
+ */
+public record QuerySpec(
+    Filter filter, SortPattern sort, long skip, long limit, Value hint, Dependencies needed) {
+
+  /** The number of rows to find, including skipped ones, 0 for all. */
+  public long wanted() {
+    return limit == 0 ? 0 : limit + skip;
+  }
+}
