@@ -19,6 +19,11 @@ public interface Operation {
    */
   void checkForInterrupt();
 
+  /** The memory for large values that it shares with other requests. */
+  default SharedMemory memory() {
+    return SharedMemory.UNLIMITED;
+  }
+
   /** Reports that a write has been planned and is about to be committed. */
   default void planned() {}
 

@@ -2,6 +2,7 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.SharedMemory;
 import io.tapdb.document.WouldBlock;
 
 /**
@@ -41,6 +42,11 @@ public final class ShortOperation implements Operation {
     // from here on other threads may check whether the request continues
     removeLimit();
     operation.planned();
+  }
+
+  @Override
+  public SharedMemory memory() {
+    return operation.memory();
   }
 
   @Override

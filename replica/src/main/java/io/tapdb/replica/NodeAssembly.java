@@ -84,7 +84,7 @@ final class NodeAssembly {
     this.files = new MemberFiles(ports.oplogDisk());
     this.failPoints = new FailPoints(ports.random());
     this.data = NodeData.open(ports, settings, files, rules.transactions());
-    this.operations = new OperationRegistry(ports.clock());
+    this.operations = new OperationRegistry(ports.clock(), settings.limits().valueBytes());
     this.cursors =
         new Cursors(
             ports.random(),

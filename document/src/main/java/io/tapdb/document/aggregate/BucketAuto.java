@@ -16,16 +16,9 @@ import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.Variables;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 
 /** {@code $bucketAuto}: groups the rows into a given number of buckets of about equal size. */
 final class BucketAuto implements Stage {
-  private static final int OVERHEAD = 96;
-
-  private record Keyed(Value key, Doc row) {}
-
   private final Value specification;
   private final Collation collation;
   private Expression groupBy;
@@ -110,51 +103,24 @@ final class BucketAuto implements Stage {
 
   @Override
   public Rows apply(Rows input, StageContext context) {
-    return new BlockingRows(input, context.operation()) {
-      @Override
-      Rows consume() {
-        Variables variables = new Variables(context.operation());
-        List<Keyed> rows = new ArrayList<>();
-        long bytes = 0;
-        for (Doc row = pull(); row != null; row = pull()) {
-          Value key = groupBy.evaluate(row, variables);
-          rows.add(new Keyed(key.isMissing() ? Value.NULL : key, row));
-          bytes += row.length() + key.length() + OVERHEAD;
-          if (bytes > context.memoryBytes()) {
-            throw context.memoryLimitExceeded("$bucketAuto");
-          }
-        }
-        rows.sort(Comparator.comparing(Keyed::key, collation));
-        return new ListRows(split(rows, variables));
-      }
-    };
+    return new AutoBucketRows(this, input, context);
   }
 
-  private List<Doc> split(List<Keyed> rows, Variables variables) {
-    List<Doc> documents = new ArrayList<>();
-    int from = 0;
-    for (int i = 0; i < buckets && from < rows.size(); i++) {
-      int size = Math.max(1, (int) Math.round((double) (rows.size() - from) / (buckets - i)));
-      int to = Math.min(rows.size(), from + size);
-      // rows with equal keys belong to the same bucket
-      while (to < rows.size() && collation.equal(rows.get(to - 1).key(), rows.get(to).key())) {
-        to++;
-      }
-      documents.add(bucket(rows, from, to, variables));
-      from = to;
-    }
-    return documents;
+  Value keyOf(Doc row, Variables variables) {
+    Value key = groupBy.evaluate(row, variables);
+    return key.isMissing() ? Value.NULL : key;
   }
 
-  private Doc bucket(List<Keyed> rows, int from, int to, Variables variables) {
-    GroupFields.Folds folds = fields.start();
-    for (Keyed row : rows.subList(from, to)) {
-      variables.countStep();
-      folds.add(row.row(), variables);
-    }
-    Value max = rows.get(Math.min(to, rows.size() - 1)).key();
-    return folds.document(
-        Value.of(new DocWriter().put("min", rows.get(from).key()).put("max", max).build()));
+  int buckets() {
+    return buckets;
+  }
+
+  GroupFields fields() {
+    return fields;
+  }
+
+  Collation collation() {
+    return collation;
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -13,7 +14,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ValueLimits;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,6 @@ import java.util.Map;
  * results.
  */
 final class Facet implements Stage {
-  private static final int OVERHEAD = 64;
 
   private final Value specification;
   private final Map<String, Pipeline> pipelines = new LinkedHashMap<>();
@@ -87,28 +86,26 @@ final class Facet implements Stage {
     return new BlockingRows(input, context.operation()) {
       @Override
       Rows consume() {
-        List<Doc> rows = new ArrayList<>();
-        long bytes = 0;
-        for (Doc row = pull(); row != null; row = pull()) {
-          rows.add(row);
-          bytes += row.length() + OVERHEAD;
-          if (bytes > context.memoryBytes()) {
-            throw context.memoryLimitExceeded("$facet");
+        try (StoredRows rows = new StoredRows("$facet", context);
+            MemoryClaim claim = new MemoryClaim(context.operation())) {
+          for (Doc row = pull(); row != null; row = pull()) {
+            rows.add(row);
           }
+          return new ListRows(List.of(document(rows, claim, context)));
         }
-        return new ListRows(List.of(document(rows, context)));
       }
     };
   }
 
-  private Doc document(List<Doc> rows, StageContext context) {
+  private Doc document(StoredRows rows, MemoryClaim claim, StageContext context) {
     DocWriter writer = new DocWriter();
     pipelines.forEach(
         (name, pipeline) -> {
           writer.openArray(name);
-          try (Rows results = pipeline.run(new ListRows(rows), context)) {
+          try (Rows results = pipeline.run(rows.read(), context)) {
             for (Doc row = results.next(); row != null; row = results.next()) {
               ValueLimits.checkBytes((long) writer.size() + row.length());
+              claim.resizeForBuffer((long) writer.size() + row.length());
               writer.add(ValueLimits.checkNesting(Value.of(row)));
             }
           }

@@ -1,34 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Rows;
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Variables;
-import io.tapdb.document.sort.KeyedDoc;
-import io.tapdb.document.sort.Spill;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
- * The groups in the order of their first rows.
+ * The groups in the order of their first rows, if they fit into memory.
  *
- * <p>Groups are kept in a hash table up to the memory limit. When it is full, rows of known groups
- * are still added, and rows of new groups are written to disk; these are grouped in another pass
- * after the groups of the table have been returned. So each group is complete when it is returned,
- * and has seen its rows in order.
+ * <p>Groups are kept in a hash table up to the memory limit. When it is full, rows of new groups
+ * are sorted by group on disk; if its groups go on growing, so are all further rows. The sorted
+ * rows are then added to one group after the other, which continues where the table left it. So
+ * each group sees its rows in order, and only one at a time grows beyond the limit.
  */
 final class GroupRows extends TransformedRows {
-  private static final byte[] NO_KEY = {};
-
   /** The key of a group, encoded so that equal numbers of different types have the same bytes. */
-  private static final class Key {
+  private static final class Key implements Comparable<Key> {
     private final byte[] bytes;
     private final int hash;
 
@@ -46,6 +39,12 @@ final class GroupRows extends TransformedRows {
     public int hashCode() {
       return hash;
     }
+
+    /** Lets the table put keys with the same hash into a tree. */
+    @Override
+    public int compareTo(Key other) {
+      return Arrays.compare(bytes, other.bytes);
+    }
   }
 
   private record Entry(Value id, GroupFields.Folds folds) {}
@@ -54,16 +53,12 @@ final class GroupRows extends TransformedRows {
   private final StageContext context;
   private final Variables variables;
   private final KeyWriter keys = new KeyWriter();
-  private final Map<Key, Entry> table = new LinkedHashMap<>();
+  private final LinkedHashMap<Key, Entry> table = new LinkedHashMap<>();
   private long bytes;
-  private int groupsLeft;
-  private Iterator<Entry> groups;
-  private Spill.KeyedRows overflow;
+  private boolean consumed;
 
-  /**
-   * Whether rows of new groups are left for the next pass; stays set even if groups shrink again.
-   */
-  private boolean full;
+  /** The rows that the table did not take; once there are some, it starts no new group. */
+  private ValueSorter overflow;
 
   GroupRows(Group group, Rows input, StageContext context) {
     super(input, context.operation());
@@ -74,128 +69,87 @@ final class GroupRows extends TransformedRows {
 
   @Override
   public Doc next() {
-    if (groups == null) {
-      pass(this::pull);
-    }
-    while (!groups.hasNext() && overflow != null) {
-      Spill.KeyedRows rows = overflow;
-      overflow = null;
-      try {
-        pass(() -> document(rows.next()));
-      } finally {
-        rows.close();
-      }
-    }
-    if (!groups.hasNext()) {
-      return null;
+    if (!consumed) {
+      consumed = true;
+      consume();
     }
     step();
-    Entry entry = groups.next();
-    groups.remove();
-    bytes -= bytes / groupsLeft--;
-    return entry.folds().document(entry.id());
+    if (overflow != null && overflow.hasRow()) {
+      return nextOfOverflow();
+    }
+    if (table.isEmpty()) {
+      return null;
+    }
+    bytes -= bytes / table.size();
+    Map.Entry<Key, Entry> first = table.pollFirstEntry();
+    return first.getValue().folds().document(first.getValue().id());
   }
 
-  private static Doc document(KeyedDoc row) {
-    return row == null ? null : row.document();
-  }
-
-  /** Groups the rows, leaving those that do not fit into memory to the next pass. */
-  private void pass(Supplier<Doc> rows) {
-    table.clear();
-    bytes = 0;
-    full = false;
-    for (Doc row = rows.get(); row != null; row = rows.get()) {
-      if (!fold(row)) {
-        if (context.spill() == null) {
+  private void consume() {
+    long limit = context.memoryBytes();
+    for (Doc row = pull(); row != null; row = pull()) {
+      Value id = group.idOf(row, variables);
+      // beyond this size nothing is added, so the table cannot shrink and take later rows again
+      Entry entry = bytes > limit + limit / 2 ? null : entryOf(id);
+      if (entry != null) {
+        bytes += entry.folds().add(row, variables);
+        if (bytes > limit && context.spill() == null) {
           throw context.memoryLimitExceeded("$group");
         }
-        overflow = context.spill().write(new Rest(row, rows));
-        break;
+      } else {
+        if (overflow == null) {
+          overflow = new ValueSorter(group.collation(), context);
+        }
+        overflow.add(id, row);
       }
     }
-    groupsLeft = table.size();
-    groups = table.values().iterator();
+    if (overflow != null) {
+      overflow.advance();
+    }
   }
 
-  /**
-   * Adds a row to its group; returns false when it would start a new group and the table is full.
-   */
-  private boolean fold(Doc row) {
-    Value id = group.idOf(row, variables);
-    Key key =
-        new Key(keys.reset().add(group.collation().comparable(id), false).end().toByteArray());
+  /** The group in the table, which is started if there is room; otherwise null. */
+  private Entry entryOf(Value id) {
+    Key key = keyOf(id);
     Entry entry = table.get(key);
-    if (entry == null) {
-      full |= bytes > context.memoryBytes();
-      if (full) {
-        return false;
-      }
-      entry = new Entry(id.detached(), group.fields().start());
+    if (entry == null && overflow == null && bytes <= context.memoryBytes()) {
+      entry = start(id);
       table.put(key, entry);
       bytes += key.bytes.length + id.length() + group.fields().bytesPerGroup();
     }
-    bytes += entry.folds().add(row, variables);
-    checkGrowth();
-    return true;
+    return entry;
   }
 
-  private void checkGrowth() {
-    if (bytes <= context.memoryBytes()) {
-      return;
-    }
-    if (context.spill() == null) {
-      throw context.memoryLimitExceeded("$group");
-    }
-    if (bytes > 2 * context.memoryBytes()) {
-      throw new TapdbException(
-          ErrorCode.EXCEEDED_MEMORY_LIMIT,
-          "the accumulators of $group used too much memory and cannot spill to disk. Memory limit:"
-              + " "
-              + context.memoryBytes()
-              + " bytes");
-    }
+  private Key keyOf(Value id) {
+    return new Key(keys.reset().add(group.collation().comparable(id), false).end().toByteArray());
   }
 
-  /**
-   * The rows for the next pass. Reading them reads the rest of the input, and adds rows of known
-   * groups to their groups.
-   */
-  private final class Rest implements Spill.KeyedRows {
-    private Doc first;
-    private final Supplier<Doc> rows;
+  private Entry start(Value id) {
+    return new Entry(id.detached(), group.fields().start());
+  }
 
-    Rest(Doc first, Supplier<Doc> rows) {
-      this.first = first;
-      this.rows = rows;
+  private Doc nextOfOverflow() {
+    Entry entry = table.remove(keyOf(overflow.value()));
+    if (entry == null) {
+      entry = start(overflow.value());
+    } else {
+      bytes -= bytes / (table.size() + 1);
     }
-
-    @Override
-    public KeyedDoc next() {
-      Doc row = first;
-      first = null;
-      while (row == null) {
-        row = rows.get();
-        if (row == null) {
-          return null;
-        }
-        if (fold(row)) {
-          row = null;
-        }
-      }
-      return new KeyedDoc(NO_KEY, row);
-    }
-
-    @Override
-    public void close() {
-      // the rows are closed by their reader
+    try (MemoryClaim claim = new MemoryClaim(context.operation())) {
+      long grown = 0;
+      do {
+        grown += entry.folds().add(overflow.row(), variables);
+        claim.resizeForBuffer(Math.max(0, grown));
+        overflow.advance();
+      } while (overflow.isAt(entry.id()));
+      return entry.folds().document(entry.id());
     }
   }
 
   /** An estimate: each group that has been returned reduces it by the average size of a group. */
   @Override
   public long heldBytes() {
-    return super.heldBytes() + bytes;
+    return super.heldBytes() + bytes + (overflow == null ? 0 : overflow.heldBytes());
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -81,7 +82,8 @@ final class Lookup implements Stage {
       pipeline = arguments.equality(row, pipeline, context);
     }
     DocWriter array = DocWriter.array();
-    try (Rows rows = stageContext.collections().read(arguments.from(), pipeline)) {
+    try (MemoryClaim claim = new MemoryClaim(stageContext.operation());
+        Rows rows = stageContext.collections().read(arguments.from(), pipeline)) {
       for (Doc found = rows.next(); found != null; found = rows.next()) {
         variables.countStep();
         if ((long) array.size() + found.length() > MAX_RESULT_BYTES) {
@@ -93,6 +95,7 @@ final class Lookup implements Stage {
                   + MAX_RESULT_BYTES
                   + " bytes");
         }
+        claim.resizeForBuffer((long) array.size() + found.length());
         array.add(ValueLimits.checkNesting(Value.of(found)));
       }
     }

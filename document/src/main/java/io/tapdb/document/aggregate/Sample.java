@@ -10,12 +10,12 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
-import java.util.ArrayList;
-import java.util.List;
+import io.tapdb.document.sort.KeyedDoc;
+import io.tapdb.document.sort.Sorter;
+import java.nio.ByteBuffer;
 
 /** {@code $sample}: a uniform random sample of the rows. */
 final class Sample implements Stage {
-  private static final int OVERHEAD = 64;
 
   private final long size;
 
@@ -51,42 +51,17 @@ final class Sample implements Stage {
   @Override
   public Rows apply(Rows input, StageContext context) {
     return new BlockingRows(input, context.operation()) {
-      private final List<Doc> kept = new ArrayList<>();
-      private long bytes;
-
       @Override
       Rows consume() {
-        long seen = 0;
-        for (Doc row = pull(); row != null; row = pull()) {
-          seen++;
-          if (kept.size() < size) {
-            keep(row);
-            // the order is random too
-            swap(kept.size() - 1, (int) context.random().nextLong(kept.size()));
-          } else {
-            long place = context.random().nextLong(seen);
-            if (place < size) {
-              bytes -= kept.get((int) place).length();
-              bytes += row.length();
-              kept.set((int) place, row);
-            }
+        // the first rows in a random order
+        try (Sorter sorter = context.sorter(size)) {
+          for (Doc row = pull(); row != null; row = pull()) {
+            byte[] key =
+                ByteBuffer.allocate(Long.BYTES).putLong(context.random().nextLong()).array();
+            sorter.add(new KeyedDoc(key, row));
           }
-          if (bytes > context.memoryBytes()) {
-            throw context.memoryLimitExceeded("$sample");
-          }
+          return sorter.sorted();
         }
-        return new ListRows(kept);
-      }
-
-      private void keep(Doc row) {
-        kept.add(row);
-        bytes += row.length() + OVERHEAD;
-      }
-
-      private void swap(int i, int j) {
-        Doc row = kept.get(i);
-        kept.set(i, kept.get(j));
-        kept.set(j, row);
       }
     };
   }

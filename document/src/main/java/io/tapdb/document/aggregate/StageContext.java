@@ -4,6 +4,7 @@ package io.tapdb.document.aggregate;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.sort.Sorter;
 import io.tapdb.document.sort.Spill;
 import java.util.random.RandomGenerator;
 
@@ -24,6 +25,11 @@ public record StageContext(
     CollectionReader collections) {
   /** The default memory limit of one stage. */
   public static final long DEFAULT_MEMORY_BYTES = 100L << 20;
+
+  /** A sorter for rows that bring their keys; the limit is the number wanted, 0 for all. */
+  Sorter sorter(long limit) {
+    return new Sorter(new Sorter.Settings(null, limit, memoryBytes, spill, operation));
+  }
 
   /** The error of a stage that exceeds its memory limit and may not use the disk. */
   TapdbException memoryLimitExceeded(String stage) {

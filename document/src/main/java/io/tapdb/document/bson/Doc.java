@@ -109,6 +109,11 @@ public final class Doc {
     return bytes.length == length ? this : new Doc(toByteArray());
   }
 
+  /** This document, detached if most of the array that it keeps alive is something else. */
+  public Doc compact() {
+    return bytes.length / 2 > length ? detached() : this;
+  }
+
   /** The document as relaxed Extended JSON. */
   @Override
   public String toString() {

@@ -21,7 +21,7 @@ final class ArrayAccess {
     registry.unary("$last", array -> end("$last", array, -1));
     registry.fixed("$in", 2, ComparingFunction.of(ArrayAccess::isIn));
     registry.ranged("$indexOfArray", 2, 4, ComparingFunction.of(ArrayAccess::indexOf));
-    registry.ranged("$slice", 2, 3, (operands, variables) -> slice(operands));
+    registry.ranged("$slice", 2, 3, ArrayAccess::slice);
   }
 
   /** The operand, which must be an array. */
@@ -54,7 +54,7 @@ final class ArrayAccess {
     int at =
         Numeric.int32(
             index, QueryErrorCode.ELEMENT_INDEX_NOT_INT, "$arrayElemAt's second argument");
-    return variables.elements().at(array, at);
+    return variables.elements().at(array, at, variables);
   }
 
   private static Value end(String name, Value array, int index) {
@@ -107,7 +107,7 @@ final class ArrayAccess {
     return -1;
   }
 
-  private static Value slice(Value[] operands) {
+  private static Value slice(Value[] operands, Variables variables) {
     for (Value operand : operands) {
       if (operand.isNullish()) {
         return Value.NULL;
@@ -120,8 +120,8 @@ final class ArrayAccess {
     int size = array.doc().size();
     if (operands.length == 2) {
       return first >= 0
-          ? slice(array, 0, first)
-          : slice(array, Math.max(0L, size + (long) first), size);
+          ? slice(array, 0, first, variables)
+          : slice(array, Math.max(0L, size + (long) first), size, variables);
     }
     int count = Numeric.int32(operands[2], QueryErrorCode.SLICE_COUNT, "Third argument to $slice");
     if (count <= 0) {
@@ -130,12 +130,12 @@ final class ArrayAccess {
           "Third argument to $slice must be positive: " + count);
     }
     long from = first >= 0 ? first : Math.max(0L, size + (long) first);
-    return slice(array, from, from + count);
+    return slice(array, from, from + count, variables);
   }
 
   /** The elements of a range of positions, clipped to the array. */
-  static Value slice(Value array, long from, long to) {
-    ArrayWriter part = new ArrayWriter();
+  static Value slice(Value array, long from, long to, Variables variables) {
+    ArrayWriter part = new ArrayWriter(variables);
     FieldCursor element = array.doc().fields();
     for (long i = 0; i < to && element.next(); i++) {
       if (i >= from) {

@@ -21,30 +21,31 @@ final class ArrayBuilding {
 
   static void register(OperatorRegistry registry) {
     registry.variadic("$concatArrays", ArrayBuilding::concat);
-    registry.unary("$reverseArray", ArrayBuilding::reverse);
+    registry.fixed("$reverseArray", 1, ArrayBuilding::reverse);
     registry.ranged("$range", 2, 3, ArrayBuilding::range);
-    registry.unary("$arrayToObject", ArrayBuilding::toObject);
-    registry.unary("$objectToArray", ArrayBuilding::fromObject);
+    registry.fixed("$arrayToObject", 1, ArrayBuilding::toObject);
+    registry.fixed("$objectToArray", 1, ArrayBuilding::fromObject);
   }
 
   /** The elements of an array value. */
-  static List<Value> elements(Value array) {
+  static List<Value> elements(Value array, Variables variables) {
     List<Value> elements = new ArrayList<>();
     FieldCursor element = array.doc().fields();
     while (element.next()) {
+      variables.holdElement();
       elements.add(element.value());
     }
     return elements;
   }
 
-  static Value arrayOf(Iterable<Value> elements) {
-    ArrayWriter writer = new ArrayWriter();
+  static Value arrayOf(Iterable<Value> elements, Variables variables) {
+    ArrayWriter writer = new ArrayWriter(variables);
     elements.forEach(writer::add);
     return writer.build();
   }
 
   private static Value concat(Value[] operands, Variables variables) {
-    ArrayWriter joined = new ArrayWriter();
+    ArrayWriter joined = new ArrayWriter(variables);
     for (Value operand : operands) {
       if (operand.isNullish()) {
         return Value.NULL;
@@ -61,13 +62,14 @@ final class ArrayBuilding {
     return joined.build();
   }
 
-  private static Value reverse(Value array) {
+  private static Value reverse(Value[] operands, Variables variables) {
+    Value array = operands[0];
     if (array.isNullish()) {
       return Value.NULL;
     }
     ArrayAccess.require(
         array, QueryErrorCode.REVERSE_OF_NON_ARRAY, "The argument to $reverseArray");
-    return arrayOf(elements(array).reversed());
+    return arrayOf(elements(array, variables).reversed(), variables);
   }
 
   private static Value range(Value[] operands, Variables variables) {
@@ -81,7 +83,7 @@ final class ArrayBuilding {
       throw new TapdbException(
           QueryErrorCode.RANGE_STEP_ZERO, "$range requires a non-zero step value");
     }
-    ArrayWriter numbers = new ArrayWriter();
+    ArrayWriter numbers = new ArrayWriter(variables);
     for (long i = start; step > 0 ? i < end : i > end; i += step) {
       variables.countStep();
       numbers.add(Value.of((int) i));
@@ -89,7 +91,8 @@ final class ArrayBuilding {
     return numbers.build();
   }
 
-  private static Value toObject(Value array) {
+  private static Value toObject(Value[] operands, Variables variables) {
+    Value array = operands[0];
     if (array.isNullish()) {
       return Value.NULL;
     }
@@ -99,6 +102,8 @@ final class ArrayBuilding {
     FieldCursor element = array.doc().fields();
     while (element.next()) {
       Value pair = element.value();
+      variables.holdElement();
+      variables.holdInBuffer(pair.length());
       if (pair.isArray() && pair.doc().size() == 2) {
         fields.put(name(ArrayAccess.at(pair, 0)), ArrayAccess.at(pair, 1));
       } else if (pair.isDocument() && isKeyAndValue(pair.doc())) {
@@ -131,7 +136,8 @@ final class ArrayBuilding {
     return name;
   }
 
-  private static Value fromObject(Value object) {
+  private static Value fromObject(Value[] operands, Variables variables) {
+    Value object = operands[0];
     if (object.isNullish()) {
       return Value.NULL;
     }
@@ -140,7 +146,7 @@ final class ArrayBuilding {
           QueryErrorCode.OBJECT_TO_ARRAY_OF_NON_OBJECT,
           "$objectToArray requires a document input, found: " + BsonTypes.name(object.type()));
     }
-    ArrayWriter pairs = new ArrayWriter();
+    ArrayWriter pairs = new ArrayWriter(variables);
     FieldCursor field = object.doc().fields();
     while (field.next()) {
       Doc pair = new DocWriter(64).put("k", field.name()).put("v", field.value()).build();

@@ -24,7 +24,7 @@ final class ArrayElementCache {
   private int next;
 
   /** The element at this index, counted from the end when negative, or missing. */
-  Value at(Value array, int index) {
+  Value at(Value array, int index, Variables variables) {
     if (array.length() <= SHORT_BYTES) {
       return ArrayAccess.at(array, index);
     }
@@ -33,7 +33,7 @@ final class ArrayElementCache {
       return ArrayAccess.at(array, index);
     }
     if (asked.elements == null) {
-      asked.elements = ArrayBuilding.elements(array);
+      asked.elements = ArrayBuilding.elements(array, variables);
     }
     int size = asked.elements.size();
     int place = index >= 0 ? index : size + index;

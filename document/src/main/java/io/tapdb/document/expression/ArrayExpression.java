@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 
 /** An array literal whose elements are expressions; a missing element becomes null. */
-final class ArrayExpression implements Expression {
+final class ArrayExpression extends ScopedExpression {
   private final Expression[] elements;
 
   private ArrayExpression(Expression[] elements) {
@@ -20,12 +21,12 @@ final class ArrayExpression implements Expression {
         return array;
       }
     }
-    return new Constant(array.evaluate(Doc.EMPTY, null));
+    return new Constant(array.evaluate(Doc.EMPTY, new Variables(Operation.UNSTOPPABLE)));
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
-    ArrayWriter writer = new ArrayWriter();
+  Value compute(Doc root, Variables variables) {
+    ArrayWriter writer = new ArrayWriter(variables);
     for (Expression element : elements) {
       writer.add(element.evaluate(root, variables));
     }

@@ -16,20 +16,26 @@ final class ArrayExtremes {
   private ArrayExtremes() {}
 
   static void register(OperatorRegistry registry) {
-    few(registry, "$firstN", (array, n, collation) -> ArrayAccess.slice(array, 0, n));
+    few(
+        registry,
+        "$firstN",
+        (array, n, collation, variables) -> ArrayAccess.slice(array, 0, n, variables));
     few(
         registry,
         "$lastN",
-        (array, n, collation) -> {
+        (array, n, collation, variables) -> {
           int size = array.doc().size();
-          return ArrayAccess.slice(array, Math.max(0, size - n), size);
+          return ArrayAccess.slice(array, Math.max(0, size - n), size, variables);
         });
     few(registry, "$minN", ArrayExtremes::extremes);
-    few(registry, "$maxN", (array, n, collation) -> extremes(array, n, collation.reversed()));
+    few(
+        registry,
+        "$maxN",
+        (array, n, collation, variables) -> extremes(array, n, collation.reversed(), variables));
   }
 
   private interface Few {
-    Value of(Value array, long count, Collation collation);
+    Value of(Value array, long count, Collation collation, Variables variables);
   }
 
   private static void few(OperatorRegistry registry, String name, Few few) {
@@ -39,7 +45,7 @@ final class ArrayExtremes {
             (operands, variables, collation) -> {
               long count = count(operands[1], name);
               ArrayAccess.require(operands[0], QueryErrorCode.FEW_OF_NON_ARRAY, "Input of " + name);
-              return few.of(operands[0], count, collation);
+              return few.of(operands[0], count, collation, variables);
             }));
   }
 
@@ -63,13 +69,14 @@ final class ArrayExtremes {
     return Numbers.toLong(n);
   }
 
-  private static Value extremes(Value array, long count, Comparator<Value> order) {
+  private static Value extremes(
+      Value array, long count, Comparator<Value> order, Variables variables) {
     List<Value> elements =
-        ArrayBuilding.elements(array).stream()
+        ArrayBuilding.elements(array, variables).stream()
             .filter(element -> !element.isNullish())
             .sorted(order)
             .limit(count)
             .toList();
-    return ArrayBuilding.arrayOf(elements);
+    return ArrayBuilding.arrayOf(elements, variables);
   }
 }

@@ -57,18 +57,18 @@ final class ArraySorting {
     if (array.isNullish()) {
       return Value.NULL;
     }
-    List<Value> elements = elements(array);
+    List<Value> elements = elements(array, variables);
     elements.sort(
         (a, b) -> {
           variables.countStep();
           return order.compare(a, b);
         });
-    return ArrayBuilding.arrayOf(elements);
+    return ArrayBuilding.arrayOf(elements, variables);
   }
 
-  private static List<Value> elements(Value array) {
+  private static List<Value> elements(Value array, Variables variables) {
     ArrayAccess.require(array, QueryErrorCode.SORT_ARRAY_OF_NON_ARRAY, "The input of $sortArray");
-    return ArrayBuilding.elements(array);
+    return ArrayBuilding.elements(array, variables);
   }
 
   private static Value byFields(Value array, SortPattern pattern, Variables variables) {
@@ -76,12 +76,14 @@ final class ArraySorting {
       return Value.NULL;
     }
     List<Keyed> keyed = new ArrayList<>();
-    for (Value element : elements(array)) {
+    for (Value element : elements(array, variables)) {
       variables.countStep();
       Doc document = element.isDocument() ? element.doc() : Doc.EMPTY;
-      keyed.add(new Keyed(pattern.keyOf(document), element));
+      byte[] key = pattern.keyOf(document);
+      variables.hold(key.length);
+      keyed.add(new Keyed(key, element));
     }
     keyed.sort(Comparator.comparing(Keyed::key, Arrays::compareUnsigned));
-    return ArrayBuilding.arrayOf(keyed.stream().map(Keyed::element).toList());
+    return ArrayBuilding.arrayOf(keyed.stream().map(Keyed::element).toList(), variables);
   }
 }

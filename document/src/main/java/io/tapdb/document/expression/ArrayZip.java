@@ -15,7 +15,7 @@ import java.util.List;
  * {@code $zip}: transposes arrays: an array of their first elements, then of their second ones, and
  * so on.
  */
-final class ArrayZip implements Expression {
+final class ArrayZip extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
       NamedArguments.of("$zip")
           .required("inputs")
@@ -75,7 +75,7 @@ final class ArrayZip implements Expression {
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
+  Value compute(Doc root, Variables variables) {
     List<List<Value>> columns = new ArrayList<>();
     int length = longest ? 0 : Integer.MAX_VALUE;
     for (Expression input : inputs) {
@@ -84,7 +84,7 @@ final class ArrayZip implements Expression {
         return Value.NULL;
       }
       ArrayAccess.require(array, QueryErrorCode.ZIP_OF_NON_ARRAY, "$zip input");
-      List<Value> column = ArrayBuilding.elements(array);
+      List<Value> column = ArrayBuilding.elements(array, variables);
       columns.add(column);
       length = longest ? Math.max(length, column.size()) : Math.min(length, column.size());
     }
@@ -97,14 +97,16 @@ final class ArrayZip implements Expression {
 
   private static Value zipped(
       List<List<Value>> columns, int length, Value[] fillers, Variables variables) {
-    ArrayWriter rows = new ArrayWriter();
+    ArrayWriter rows = new ArrayWriter(variables);
     for (int i = 0; i < length; i++) {
       variables.countStep();
-      ArrayWriter row = new ArrayWriter();
+      long before = variables.held();
+      ArrayWriter row = new ArrayWriter(variables);
       for (int j = 0; j < fillers.length; j++) {
         List<Value> column = columns.get(j);
         row.add(i < column.size() ? column.get(i) : fillers[j]);
       }
+      variables.holdOnly(before);
       rows.add(row.build());
     }
     return rows.build();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
@@ -26,16 +27,20 @@ final class Call implements Expression {
 
   /**
    * Folds an expression whose operands are constant into its value. An expression that fails is
-   * kept, since it may be in a branch that is never evaluated.
+   * kept, since it may be in a branch that is never evaluated. So is one with a much larger value
+   * than its operands, because the memory of constants is not counted.
    */
   static Expression folded(Expression expression, Expression[] operands, ParseContext context) {
+    long most = MemoryClaim.STEP_BYTES;
     for (Expression operand : operands) {
       if (operand != null && operand.constant() == null) {
         return expression;
       }
+      most += operand == null ? 0 : operand.constant().length();
     }
     try {
-      return new Constant(expression.evaluate(Doc.EMPTY, new Variables(context.operation())));
+      Value value = expression.evaluate(Doc.EMPTY, new Variables(context.operation()));
+      return value.length() > most ? expression : new Constant(value);
     } catch (TapdbException failsWhenEvaluated) {
       return expression;
     }
@@ -43,6 +48,16 @@ final class Call implements Expression {
 
   @Override
   public Value evaluate(Doc root, Variables variables) {
+    // as in ScopedExpression, without its virtual call: most expressions are of this class
+    long before = variables.enter();
+    try {
+      return variables.keepOnly(compute(root, variables), before);
+    } finally {
+      variables.leave();
+    }
+  }
+
+  private Value compute(Doc root, Variables variables) {
     Value[] values = new Value[operands.length];
     for (int i = 0; i < values.length; i++) {
       values[i] = operands[i] == null ? null : operands[i].evaluate(root, variables);

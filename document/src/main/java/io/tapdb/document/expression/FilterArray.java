@@ -9,7 +9,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 
 /** {@code $filter}: the elements of an array for which a condition is true. */
-final class FilterArray implements Expression {
+final class FilterArray extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
       NamedArguments.of("$filter")
           .required("input")
@@ -40,20 +40,23 @@ final class FilterArray implements Expression {
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
+  Value compute(Doc root, Variables variables) {
     Value array = input.evaluate(root, variables);
     if (array.isNullish()) {
       return Value.NULL;
     }
     ArrayAccess.require(array, QueryErrorCode.FILTER_OF_NON_ARRAY, "input to $filter");
     int wanted = limit(root, variables);
-    ArrayWriter kept = new ArrayWriter();
+    ArrayWriter kept = new ArrayWriter(variables);
     FieldCursor element = array.doc().fields();
     while (wanted > 0 && element.next()) {
       variables.countStep();
       Value value = element.value();
       variables.set(slot, value);
-      if (Truth.of(condition.evaluate(root, variables))) {
+      long before = variables.held();
+      boolean wants = Truth.of(condition.evaluate(root, variables));
+      variables.holdOnly(before);
+      if (wants) {
         kept.add(value);
         wanted--;
       }

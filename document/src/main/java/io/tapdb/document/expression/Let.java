@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code $let}: binds variables for one expression; they cannot refer to each other. */
-final class Let implements Expression {
+final class Let extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
       NamedArguments.of("$let").required("vars").required("in");
 
@@ -44,7 +44,7 @@ final class Let implements Expression {
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
+  Value compute(Doc root, Variables variables) {
     Value[] bound = new Value[values.length];
     for (int i = 0; i < bound.length; i++) {
       bound[i] = values[i].evaluate(root, variables);

@@ -8,7 +8,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 
 /** {@code $map}: an expression applied to each element of an array. */
-final class MapArray implements Expression {
+final class MapArray extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
       NamedArguments.of("$map").required("input").optional("as").required("in");
 
@@ -30,18 +30,21 @@ final class MapArray implements Expression {
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
+  Value compute(Doc root, Variables variables) {
     Value array = input.evaluate(root, variables);
     if (array.isNullish()) {
       return Value.NULL;
     }
     ArrayAccess.require(array, QueryErrorCode.MAP_OF_NON_ARRAY, "input to $map");
-    ArrayWriter mapped = new ArrayWriter();
+    ArrayWriter mapped = new ArrayWriter(variables);
     FieldCursor element = array.doc().fields();
     while (element.next()) {
       variables.countStep();
       variables.set(slot, element.value());
-      mapped.add(in.evaluate(root, variables));
+      long before = variables.held();
+      Value result = in.evaluate(root, variables);
+      variables.holdOnly(before);
+      mapped.add(result);
     }
     return mapped.build();
   }

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 
 /** An object literal whose values are expressions; missing values are omitted. */
-final class ObjectExpression implements Expression {
+final class ObjectExpression extends ScopedExpression {
   private final String[] names;
   private final Expression[] values;
 
@@ -24,14 +25,17 @@ final class ObjectExpression implements Expression {
         return object;
       }
     }
-    return new Constant(object.evaluate(Doc.EMPTY, null));
+    return new Constant(object.evaluate(Doc.EMPTY, new Variables(Operation.UNSTOPPABLE)));
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
+  Value compute(Doc root, Variables variables) {
     DocWriter writer = new DocWriter(128);
     for (int i = 0; i < names.length; i++) {
-      writer.put(names[i], ValueLimits.checkNesting(values[i].evaluate(root, variables)));
+      Value value = values[i].evaluate(root, variables);
+      ValueLimits.checkBytes((long) writer.size() + value.length());
+      variables.holdInBuffer(value.length());
+      writer.put(names[i], ValueLimits.checkNesting(value));
     }
     return Value.of(writer.build());
   }

@@ -14,7 +14,9 @@ final class ObjectOperators {
         (operands, variables) -> {
           MergedObject merged = new MergedObject(UnaryOperator.identity());
           for (Value operand : operands) {
+            long before = merged.heldBytes();
             merged.add(operand);
+            variables.hold(merged.heldBytes() - before);
           }
           return Value.of(merged.build());
         });

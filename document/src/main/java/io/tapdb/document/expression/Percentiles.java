@@ -145,7 +145,7 @@ public final class Percentiles {
     if (fractions == null) {
       return percentile.apply(0.5);
     }
-    ArrayWriter results = new ArrayWriter();
+    ArrayWriter results = new ArrayWriter(variables);
     for (double fraction : fractions) {
       variables.countStep();
       results.add(percentile.apply(fraction));

@@ -7,7 +7,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 
 /** {@code $reduce}: folds the elements of an array into one value. */
-final class ReduceArray implements Expression {
+final class ReduceArray extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
       NamedArguments.of("$reduce").required("input").required("initialValue").required("in");
 
@@ -33,19 +33,20 @@ final class ReduceArray implements Expression {
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
+  Value compute(Doc root, Variables variables) {
     Value array = input.evaluate(root, variables);
     if (array.isNullish()) {
       return Value.NULL;
     }
     ArrayAccess.require(array, QueryErrorCode.REDUCE_OF_NON_ARRAY, "input to $reduce");
+    long before = variables.held();
     Value folded = initial.evaluate(root, variables);
     FieldCursor element = array.doc().fields();
     while (element.next()) {
       variables.countStep();
       variables.set(thisSlot, element.value());
       variables.set(thisSlot + 1, folded);
-      folded = in.evaluate(root, variables);
+      folded = variables.keepOnly(in.evaluate(root, variables), before);
       variables.countBytes(folded.length());
     }
     return folded;

@@ -12,7 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 
 /** {@code $regexMatch}, {@code $regexFind} and {@code $regexFindAll}. */
-final class RegexOperators implements Expression {
+final class RegexOperators extends ScopedExpression {
   private enum Kind {
     MATCH,
     FIND,
@@ -86,7 +86,7 @@ final class RegexOperators implements Expression {
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
+  Value compute(Doc root, Variables variables) {
     Value input = operands[0].evaluate(root, variables);
     if (!input.isNullish()) {
       StringOperands.require(input, QueryErrorCode.REGEX_INPUT_NOT_STRING, "'input'");
@@ -115,7 +115,7 @@ final class RegexOperators implements Expression {
     return switch (kind) {
       case MATCH -> Value.FALSE;
       case FIND -> Value.NULL;
-      case FIND_ALL -> new ArrayWriter().build();
+      case FIND_ALL -> Value.array(Doc.EMPTY);
     };
   }
 
@@ -124,7 +124,7 @@ final class RegexOperators implements Expression {
   }
 
   private static Value all(Matcher matcher, String text, Variables variables) {
-    ArrayWriter matches = new ArrayWriter();
+    ArrayWriter matches = new ArrayWriter(variables);
     int counted = 0;
     int index = 0;
     while (matcher.find()) {

@@ -49,7 +49,7 @@ final class Replacing {
     if (at < 0) {
       return text;
     }
-    Utf8Builder result = new Utf8Builder();
+    Utf8Builder result = new Utf8Builder(variables);
     int from = 0;
     while (at >= 0) {
       variables.countStep();

@@ -38,7 +38,9 @@ final class SetOperators {
     FieldCursor element = array.doc().fields();
     while (element.next()) {
       variables.countStep();
-      set.add(element.value());
+      if (set.add(element.value())) {
+        variables.holdElement();
+      }
     }
     return set;
   }
@@ -57,7 +59,7 @@ final class SetOperators {
               variables,
               collation));
     }
-    return ArrayBuilding.arrayOf(union);
+    return ArrayBuilding.arrayOf(union, variables);
   }
 
   private static Value intersection(Value[] operands, Variables variables, Collation collation) {
@@ -79,7 +81,7 @@ final class SetOperators {
         shared.removeIf(value -> !set.contains(value));
       }
     }
-    return ArrayBuilding.arrayOf(shared == null ? List.of() : shared);
+    return ArrayBuilding.arrayOf(shared == null ? List.of() : shared, variables);
   }
 
   private static Value difference(Value[] operands, Variables variables, Collation collation) {
@@ -96,12 +98,12 @@ final class SetOperators {
             variables,
             collation);
     List<Value> rest = new ArrayList<>();
-    for (Value element : ArrayBuilding.elements(operands[0])) {
+    for (Value element : ArrayBuilding.elements(operands[0], variables)) {
       if (seen.add(element)) {
         rest.add(element);
       }
     }
-    return ArrayBuilding.arrayOf(rest);
+    return ArrayBuilding.arrayOf(rest, variables);
   }
 
   private static Value areEqual(Value[] operands, Variables variables, Collation collation) {

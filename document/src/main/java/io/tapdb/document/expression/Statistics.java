@@ -33,7 +33,7 @@ final class Statistics {
     List<Value> elements = new ArrayList<>();
     FieldCursor element = operands[0].doc().fields();
     while (element.next()) {
-      variables.countStep();
+      variables.holdElement();
       elements.add(element.value());
     }
     return elements;

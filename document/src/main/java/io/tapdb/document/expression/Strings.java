@@ -12,7 +12,7 @@ final class Strings {
   private Strings() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$concat", (operands, variables) -> concat(operands));
+    registry.variadic("$concat", Strings::concat);
     registry.unary("$toLower", text -> cased(StringOperands.of(text), 'A', 'Z', 'a' - 'A'));
     registry.unary("$toUpper", text -> cased(StringOperands.of(text), 'a', 'z', 'A' - 'a'));
     registry.binary("$strcasecmp", Strings::compareIgnoringCase);
@@ -35,7 +35,7 @@ final class Strings {
     registry.fixed("$split", 2, Strings::split);
   }
 
-  private static Value concat(Value[] operands) {
+  private static Value concat(Value[] operands, Variables variables) {
     long length = 0;
     for (Value operand : operands) {
       if (operand.isNullish()) {
@@ -49,6 +49,7 @@ final class Strings {
       length += Utf8.length(operand);
     }
     ValueLimits.checkBytes(length);
+    variables.hold(length);
     byte[] joined = new byte[(int) length + 5];
     Utf8.writeLength(joined, (int) length + 1);
     int at = 4;
@@ -91,7 +92,7 @@ final class Strings {
       throw new TapdbException(
           QueryErrorCode.SPLIT_BY_NOTHING, "$split requires a non-empty separator");
     }
-    ArrayWriter parts = new ArrayWriter();
+    ArrayWriter parts = new ArrayWriter(variables);
     int end = Utf8.length(text);
     int from = 0;
     for (int at = Utf8.indexOf(text, separator, 0, end, variables);

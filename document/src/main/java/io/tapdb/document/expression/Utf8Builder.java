@@ -8,11 +8,17 @@ import java.util.Arrays;
 final class Utf8Builder {
   private byte[] bytes = new byte[64];
   private int size;
+  private final Variables variables;
+
+  Utf8Builder(Variables variables) {
+    this.variables = variables;
+  }
 
   /** Appends the substring between two byte positions. */
   Utf8Builder add(Value text, int from, int to) {
     int length = to - from;
     ValueLimits.checkBytes((long) size + length);
+    variables.holdInBuffer(length);
     if (bytes.length - size < length) {
       bytes = Arrays.copyOf(bytes, Math.max(size + length, size + (size >> 1)));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Value;
 import java.util.Arrays;
@@ -14,11 +15,19 @@ public final class Variables {
   private static final int WORK_PER_STEP = 512;
   private static final int WORK_BETWEEN_CHECKS = 128 * WORK_PER_STEP;
 
+  private static final int ELEMENT_BYTES = 72;
+
   private final Operation operation;
   private final RandomGenerator random;
   private Value[] slots = {};
   private long countBytes;
   private ArrayElementCache elements;
+
+  /** How many expressions that count their memory are being evaluated, and what they hold. */
+  private int scopes;
+
+  private long held;
+  private MemoryClaim claim;
 
   public Variables(Operation operation) {
     this(operation, null);
@@ -60,6 +69,62 @@ public final class Variables {
     if (countBytes >= WORK_BETWEEN_CHECKS) {
       countBytes = 0;
       operation.checkForInterrupt();
+    }
+  }
+
+  /** Begins to count memory, until {@link #leave}; returns what is held already. */
+  public long enter() {
+    scopes++;
+    return held;
+  }
+
+  /** Counts memory that the current expression is about to use. */
+  void hold(long bytes) {
+    if (scopes > 0) {
+      holdOnly(held + bytes);
+    }
+  }
+
+  /** Counts bytes that the current expression is about to append to a buffer. */
+  public void holdInBuffer(long bytes) {
+    hold(MemoryClaim.BUFFER_FACTOR * bytes);
+  }
+
+  /** Counts one step of a loop that keeps an element in a list, a set or a map. */
+  void holdElement() {
+    countStep();
+    hold(ELEMENT_BYTES);
+  }
+
+  /** The memory that is counted now. */
+  long held() {
+    return held;
+  }
+
+  /** Sets the memory that is counted, such as to an earlier amount after a step of a loop. */
+  void holdOnly(long bytes) {
+    held = bytes;
+    if (claim == null && bytes >= MemoryClaim.STEP_BYTES) {
+      claim = new MemoryClaim(operation);
+    }
+    if (claim != null) {
+      claim.resize(bytes);
+    }
+  }
+
+  /** Counts a result in place of all that was held to compute it. */
+  Value keepOnly(Value result, long before) {
+    // a small part of a large intermediate value must not keep that value alive
+    boolean part =
+        held - before >= MemoryClaim.STEP_BYTES && result.bytes().length / 2 > result.length();
+    holdOnly(before + result.length());
+    return part ? result.detached() : result;
+  }
+
+  /** Ends what {@link #enter} began; the outermost call gives all memory back. */
+  public void leave() {
+    if (--scopes == 0) {
+      holdOnly(0);
     }
   }
 

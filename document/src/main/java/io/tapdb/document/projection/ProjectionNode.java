@@ -88,6 +88,18 @@ final class ProjectionNode implements ProjectionItem {
    * @param root the whole document, from which fields are computed
    */
   Doc apply(Doc document, Doc root, Variables variables) {
+    if (!computes) {
+      return project(document, root, variables);
+    }
+    variables.enter();
+    try {
+      return project(document, root, variables);
+    } finally {
+      variables.leave();
+    }
+  }
+
+  private Doc project(Doc document, Doc root, Variables variables) {
     DocWriter writer = new DocWriter(document.length());
     boolean[] found = new boolean[items.length];
     boolean[] written = new boolean[items.length];
@@ -107,12 +119,14 @@ final class ProjectionNode implements ProjectionItem {
         Value value = inPlace(items[index], field, document, root, variables);
         written[index] = !value.isMissing();
         writer.put(names.get(index), value);
+        ValueLimits.checkBytes(writer.size());
       }
     }
     if (computes || hasPick()) {
       for (int i = 0; i < items.length; i++) {
         if (!written[i]) {
           append(i, found[i], writer, document, root, variables);
+          ValueLimits.checkBytes(writer.size());
         }
       }
     }
@@ -136,7 +150,9 @@ final class ProjectionNode implements ProjectionItem {
   }
 
   private static Value compute(Computed computed, Doc root, Variables variables) {
-    return ValueLimits.checkNesting(computed.expression().evaluate(root, variables));
+    Value value = computed.expression().evaluate(root, variables);
+    variables.holdInBuffer(value.length());
+    return ValueLimits.checkNesting(value);
   }
 
   /** Writes the computed fields that did not replace an existing field. */
@@ -173,6 +189,7 @@ final class ProjectionNode implements ProjectionItem {
         Value projected = existing(element.value(), root, variables);
         if (!projected.isMissing()) {
           elements.add(projected);
+          ValueLimits.checkBytes(elements.size());
         }
       }
       return elements.buildArray();

@@ -3,6 +3,7 @@ package io.tapdb.document.sort;
 
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -22,7 +23,7 @@ final class MergedRows implements Rows {
   private long given;
 
   MergedRows(List<Spill.KeyedRows> runs, Sorter.Settings settings) {
-    this.runs = runs;
+    this.runs = new ArrayList<>(runs);
     this.settings = settings;
     for (int i = 0; i < runs.size(); i++) {
       pull(i);
@@ -63,6 +64,8 @@ final class MergedRows implements Rows {
     }
     Head head = heads.poll();
     if (head == null) {
+      // later stages may need the buffers and files long before the pipeline is closed
+      close();
       return null;
     }
     if (++given % ROWS_BETWEEN_CHECKS == 0) {
@@ -88,5 +91,6 @@ final class MergedRows implements Rows {
   public void close() {
     heads.clear();
     runs.forEach(Spill.KeyedRows::close);
+    runs.clear();
   }
 }

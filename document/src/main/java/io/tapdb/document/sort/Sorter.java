@@ -25,9 +25,13 @@ public final class Sorter implements AutoCloseable {
   /** This many runs of similar length are merged into one, to limit the number of open runs. */
   private static final int RUNS_TO_MERGE = 32;
 
+  /** A merge holds a row of each run; these rows may always use this much memory. */
+  private static final long LEAST_MERGE_BYTES = 16 << 20;
+
   /**
    * Creates a sorter.
    *
+   * @param pattern null if rows are added with their keys
    * @param limit the number of rows wanted, 0 for all
    * @param memoryBytes the memory budget
    * @param spill where to write rows that exceed the budget, or null
@@ -50,6 +54,7 @@ public final class Sorter implements AutoCloseable {
   private final List<Run> runs = new ArrayList<>();
   private ArrayList<KeyedDoc> rows = new ArrayList<>();
   private long bytes;
+  private long largestRow = 1;
   private int steps;
 
   /** The key of the last row kept, once the limit has been reached. */
@@ -62,13 +67,21 @@ public final class Sorter implements AutoCloseable {
 
   /** Adds a row. */
   public void add(Doc document) {
+    add(new KeyedDoc(settings.pattern().keyOf(document), document));
+  }
+
+  /** Adds a row that has its key. */
+  public void add(KeyedDoc given) {
     if (++steps % ROWS_BETWEEN_CHECKS == 0) {
       settings.operation().checkForInterrupt();
     }
-    KeyedDoc row = new KeyedDoc(settings.pattern().keyOf(document), document);
-    if (bound != null && Arrays.compareUnsigned(row.key(), bound) >= 0) {
+
+    if (bound != null && Arrays.compareUnsigned(given.key(), bound) >= 0) {
       return;
     }
+    Doc compact = given.document().compact();
+    KeyedDoc row = compact == given.document() ? given : new KeyedDoc(given.key(), compact);
+    largestRow = Math.max(largestRow, row.bytes());
     rows.add(row);
     bytes += row.bytes();
     boolean many = rows.size() >= Math.max(2 * settings.limit(), SMALLEST_CUT);
@@ -108,20 +121,33 @@ public final class Sorter implements AutoCloseable {
 
   /** Merges the newest runs while there are enough that went through the same number of merges. */
   private void mergeRuns() {
-    while (runs.size() >= RUNS_TO_MERGE
-        && runs.get(runs.size() - RUNS_TO_MERGE).merges() == runs.getLast().merges()) {
-      List<Run> newest = runs.subList(runs.size() - RUNS_TO_MERGE, runs.size());
-      int merges = newest.getLast().merges() + 1;
-      MergedRows merged = new MergedRows(newest.stream().map(Run::rows).toList(), settings);
-      Spill.KeyedRows longer = settings.spill().write(merged.keyed());
-      merged.close();
-      newest.clear();
-      runs.add(new Run(longer, merges));
+    int count = (int) Math.min(RUNS_TO_MERGE, mostRuns());
+    while (runs.size() >= count
+        && runs.get(runs.size() - count).merges() == runs.getLast().merges()) {
+      mergeNewest(count);
     }
+  }
+
+  /** How many runs can be read at the same time; few if rows are large. */
+  private long mostRuns() {
+    return Math.max(2, Math.max(settings.memoryBytes(), LEAST_MERGE_BYTES) / largestRow);
+  }
+
+  private void mergeNewest(int count) {
+    List<Run> newest = runs.subList(runs.size() - count, runs.size());
+    int merges = newest.getFirst().merges() + 1;
+    MergedRows merged = new MergedRows(newest.stream().map(Run::rows).toList(), settings);
+    Spill.KeyedRows longer = settings.spill().write(merged.keyed());
+    merged.close();
+    newest.clear();
+    runs.add(new Run(longer, merges));
   }
 
   /** Ends the input and returns the sorted rows. Closing them closes this sorter. */
   public Rows sorted() {
+    while (runs.size() > mostRuns()) {
+      mergeNewest((int) mostRuns());
+    }
     rows.sort(KeyedDoc.KEY_ORDER);
     List<Spill.KeyedRows> sources = new ArrayList<>(runs.stream().map(Run::rows).toList());
     sources.add(new ListRows(rows, bytes));

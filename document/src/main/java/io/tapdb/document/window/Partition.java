@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Variables;
+import io.tapdb.document.sort.SpilledRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

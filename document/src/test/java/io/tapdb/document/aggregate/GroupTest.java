@@ -169,8 +169,7 @@ class GroupTest {
     PipelineFixture other = new PipelineFixture();
     failsWith(292, "push", () -> other.run(pushes, rows, other.context(10_000, null)));
     PipelineFixture third = new PipelineFixture();
-    failsWith(
-        146, "push", () -> third.run(pushes, rows, third.context(5_000, new CountingSpill())));
+    assertThat(third.run(pushes, rows, third.context(5_000, new CountingSpill()))).hasSize(1);
     for (String stage :
         new String[] {
           "{$sort: {a: 1}}",

@@ -43,6 +43,9 @@ public final class FileSpill implements Spill {
     } catch (IOException failure) {
       delete(file);
       throw noRoom(failure);
+    } catch (RuntimeException interrupted) {
+      delete(file);
+      throw interrupted;
     }
   }
 

@@ -2,6 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.SharedMemory;
 
 /** The operation of the request that a cursor currently serves; the cursor outlives requests. */
 final class CurrentOperation implements Operation {
@@ -18,6 +19,11 @@ final class CurrentOperation implements Operation {
   @Override
   public void checkForInterrupt() {
     current.checkForInterrupt();
+  }
+
+  @Override
+  public SharedMemory memory() {
+    return current.memory();
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.tapdb.replica.node;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.SharedMemory;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.RunningOperation;
@@ -17,14 +18,18 @@ public final class OperationRegistry {
   private final AtomicLong ids = new AtomicLong();
   private final NodeClock clock;
 
-  public OperationRegistry(NodeClock clock) {
+  private final SharedMemory memory;
+
+  /** A registry whose requests share this much memory for large values. */
+  public OperationRegistry(NodeClock clock, long valueBytes) {
+    this.memory = new SharedMemory(valueBytes);
     this.clock = clock;
   }
 
   /** Registers a request of that size, which has not been parsed yet. */
   public RunningOperation begin(Connection connection, int bytes) {
     RunningOperation operation =
-        new RunningOperation(ids.incrementAndGet(), connection, bytes, clock);
+        new RunningOperation(ids.incrementAndGet(), connection, bytes, clock).sharing(memory);
     running.put(operation.id(), operation);
     requestBytes.addAndGet(bytes);
     return operation;

@@ -43,6 +43,11 @@ public record Limits(
 
   private static final int MESSAGE_BYTES = 48_000_000;
 
+  /** The memory that all requests share for large computed values: enough for a whole document. */
+  public long valueBytes() {
+    return Math.max(2 * cursorBytes, 5L * documentBytes);
+  }
+
   /** The limits of a node with a heap of that size. */
   public static Limits ofHeap(long heapBytes) {
     return new Limits(

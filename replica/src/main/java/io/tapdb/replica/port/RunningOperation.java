@@ -3,6 +3,7 @@ package io.tapdb.replica.port;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.SharedMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 
@@ -22,6 +23,7 @@ public final class RunningOperation implements Operation {
   private volatile Object plan = "";
   private final FlowWait flow = new FlowWait();
   private final OperationTimes times;
+  private SharedMemory memory = SharedMemory.UNLIMITED;
 
   /** Only one thread at a time works on an operation; the last one records the result. */
   private long keysExamined;
@@ -159,6 +161,17 @@ public final class RunningOperation implements Operation {
   @Override
   public void planned() {
     ended(OperationTimes.Part.PLAN);
+  }
+
+  /** Limits the memory of its large values; must be called before it runs. */
+  public RunningOperation sharing(SharedMemory shared) {
+    memory = shared;
+    return this;
+  }
+
+  @Override
+  public SharedMemory memory() {
+    return memory;
   }
 
   @Override

@@ -156,7 +156,7 @@ final class HeapMember implements DirectPeers.Party {
             new ShutdownState(),
             Limits.ofHeap(256L << 20),
             parameters,
-            new OperationRegistry(clock),
+            new OperationRegistry(clock, 1 << 26),
             cursors,
             Watching.of(threads, clock, membership, data, StreamRules.SOUND),
             new Sessions(clock, 1000),

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.document.window;
+package io.tapdb.document.sort;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.sort.Scratch;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -10,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /** Rows on disk, one after the other, found by their position in bytes. */
-final class SpilledRows implements AutoCloseable {
+public final class SpilledRows implements AutoCloseable {
   private static final int BLOCK_BYTES = 16 << 10;
   private static final int CACHED_BLOCKS = 32;
 
@@ -26,12 +25,12 @@ final class SpilledRows implements AutoCloseable {
    *
    * @param start the position of the first row to be appended
    */
-  SpilledRows(Scratch scratch, long start) {
+  public SpilledRows(Scratch scratch, long start) {
     this.scratch = scratch;
     this.start = start;
   }
 
-  void append(List<Doc> rows) {
+  public void append(List<Doc> rows) {
     // the last block grows
     blocks.remove(size - size % BLOCK_BYTES);
     ByteBuffer buffer = ByteBuffer.allocate(BLOCK_BYTES);
@@ -50,11 +49,11 @@ final class SpilledRows implements AutoCloseable {
     scratch.append(buffer.array(), 0, buffer.position());
   }
 
-  Doc rowAt(long position) {
+  public Doc rowAt(long position) {
     return new Doc(read(position - start, lengthAt(position)));
   }
 
-  int lengthAt(long position) {
+  public int lengthAt(long position) {
     return ByteBuffer.wrap(read(position - start, Integer.BYTES))
         .order(ByteOrder.LITTLE_ENDIAN)
         .getInt();
@@ -74,7 +73,7 @@ final class SpilledRows implements AutoCloseable {
     return Arrays.copyOfRange(block, inBlock, inBlock + length);
   }
 
-  long heldBytes() {
+  public long heldBytes() {
     return (long) blocks.size() * BLOCK_BYTES;
   }
 
