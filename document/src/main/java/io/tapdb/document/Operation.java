@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document;
 
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+
 /**
  * A running request, which can be interrupted. Collects the figures for the log and the profiler.
  *
@@ -22,6 +25,11 @@ public interface Operation {
   /** The memory for large values that it shares with other requests. */
   default SharedMemory memory() {
     return SharedMemory.UNLIMITED;
+  }
+
+  /** The value of {@code $$USER_ROLES}: the roles of the user that sent the request. */
+  default Value userRoles() {
+    return Value.array(Doc.EMPTY);
   }
 
   /** Reports that a write has been planned and is about to be committed. */

@@ -4,6 +4,7 @@ package io.tapdb.engine;
 import io.tapdb.document.Operation;
 import io.tapdb.document.SharedMemory;
 import io.tapdb.document.WouldBlock;
+import io.tapdb.document.bson.Value;
 
 /**
  * An operation on an event loop. If it runs for more than a few milliseconds it throws {@link
@@ -47,6 +48,11 @@ public final class ShortOperation implements Operation {
   @Override
   public SharedMemory memory() {
     return operation.memory();
+  }
+
+  @Override
+  public Value userRoles() {
+    return operation.userRoles();
   }
 
   @Override

@@ -24,6 +24,7 @@ import io.tapdb.replica.command.admin.HostInfoCommand;
 import io.tapdb.replica.command.admin.KillAllSessionsCommand;
 import io.tapdb.replica.command.admin.KillOpCommand;
 import io.tapdb.replica.command.admin.ListCommandsCommand;
+import io.tapdb.replica.command.admin.LogApplicationMessageCommand;
 import io.tapdb.replica.command.admin.LogRotateCommand;
 import io.tapdb.replica.command.admin.LoginCommand;
 import io.tapdb.replica.command.admin.MetricsStatus;
@@ -211,7 +212,12 @@ public final class Commands {
         new DistinctCommand(data, options),
         new ExplainCommand(reads, options, node.process()),
         new GetMoreCommand(
-            data, node.failPoints(), node.clock(), node.watching().requests(), replies),
+            data,
+            node.failPoints(),
+            node.clock(),
+            node.watching().requests(),
+            replies,
+            node.access()),
         new KillCursorsCommand(node.cursors()));
   }
 
@@ -268,7 +274,8 @@ public final class Commands {
         new GetParameterCommand(node.parameters()),
         new SetParameterCommand(node.parameters(), node.log()),
         new GetLogCommand(node.process()),
-        new LogRotateCommand(node.process()));
+        new LogRotateCommand(node.process()),
+        new LogApplicationMessageCommand(node.requestHooks().audit()));
   }
 
   private List<Command> sessions() {
@@ -279,8 +286,8 @@ public final class Commands {
         SessionListCommand.end(node.sessions(), end),
         SessionListCommand.refresh(node.sessions()),
         SessionListCommand.kill(end),
-        KillAllSessionsCommand.ofUsers(end),
-        KillAllSessionsCommand.byPattern(end),
+        KillAllSessionsCommand.ofUsers(end, node.sessions()),
+        KillAllSessionsCommand.byPattern(end, node.sessions()),
         new CommitTransactionCommand(data, node.concerns().waiters(), acknowledgement),
         new AbortTransactionCommand());
   }
@@ -301,7 +308,7 @@ public final class Commands {
   private List<Command> set() {
     return List.of(
         new ReplSetInitiateCommand(member),
-        new ReplSetReconfigCommand(member, node.log()),
+        new ReplSetReconfigCommand(member, node.log(), node.requestHooks().audit()),
         new ReplSetGetConfigCommand(member),
         new ReplSetGetStatusCommand(member, facts, data, node.levels(), node.clock()),
         new ReplSetHealthCommand(
@@ -312,7 +319,8 @@ public final class Commands {
                 node.concerns().waiters(),
                 writeLock,
                 node.requestHooks().flow(),
-                node.clock())),
+                node.clock(),
+                node.exposure())),
         new ReplSetStepDownCommand(member),
         new ReplSetStepUpCommand(member),
         new ReplSetFreezeCommand(member),
@@ -350,6 +358,13 @@ public final class Commands {
     QueueStatus queues = new QueueStatus(node.operations(), node.requestHooks().flow(), waiters);
     SetStatus set = new SetStatus(member, facts);
     List<Section> sections = new ArrayList<>();
+    sections.add(
+        new Section(
+            "accessControl",
+            true,
+            into ->
+                into.put("enforced", node.access().isEnforced())
+                    .put("exposed", node.exposure().isPresent() ? 1 : 0)));
     sections.add(new Section("asserts", true, requests::asserts));
     sections.add(new Section("connections", true, requests::connections));
     sections.add(

@@ -3,6 +3,7 @@ package io.tapdb.replica;
 
 import io.tapdb.replica.command.Admission;
 import io.tapdb.replica.command.AdmissionStep;
+import io.tapdb.replica.command.AuthorizationStep;
 import io.tapdb.replica.command.ClusterTimeStep;
 import io.tapdb.replica.command.ClusterTimeWaitStep;
 import io.tapdb.replica.command.CommandDispatcher;
@@ -12,6 +13,7 @@ import io.tapdb.replica.command.FieldsStep;
 import io.tapdb.replica.command.HelpStep;
 import io.tapdb.replica.command.InternalErrors;
 import io.tapdb.replica.command.LinearizableStep;
+import io.tapdb.replica.command.LocalhostException;
 import io.tapdb.replica.command.LookupStep;
 import io.tapdb.replica.command.MirrorStep;
 import io.tapdb.replica.command.PlacementStep;
@@ -50,7 +52,9 @@ public final class DispatcherAssembly {
                 node.counters(),
                 node.requestHooks().slow(),
                 admission,
-                times));
+                times,
+                node.requestHooks().audit(),
+                node.access().isEnforced()));
     Steps steps =
         new Steps(
             steps(node, commands, queue, admission),
@@ -65,6 +69,11 @@ public final class DispatcherAssembly {
     boolean inSet = node.member().isInSet();
     List<Step> steps = new ArrayList<>();
     steps.add(new LookupStep(commands, node.counters()));
+    steps.add(
+        new AuthorizationStep(
+            node.access(),
+            new LocalhostException(node.access(), node.member(), node.parameters()),
+            node.requestHooks().audit()));
     steps.add(new FieldsStep(inSet));
     steps.add(new SessionStep(node.sessions(), node.transactions(), inSet));
     if (inSet) {

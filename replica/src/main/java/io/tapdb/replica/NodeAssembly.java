@@ -36,6 +36,7 @@ import io.tapdb.replica.session.ClusterClock;
 import io.tapdb.replica.session.ClusterTimePeers;
 import io.tapdb.replica.session.OpenTransactions;
 import io.tapdb.replica.session.Sessions;
+import io.tapdb.replica.slow.RedactingLog;
 import io.tapdb.replica.sync.DataEvents;
 import io.tapdb.replica.sync.DataParts;
 import io.tapdb.replica.sync.DataPlane;
@@ -80,7 +81,10 @@ final class NodeAssembly {
         world
             .withClock(clock)
             .withPeers(new ClusterTimePeers(world.peers(), clusterClock))
-            .withLog(new LeveledLog(world.log(), parameters::logLevels));
+            .withLog(
+                new LeveledLog(
+                    new RedactingLog(world.log(), parameters.redactClientLogData::get),
+                    parameters::logLevels));
     this.files = new MemberFiles(ports.oplogDisk());
     this.failPoints = new FailPoints(ports.random());
     this.data = NodeData.open(ports, settings, files, rules.transactions());

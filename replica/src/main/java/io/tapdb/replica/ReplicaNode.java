@@ -11,6 +11,7 @@ import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.node.NodeContext;
@@ -27,6 +28,7 @@ import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.sync.Checkpoints;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * A TapDB node: its oplog, data, membership and commands, built on ports.
@@ -100,6 +102,8 @@ public final class ReplicaNode implements AutoCloseable {
 
   private void start() throws IOException {
     context.engine().finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
+    context.access().onLogin(context.requestHooks().audit());
+    context.requestHooks().audit().started();
     checkpoints.restore();
     ttl.start();
     sessions.start();
@@ -237,6 +241,11 @@ public final class ReplicaNode implements AutoCloseable {
     return context.access();
   }
 
+  /** Present if other machines can use the node without a login. */
+  public Optional<Exposure> exposure() {
+    return context.exposure();
+  }
+
   /** The fail points for tests. */
   public FailPoints failPoints() {
     return context.failPoints();
@@ -309,6 +318,7 @@ public final class ReplicaNode implements AutoCloseable {
   @Override
   public void close() throws IOException {
     closing = true;
+    context.requestHooks().audit().stopping();
     ttl.stop();
     sessions.stop();
     context.member().close();

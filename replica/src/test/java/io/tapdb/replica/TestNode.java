@@ -51,7 +51,7 @@ public final class TestNode implements AutoCloseable {
   private HeapStableStore base = new HeapStableStore();
   private final HeapStableStore localBase = new HeapStableStore();
   private final ManualClock clock = new ManualClock();
-  private final TestProcess process = new TestProcess();
+  private final TestProcess process;
   private final List<Throwable> faults = new CopyOnWriteArrayList<>();
   private final Connection connection = new Connection(1, "127.0.0.1:50000");
   private final Setup setup;
@@ -63,6 +63,7 @@ public final class TestNode implements AutoCloseable {
   /** The options of a node under test. */
   public static final class Setup {
     private final Map<String, String> parameters = new HashMap<>();
+    private final TestProcess process = new TestProcess();
     private Limits limits = Limits.ofHeap(256L << 20);
     private OplogSettings oplog = new OplogSettings(8 << 20, 256 * 1024, 1 << 20, 0);
     private double retentionHours;
@@ -70,6 +71,12 @@ public final class TestNode implements AutoCloseable {
     private int threads;
     private boolean volatileStore;
     private Membership membership;
+    private AccessSettings access = AccessSettings.OFF;
+
+    public Setup access(AccessSettings settings) {
+      access = settings;
+      return this;
+    }
 
     /** A node with the given membership; its data are controlled by the test. */
     public Setup membership(Membership part) {
@@ -79,6 +86,18 @@ public final class TestNode implements AutoCloseable {
 
     public Setup parameter(String name, String value) {
       parameters.put(name, value);
+      return this;
+    }
+
+    /** Keeps an audit log of the events that match. */
+    public Setup audit(String filter) {
+      process.audit(Json.parse(filter));
+      return this;
+    }
+
+    /** Says that other machines can reach the node. */
+    public Setup reachable() {
+      process.listenOn("0.0.0.0");
       return this;
     }
 
@@ -134,6 +153,7 @@ public final class TestNode implements AutoCloseable {
 
   private TestNode(Setup setup) {
     this.setup = setup;
+    this.process = setup.process;
     this.random = new Random(42);
   }
 
@@ -175,7 +195,7 @@ public final class TestNode implements AutoCloseable {
               setup.volatileStore,
               setup.limits,
               setup.parameters,
-              AccessSettings.OFF);
+              setup.access);
       node =
           setup.membership == null
               ? ReplicaNode.open(settings, ports)

@@ -3,9 +3,11 @@ package io.tapdb.replica;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ProcessFacts;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -14,6 +16,48 @@ public final class TestProcess implements ProcessFacts, NodeLog {
   private final List<Event> events = new CopyOnWriteArrayList<>();
   private final AtomicInteger rotations = new AtomicInteger();
   private volatile Integer exitCode;
+  private final List<Doc> audited = new CopyOnWriteArrayList<>();
+  private AuditTrail trail;
+  private String publicAddresses;
+
+  void listenOn(String addresses) {
+    publicAddresses = addresses;
+  }
+
+  @Override
+  public Optional<String> publicAddresses() {
+    return Optional.ofNullable(publicAddresses);
+  }
+
+  void audit(Doc filter) {
+    trail =
+        new AuditTrail() {
+          @Override
+          public Doc filter() {
+            return filter;
+          }
+
+          @Override
+          public void append(Doc event) {
+            audited.add(event);
+          }
+
+          @Override
+          public void rotate() {
+            audited.clear();
+          }
+        };
+  }
+
+  @Override
+  public Optional<AuditTrail> auditTrail() {
+    return Optional.ofNullable(trail);
+  }
+
+  /** The events in the audit log since it was last rotated. */
+  public List<Doc> audited() {
+    return audited;
+  }
 
   @Override
   public void write(Event event) {

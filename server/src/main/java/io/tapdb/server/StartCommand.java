@@ -4,6 +4,7 @@ package io.tapdb.server;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.server.config.AuditOptions;
 import io.tapdb.server.config.ConfigFile;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -136,6 +138,8 @@ final class StartCommand implements Callable<Integer> {
       description = NOT_YET)
   private String tls;
 
+  @Mixin private AuditOptions audit;
+
   StartCommand(ShutdownHook end) {
     this.end = end;
   }
@@ -145,7 +149,11 @@ final class StartCommand implements Callable<Integer> {
     try {
       ConfigFile file = config == null ? ConfigFile.NONE : ConfigFile.read(config);
       ServerOptions options = options(file.options());
+      AuditOptions.Wanted audited = audit.wanted(file.options()).orElse(null);
       ServerLog log = ServerLog.open(options.logFile());
+      if (audited != null) {
+        log.openAudit(audited.path(), audited.filter());
+      }
       warnOf(file, log);
       NodeProcess process =
           NodeProcess.start(options, spec.commandLine().getParseResult().originalArgs(), log);
@@ -225,6 +233,7 @@ final class StartCommand implements Callable<Integer> {
             set.put(name.substring("setParameter.".length()), value);
           }
         });
+    audit.addParameters(set);
     set.putAll(parameters);
     String engine = choose(storageEngine, file.get("storageEngine"), ServerOptions.ROCKSDB);
     if (!List.of(ServerOptions.ROCKSDB, ServerOptions.MEMORY).contains(engine)) {

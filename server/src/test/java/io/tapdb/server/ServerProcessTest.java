@@ -44,7 +44,7 @@ class ServerProcessTest {
       assertThat(node.out()).as("nothing but the ready line").hasSize(1);
       assertThat(Files.readString(log))
           .contains("Waiting for connections")
-          .contains("Access control does not exist yet")
+          .contains("Access control is off")
           .contains("0.0.0.0");
       try (RawClient client = node.client()) {
         client.ok("{insert: 'c', documents: [{_id: 1}]}");
@@ -53,7 +53,7 @@ class ServerProcessTest {
       checkNothingIsLeftIfItIsKilled(node, data);
       node.terminate();
       assertThat(node.exitCode()).isZero();
-      assertThat(node.err()).isEmpty();
+      assertThat(node.err()).singleElement().asString().contains("Access control is off", "--auth");
       assertThat(Files.readString(log)).contains("Shut down");
     }
     checkDataAreThere(data);

@@ -149,8 +149,12 @@ class DocsTest {
 
   @Test
   void everyOptionOfStartIsDescribed() throws IOException {
-    Source code = source("server/src/main/java/io/tapdb/server/StartCommand.java");
-    Set<String> options = Docs.found(code, "(?:names = |\\{|, )\"(--\\w+)\"");
+    Set<String> options = new TreeSet<>();
+    for (Source code : Source.under(ROOT.resolve("server/src/main/java/io/tapdb/server"))) {
+      if (code.path().equals("StartCommand.java") || code.path().endsWith("Options.java")) {
+        options.addAll(Docs.found(code, "(?:names = |\\{|, )\"(--\\w+)\""));
+      }
+    }
     assertThat(options).contains("--dbpath", "--port", "--setParameter");
     assertDescribed("docs/configuration.md", "## Options of start", options);
   }

@@ -139,6 +139,7 @@ public final class ExpressionParser {
     return switch (name) {
       case "ROOT", "CURRENT" -> RootReference.ROOT;
       case "REMOVE" -> Constant.MISSING;
+      case "USER_ROLES" -> new Constant(context.operation().userRoles());
       case "NOW" -> new Constant(Value.date(context.nowMillis()));
       default ->
           throw new TapdbException(

@@ -3,6 +3,7 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.SharedMemory;
+import io.tapdb.document.bson.Value;
 
 /** The operation of the request that a cursor currently serves; the cursor outlives requests. */
 final class CurrentOperation implements Operation {
@@ -24,6 +25,11 @@ final class CurrentOperation implements Operation {
   @Override
   public SharedMemory memory() {
     return current.memory();
+  }
+
+  @Override
+  public Value userRoles() {
+    return current.userRoles();
   }
 
   @Override

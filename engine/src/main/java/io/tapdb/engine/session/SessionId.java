@@ -8,7 +8,7 @@ import io.tapdb.document.bson.Value;
 import java.util.Arrays;
 import java.util.UUID;
 
-/** The id of a session: a UUID, and the digest of its user if the client sends one. */
+/** The id of a session: a UUID, and the digest of its user unless its client has not logged in. */
 public final class SessionId {
   private static final int UUID_SUBTYPE = 4;
   private static final int UUID_BYTES = 16;
@@ -23,9 +23,16 @@ public final class SessionId {
 
   /** The session with the id {@code {id: UUID}}, for which {@link #isId} must hold. */
   public static SessionId of(Doc lsid) {
-    Value id = lsid.get("id");
-    Value user = lsid.get("uid");
-    DocWriter written = new DocWriter(32).put("id", id);
+    return of(lsid.get("id"), lsid.get("uid"));
+  }
+
+  /**
+   * The session with that UUID, for which {@link #isId} must hold.
+   *
+   * @param user the digest of its user; missing for nobody
+   */
+  public static SessionId of(Value id, Value user) {
+    DocWriter written = new DocWriter(80).put("id", id);
     byte[] key = id.binaryData();
     if (user.type() == BsonTypes.BINARY) {
       written.put("uid", user);
@@ -69,6 +76,11 @@ public final class SessionId {
   /** The form used in commands and log entries. */
   public Doc lsid() {
     return lsid;
+  }
+
+  /** The digest of its user; missing for nobody. */
+  public Value user() {
+    return lsid.get("uid");
   }
 
   /** The form used in the keys of tables; must not be modified. */

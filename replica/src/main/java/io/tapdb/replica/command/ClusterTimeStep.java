@@ -21,7 +21,7 @@ public final class ClusterTimeStep implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     Value clusterTime = invocation.fields().clusterTime();
-    if (!clusterTime.isMissing()) {
+    if (!clusterTime.isMissing() && invocation.clearance() != Clearance.ANONYMOUS) {
       clock.receive(clusterTime, parameters.clockDriftSecs.get());
       // whatever is written here from now on is later
       data.engine().role().advanceClock(clock.known());

@@ -39,7 +39,7 @@ public final class CommandDispatcher implements Dispatcher {
   private final OpCounters counters;
   private final RequestQueue queue;
   private final Steps steps;
-  private final Invocation.Consumer end;
+  private final RequestEnd end;
 
   public CommandDispatcher(
       Limits limits,
@@ -47,7 +47,7 @@ public final class CommandDispatcher implements Dispatcher {
       OpCounters counters,
       RequestQueue queue,
       Steps steps,
-      Invocation.Consumer end) {
+      RequestEnd end) {
     this.limits = limits;
     this.operations = operations;
     this.counters = counters;
@@ -62,7 +62,7 @@ public final class CommandDispatcher implements Dispatcher {
     counters.requests.increment();
     counters.bytesIn.add(bytes.length);
     RunningOperation operation = operations.begin(connection, bytes.length);
-    Invocation invocation = new Invocation(operation, sink, end);
+    Invocation invocation = end.begin(operation, sink);
     if (bytes.length <= WouldBlock.SHORT_BYTES) {
       begin(invocation, database, bytes);
       return operation;

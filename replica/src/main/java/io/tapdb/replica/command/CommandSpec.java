@@ -3,7 +3,6 @@ package io.tapdb.replica.command;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.identity.Privilege;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -96,12 +95,21 @@ public record CommandSpec(
 
     /** Every request needs all of these privileges. */
     public Builder needs(Privilege... privileges) {
-      return new Builder(this, new Access.Privileged(List.of(privileges), List.of()));
+      return new Builder(
+          this, new Access.Privileged(List.of(privileges), List.of(), Access.Rule.NONE));
     }
 
-    /** Requests need some of these privileges, depending on their fields. */
-    public Builder mayNeed(Privilege... privileges) {
-      return new Builder(this, new Access.Privileged(List.of(), List.of(privileges)));
+    /** Requests need a login, and those of these privileges that the rule asks for. */
+    public Builder mayNeed(Access.Rule rule, Privilege... privileges) {
+      return needs().mayNeed(rule, privileges);
+    }
+
+    /**
+     * Requests need a login, and some of these privileges. The command checks them when it runs,
+     * because they depend on stored data.
+     */
+    public Builder checksItself(Privilege... privileges) {
+      return mayNeed(Access.Rule.NONE, privileges);
     }
   }
 
@@ -126,14 +134,12 @@ public record CommandSpec(
       names.add(command.name());
     }
 
-    /** Requests need these privileges as well, depending on their fields. */
-    public Builder mayNeed(Privilege... privileges) {
-      if (!(access instanceof Access.Privileged already)) {
-        throw new IllegalStateException(command.name() + " needs no privileges");
+    /** Requests also need those of these privileges that the rule asks for. */
+    public Builder mayNeed(Access.Rule rule, Privilege... privileges) {
+      if (!(access instanceof Access.Privileged already) || already.rule() != Access.Rule.NONE) {
+        throw new IllegalStateException(command.name() + " needs no privileges, or has a rule");
       }
-      List<Privilege> dependent = new ArrayList<>(already.dependent());
-      dependent.addAll(List.of(privileges));
-      access = new Access.Privileged(already.always(), List.copyOf(dependent));
+      access = new Access.Privileged(already.always(), List.of(privileges), rule);
       return this;
     }
 

@@ -62,6 +62,7 @@ public final class CursorReplies {
       if (!first.single() && !cursor.isExhausted()) {
         cursor.detach();
         OpenCursor open = cursors.add(namespace, cursor, first.keeping());
+        open.owner(CursorRights.owner(invocation, namespace));
         open.session(invocation.session());
         if (invocation.transaction() != null) {
           open.transaction(invocation.transaction().number());

@@ -91,8 +91,8 @@ public final class GenericFields {
   }
 
   /** The session fields of the request. */
-  SessionFields session(CommandSpec found, boolean inSet) {
-    return session ? SessionFields.of(found, arguments, inSet) : SessionFields.NONE;
+  SessionFields session(Invocation invocation, boolean inSet) {
+    return session ? SessionFields.of(invocation, arguments, inSet) : SessionFields.NONE;
   }
 
   /** Whether the request has a read concern. */

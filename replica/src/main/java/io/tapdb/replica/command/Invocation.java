@@ -12,6 +12,9 @@ import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
@@ -28,6 +31,7 @@ public final class Invocation {
   private volatile ReplySink sink;
   private Command found;
   private GenericFields fields;
+  private Clearance clearance = Clearance.UNRESTRICTED;
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /**
@@ -137,7 +141,31 @@ public final class Invocation {
     return operation.connection();
   }
 
+  void clearance(Clearance given) {
+    clearance = given;
+  }
+
+  Clearance clearance() {
+    return clearance;
+  }
+
+  /** Who sent the request, with the privileges that they had when it arrived. */
+  public Identity identity() {
+    return operation.identity();
+  }
+
+  /** Whether the sender has that privilege, or the node enforces nothing. */
+  public boolean may(Action action, Resource resource) {
+    return !isRestricted() || identity().allows(action, resource);
+  }
+
+  /** Whether the node enforces access control. */
+  public boolean isRestricted() {
+    return clearance != Clearance.UNRESTRICTED;
+  }
+
   void session(SessionFields fields) {
+    operation.session(fields.session());
     session = fields;
   }
 

@@ -6,8 +6,11 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.audit.Audit;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OperationRegistry;
+import io.tapdb.replica.port.ReplySink;
+import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
 import io.tapdb.replica.slow.SlowOperations;
 
@@ -22,10 +25,21 @@ public final class RequestEnd implements Invocation.Consumer {
       OpCounters counters,
       SlowOperations slow,
       Admission admission,
-      ReplyTimes times) {}
+      ReplyTimes times,
+      Audit audit,
+      boolean enforcesAccess) {}
 
   public RequestEnd(Parts parts) {
     this.parts = parts;
+  }
+
+  /** A run that ends here. */
+  Invocation begin(RunningOperation operation, ReplySink sink) {
+    Invocation invocation = new Invocation(operation, sink, this);
+    if (parts.enforcesAccess()) {
+      invocation.clearance(Clearance.NONE);
+    }
+    return invocation;
   }
 
   @Override
@@ -39,7 +53,13 @@ public final class RequestEnd implements Invocation.Consumer {
     CommandTable.Entry entry = parts.commands().find(ended.command());
     boolean writes = entry != null && entry.command().spec().writes();
     parts.operations().end(ended.operation());
-    parts.slow().ended(ended.operation(), writes, reply, failure);
+    if (ended.clearance() != Clearance.NONE) {
+      // otherwise any client could fill the profile and the statistics
+      parts.slow().ended(ended.operation(), writes, reply, failure);
+    }
+    if (ended.found() != null) {
+      parts.audit().ended(ended.spec().name(), ended.operation(), reply, failure);
+    }
     Doc sent = reply;
     if (ended.isRetryable()) {
       RetriedStatements.count(reply, parts.counters());

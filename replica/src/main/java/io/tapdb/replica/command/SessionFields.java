@@ -8,6 +8,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.session.TransactionFields;
 import java.util.Set;
 
@@ -29,8 +31,12 @@ public record SessionFields(
    *
    * @throws TapdbException for fields that are invalid or do not go together
    */
-  static SessionFields of(CommandSpec found, Arguments command, boolean inSet) {
-    SessionId session = command.has("lsid") ? id("lsid", command.requiredDocument("lsid")) : null;
+  static SessionFields of(Invocation invocation, Arguments command, boolean inSet) {
+    CommandSpec found = invocation.spec();
+    SessionId session =
+        command.has("lsid")
+            ? id("lsid", command.requiredDocument("lsid"), invocation, Action.IMPERSONATE)
+            : null;
     if (!command.has("txnNumber")) {
       for (String each : new String[] {"autocommit", "startTransaction"}) {
         if (command.has(each)) {
@@ -52,8 +58,24 @@ public record SessionFields(
         : new SessionFields(session, write(found, command, session, number), null);
   }
 
-  /** Parses a session id. */
-  public static SessionId id(String where, Doc document) {
+  /**
+   * Parses the id of a session, which belongs to the sender unless the id names another user.
+   *
+   * @param forOthers the action on the cluster that the sender needs to name another user
+   */
+  public static SessionId id(String where, Doc document, Invocation invocation, Action forOthers) {
+    check(where, document);
+    Value own = SessionOwners.digest(invocation.identity());
+    Value given = document.get("uid");
+    Value user = given.isMissing() ? own : SessionOwners.stored(given);
+    if (!given.isMissing() && !user.sameBytes(own) && invocation.isRestricted()) {
+      new AccessCheck(invocation.identity(), invocation.database(), invocation.command())
+          .need(forOthers, Resource.CLUSTER);
+    }
+    return SessionId.of(document.get("id"), user);
+  }
+
+  private static void check(String where, Doc document) {
     Arguments session = Arguments.part(where, document, FIELDS).require("id");
     Value id = session.value("id");
     if (!SessionId.isId(id)) {
@@ -67,7 +89,6 @@ public record SessionFields(
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "Internal sessions are not supported: " + document);
     }
-    return SessionId.of(document);
   }
 
   private static long number(Arguments command, boolean inSet) {

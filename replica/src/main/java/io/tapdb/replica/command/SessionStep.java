@@ -2,6 +2,7 @@
 package io.tapdb.replica.command;
 
 import io.tapdb.engine.session.RetryableWrite;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.session.OpenTransactions;
 import io.tapdb.replica.session.Sessions;
 import io.tapdb.replica.session.TransactionFields;
@@ -20,19 +21,23 @@ public final class SessionStep implements Step {
 
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
-    SessionFields fields = invocation.fields().session(invocation.spec(), inSet);
+    if (invocation.clearance() == Clearance.ANONYMOUS) {
+      return true;
+    }
+    SessionFields fields = invocation.fields().session(invocation, inSet);
+    Identity user = invocation.identity();
     if (fields.session() != null) {
       invocation.session(fields);
       RetryableWrite write = fields.retryable();
       TransactionFields transaction = fields.transaction();
       if (write != null) {
-        sessions.use(write);
+        sessions.use(write, user);
         transactions.supersede(write.session(), write.txnNumber());
       } else if (transaction != null) {
-        sessions.use(new RetryableWrite(fields.session(), transaction.number(), 0));
+        sessions.use(new RetryableWrite(fields.session(), transaction.number(), 0), user);
         invocation.transactionUse(transactions.use(transaction));
       } else {
-        sessions.use(fields.session());
+        sessions.use(fields.session(), user);
       }
     }
     return true;

@@ -23,11 +23,16 @@ public final class Targets {
   public static Namespace collection(String database, Arguments arguments) {
     Value name = arguments.first();
     if (!name.isString()) {
-      throw new TapdbException(
-          ErrorCode.INVALID_NAMESPACE,
-          "collection name has invalid type " + BsonTypes.name(name.type()));
+      throw notAName(name);
     }
     return Namespace.of(database, name.string());
+  }
+
+  /** The error for a value that cannot be the name of a collection. */
+  static TapdbException notAName(Value name) {
+    return new TapdbException(
+        ErrorCode.INVALID_NAMESPACE,
+        "collection name has invalid type " + BsonTypes.name(name.type()));
   }
 
   /**

@@ -36,10 +36,21 @@ public final class VirtualCollections {
 
   private final NodeData data;
   private final Membership member;
+  private final boolean showsSecrets;
 
   public VirtualCollections(NodeData data, Membership member) {
+    this(data, member, false);
+  }
+
+  private VirtualCollections(NodeData data, Membership member, boolean showsSecrets) {
     this.data = data;
     this.member = member;
+    this.showsSecrets = showsSecrets;
+  }
+
+  /** The collections as the sender of a request may see them. */
+  public VirtualCollections seenBy(Invocation invocation) {
+    return new VirtualCollections(data, member, OplogSecrets.areShownTo(invocation));
   }
 
   public static boolean isLog(Namespace namespace) {
@@ -139,9 +150,11 @@ public final class VirtualCollections {
     if (request.namespace().equals(PreImages.SHOWN)) {
       return data.engine().images().rows(request.options().at(), backward, reader);
     }
-    return backward
-        ? OplogRows.backward(data.oplog(), bounds, reader)
-        : OplogRows.forward(data.oplog(), bounds, reader);
+    Rows entries =
+        backward
+            ? OplogRows.backward(data.oplog(), bounds, reader)
+            : OplogRows.forward(data.oplog(), bounds, reader);
+    return showsSecrets ? entries : OplogSecrets.hiddenIn(entries);
   }
 
   private Doc config() {

@@ -6,6 +6,7 @@ import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
@@ -18,6 +19,7 @@ import io.tapdb.replica.session.ClusterClock;
 import io.tapdb.replica.session.OpenTransactions;
 import io.tapdb.replica.session.Sessions;
 import io.tapdb.replica.watch.Watching;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -72,6 +74,11 @@ public record NodeContext(
     NodeLog log,
     ProcessFacts process,
     Consumer<Throwable> onFault) {
+
+  /** Present if other machines can use the node without a login. */
+  public Optional<Exposure> exposure() {
+    return Exposure.of(access.settings(), member.isInSet(), process);
+  }
 
   /** The engine that is open now. Do not keep it: rollback and initial sync reopen the data. */
   public Engine engine() {

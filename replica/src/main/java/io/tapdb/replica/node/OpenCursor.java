@@ -7,8 +7,10 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.session.SessionId;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.watch.Signal;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * An open cursor, idle or in use by one request. Its state is guarded by its own lock. It is closed
@@ -26,6 +28,7 @@ public final class OpenCursor {
   private final QueryCursor cursor;
   private final Keeping keeping;
   private volatile SessionId session;
+  private volatile Owner owner = new Owner(Identity.NOBODY, any -> {});
 
   /** Ends the wait of the request that uses it. */
   private volatile Runnable onKill = () -> {};
@@ -78,6 +81,14 @@ public final class OpenCursor {
     }
   }
 
+  /**
+   * The user that a cursor belongs to.
+   *
+   * @param identity that user, with the privileges that it had when it opened the cursor
+   * @param recheck throws if a user could not open the same cursor now
+   */
+  public record Owner(Identity identity, Consumer<Identity> recheck) {}
+
   /** How much has been read from a cursor, and when. */
   public record Account(long createdMillis, long lastUsedMillis, long documents, long batches) {}
 
@@ -100,6 +111,15 @@ public final class OpenCursor {
 
   public QueryCursor cursor() {
     return cursor;
+  }
+
+  /** Sets the owner of the cursor, before its id is known to anybody. */
+  public void owner(Owner user) {
+    owner = user;
+  }
+
+  public Owner owner() {
+    return owner;
   }
 
   /** Sets the session of the cursor, before its id is known to anybody. */

@@ -47,6 +47,11 @@ public final class OperationRegistry {
     return requestBytes.get();
   }
 
+  /** The operation with that id; null if it is not running. */
+  public RunningOperation find(long id) {
+    return running.get(id);
+  }
+
   /** Kills the operation if it is still running. */
   public void kill(long id, ErrorCode reason) {
     RunningOperation operation = running.get(id);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.node;
 
+import io.tapdb.replica.audit.Audit;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.flow.FlowControl;
 import io.tapdb.replica.member.Membership;
@@ -17,9 +18,14 @@ import io.tapdb.replica.slow.SlowOperations;
  * @param mirror mirrors some reads to other members
  * @param slow logs and profiles slow operations
  * @param compatibility the feature compatibility version
+ * @param audit keeps the audit log
  */
 public record RequestHooks(
-    FlowControl flow, ReadMirror mirror, SlowOperations slow, Compatibility compatibility) {
+    FlowControl flow,
+    ReadMirror mirror,
+    SlowOperations slow,
+    Compatibility compatibility,
+    Audit audit) {
 
   /**
    * Creates the components.
@@ -45,6 +51,7 @@ public record RequestHooks(
         new SlowOperations(
             new SlowOperations.Parts(
                 data, parameters, ports.clock(), ports.workers(), ports.log(), ports.random())),
-        compatibility);
+        compatibility,
+        new Audit(ports, parameters));
   }
 }

@@ -171,6 +171,14 @@ public final class Parameters {
   public final Parameter<Double> slowOpSampleRate =
       add(Parameter.fraction("slowOpSampleRate", 1, 0, 1));
 
+  /** Whether the log hides the values in the commands and documents of clients. */
+  public final Parameter<Boolean> redactClientLogData =
+      add(Parameter.flag("redactClientLogData", false, true));
+
+  /** Whether the audit log also records the requests that were allowed. */
+  public final Parameter<Boolean> auditAuthorizationSuccess =
+      add(Parameter.flag("auditAuthorizationSuccess", false, true));
+
   private final AtomicReference<LogLevels> logLevels = new AtomicReference<>(LogLevels.USUAL);
   public final Parameter<LogLevels> logComponentVerbosity =
       add(LogLevelParameter.of("logComponentVerbosity", logLevels));

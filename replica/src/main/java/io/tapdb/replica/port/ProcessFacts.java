@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Facts about the process of a node, for commands that report them. */
 public interface ProcessFacts {
@@ -29,6 +30,11 @@ public interface ProcessFacts {
    */
   default String listeningHint(List<HostPort> hosts) {
     return "";
+  }
+
+  /** Where this node listens, if other machines can reach it there. */
+  default Optional<String> publicAddresses() {
+    return Optional.empty();
   }
 
   List<String> arguments();
@@ -78,6 +84,11 @@ public interface ProcessFacts {
    * @throws IOException if that fails; logging then continues to the old file
    */
   void rotateLog() throws IOException;
+
+  /** Where audit events go; empty if the node keeps no audit log. */
+  default Optional<AuditTrail> auditTrail() {
+    return Optional.empty();
+  }
 
   /** Shuts the process down cleanly, soon, with that exit code. */
   void shutDown(int exitCode);

@@ -6,6 +6,11 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.SharedMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.session.SessionId;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
 
 /** A request in progress: what {@code currentOp} shows of it, and how it is killed. */
 public final class RunningOperation implements Operation {
@@ -30,6 +35,8 @@ public final class RunningOperation implements Operation {
 
   private long documentsExamined;
   private volatile String message = "";
+  private volatile Identity identity;
+  private volatile SessionId session;
 
   public RunningOperation(
       long id, Connection connection, String database, Doc command, NodeClock clock) {
@@ -41,6 +48,7 @@ public final class RunningOperation implements Operation {
   public RunningOperation(long id, Connection connection, int requestBytes, NodeClock clock) {
     this.id = id;
     this.connection = connection;
+    this.identity = connection.identity();
     this.requestBytes = requestBytes;
     this.clock = clock;
     this.startNanos = clock.nanos();
@@ -59,6 +67,36 @@ public final class RunningOperation implements Operation {
 
   public Connection connection() {
     return connection;
+  }
+
+  /** The user that it belongs to, even if its connection changes users. */
+  public Identity identity() {
+    return identity;
+  }
+
+  /** Sets the user with its present privileges. */
+  public void identity(Identity current) {
+    if (identity != current) {
+      identity = current;
+    }
+  }
+
+  /** The session that it belongs to, or null. */
+  public SessionId session() {
+    return session;
+  }
+
+  public void session(SessionId id) {
+    session = id;
+  }
+
+  @Override
+  public Value userRoles() {
+    DocWriter roles = DocWriter.array();
+    for (QualifiedName role : identity.roles()) {
+      role.write(roles.addOpen().put("_id", role.id()), "role").close();
+    }
+    return roles.buildArray();
   }
 
   public String database() {

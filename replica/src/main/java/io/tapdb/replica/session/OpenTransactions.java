@@ -2,7 +2,6 @@
 package io.tapdb.replica.session;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.TransactionEnd;
@@ -88,15 +87,9 @@ public final class OpenTransactions {
     parts.data().use(() -> parts.data().engine().transactions().end(open, how));
   }
 
-  /**
-   * The newest transaction of a session, or null.
-   *
-   * @param lsid the session's id in a request
-   */
-  public SessionTransaction of(Value lsid) {
-    return lsid.isDocument() && SessionId.isId(lsid.doc().get("id"))
-        ? sessions.get(SessionId.of(lsid.doc()))
-        : null;
+  /** The newest transaction of a session, or null. */
+  public SessionTransaction of(SessionId session) {
+    return sessions.get(session);
   }
 
   /** The newest transaction of each session that has had one. */

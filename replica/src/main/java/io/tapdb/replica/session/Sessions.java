@@ -8,11 +8,13 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.SessionState;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.NodeClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** The logical sessions that clients use on this node; their number is limited. Thread-safe. */
 public final class Sessions {
@@ -20,9 +22,10 @@ public final class Sessions {
   private final NodeClock clock;
   private final int limit;
 
-  /** When a session was last used, and its newest transaction number. */
+  /** When a session was last used and by which user, and its newest transaction number. */
   private static final class Used {
     private volatile long lastMillis;
+    private volatile Identity user = Identity.NOBODY;
     private long newest = -1;
 
     /** Records a transaction number; returns the newest one. */
@@ -47,8 +50,8 @@ public final class Sessions {
    *
    * @throws TapdbException {@link ErrorCode#TOO_MANY_LOGICAL_SESSIONS} if there are too many
    */
-  public void use(SessionId session) {
-    touch(session);
+  public void use(SessionId session, Identity user) {
+    touch(session, user);
   }
 
   /**
@@ -56,14 +59,14 @@ public final class Sessions {
    *
    * @throws TapdbException {@link ErrorCode#TRANSACTION_TOO_OLD} if it has begun a later one
    */
-  public void use(RetryableWrite write) {
-    long newest = touch(write.session()).note(write.txnNumber());
+  public void use(RetryableWrite write, Identity user) {
+    long newest = touch(write.session(), user).note(write.txnNumber());
     if (newest > write.txnNumber()) {
       throw SessionState.tooOld(write, newest);
     }
   }
 
-  private Used touch(SessionId session) {
+  private Used touch(SessionId session, Identity user) {
     Used found = used.get(session);
     if (found == null) {
       if (used.size() >= limit) {
@@ -77,6 +80,9 @@ public final class Sessions {
       found = used.computeIfAbsent(session, id -> new Used());
     }
     found.lastMillis = clock.millis();
+    if (found.user != user && user.uid().sameBytes(session.user())) {
+      found.user = user;
+    }
     return found;
   }
 
@@ -103,14 +109,31 @@ public final class Sessions {
     return expired;
   }
 
-  /** The id of each session, and when it was last used. */
-  public List<Doc> rows() {
+  /** The user of a session as it was when it last used it; nobody if that is not known. */
+  public Identity user(SessionId session) {
+    Used found = used.get(session);
+    return found == null ? Identity.NOBODY : found.user;
+  }
+
+  /** The id of each of those sessions, its user, and when it was last used. */
+  public List<Doc> rows(Predicate<SessionId> wanted) {
     List<Doc> rows = new ArrayList<>();
     used.forEach(
-        (id, each) ->
-            rows.add(
-                new DocWriter().put("_id", id.lsid()).putDate("lastUse", each.lastMillis).build()));
+        (id, each) -> {
+          if (wanted.test(id)) {
+            rows.add(row(id, each));
+          }
+        });
     return rows;
+  }
+
+  private static Doc row(SessionId id, Used used) {
+    DocWriter row = new DocWriter().put("_id", id.lsid()).putDate("lastUse", used.lastMillis);
+    Identity user = used.user;
+    if (user.isLoggedIn()) {
+      row.open("user").put("name", user.toString()).close();
+    }
+    return row.build();
   }
 
   /** The number of sessions in use. */

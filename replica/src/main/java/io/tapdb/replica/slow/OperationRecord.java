@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.OperationTimes;
 import io.tapdb.replica.port.RunningOperation;
 
@@ -81,11 +82,19 @@ public final class OperationRecord {
         .put("millis", nanos / NANOS_PER_MILLI)
         .putDate("ts", nowMillis)
         .put("client", operation.connection().remote())
-        .put("appName", operation.connection().appName())
-        .openArray("allUsers")
-        .close()
-        .put("user", "");
-    return into.build();
+        .put("appName", operation.connection().appName());
+    Identity user = operation.identity();
+    users("allUsers", user, into).put("user", user.isLoggedIn() ? user.toString() : "");
+    return (user.isLoggedIn() ? users("effectiveUsers", user, into) : into).build();
+  }
+
+  /** Writes a list with the user, which is empty for nobody. */
+  public static DocWriter users(String name, Identity identity, DocWriter into) {
+    into.openArray(name);
+    if (identity.isLoggedIn()) {
+      identity.name().write(into.addOpen(), "user").close();
+    }
+    return into.close();
   }
 
   private void counts(DocWriter into) {

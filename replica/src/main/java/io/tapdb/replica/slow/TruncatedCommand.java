@@ -6,9 +6,9 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 
 /**
- * A command as logs, {@code currentOp} and the profiler show it: complete if it is small, otherwise
- * its beginning as text. The rest is not even parsed, so a large batch costs no more than a small
- * one.
+ * A command as logs, {@code currentOp} and the profiler show it: without {@link Secrets}, complete
+ * if it is small, otherwise its beginning as text. The rest is not even parsed, so a large batch
+ * costs no more than a small one.
  */
 public final class TruncatedCommand {
   private static final int MOST_BYTES = 4096;
@@ -18,12 +18,12 @@ public final class TruncatedCommand {
   /** Writes the command as a field with that name. */
   public static void write(String name, Doc command, DocWriter into) {
     if (command.length() <= MOST_BYTES) {
-      into.put(name, command);
+      into.put(name, Secrets.mask(command));
       return;
     }
     DocWriter beginning = new DocWriter(2 * MOST_BYTES);
     copy(command, MOST_BYTES, beginning);
-    String text = beginning.build().toString();
+    String text = Secrets.maskBeginning(command, beginning.build()).toString();
     into.open(name)
         .put("$truncated", text.substring(0, Math.min(text.length(), MOST_BYTES)))
         .close();

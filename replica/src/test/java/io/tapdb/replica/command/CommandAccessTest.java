@@ -72,6 +72,9 @@ class CommandAccessTest {
       case Access.Privileged needed -> {
         String always = show(needed.always());
         String dependent = show(needed.dependent());
+        if (always.isEmpty() && dependent.isEmpty()) {
+          yield "logged in";
+        }
         yield always.isEmpty() || dependent.isEmpty()
             ? dependent.isEmpty() ? always : "depends: " + dependent
             : always + "; depends: " + dependent;
@@ -125,7 +128,10 @@ class CommandAccessTest {
   @Test
   void privilegesCannotBeAddedForThoseWhoNeedNone() {
     assertThatThrownBy(
-            () -> CommandSpec.of("x", "tests").anyClient().mayNeed(Action.FIND.onCollection()))
+            () ->
+                CommandSpec.of("x", "tests")
+                    .anyClient()
+                    .mayNeed(any -> {}, Action.FIND.onCollection()))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("x needs no privileges");
   }

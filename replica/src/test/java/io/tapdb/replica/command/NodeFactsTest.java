@@ -89,7 +89,7 @@ class NodeFactsTest {
     admin("{logRotate: 1}");
     admin("{logRotate: 'server'}");
     assertThat(node.process().rotations()).isEqualTo(2);
-    assertThat(node.fails("admin", 2, "{logRotate: 'audit'}")).contains("audit");
+    assertThat(node.fails("admin", 2, "{logRotate: 'other'}")).contains("audit");
     node.fails(13, "{logRotate: 1}");
   }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 final class ConfigKeys {
   static final String PARAMETER = "setParameter.";
   static final String ENGINE = "storage.engine";
+  static final String AUDIT_FILTER = "auditLog.filter";
   static final String BIND_IP = "net.bindIp";
   static final String ALL_ADDRESSES = "net.bindIpAll";
 
@@ -32,6 +33,11 @@ final class ConfigKeys {
           Map.entry("operationProfiling.slowOpSampleRate", PARAMETER + "slowOpSampleRate"),
           Map.entry("systemLog.path", "logpath"),
           Map.entry("systemLog.verbosity", PARAMETER + "logLevel"),
+          Map.entry("auditLog.destination", "auditDestination"),
+          Map.entry("auditLog.path", "auditPath"),
+          Map.entry("auditLog.format", "auditFormat"),
+          Map.entry(AUDIT_FILTER, "auditFilter"),
+          Map.entry("security.redactClientLogData", PARAMETER + "redactClientLogData"),
           Map.entry("metrics.port", "metricsPort"));
 
   /** Keys whose behaviour is fixed in TapDB, with the only value that is accepted. */

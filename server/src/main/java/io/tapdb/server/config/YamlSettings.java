@@ -84,7 +84,7 @@ final class YamlSettings {
       Object value = single(key, entry.getValue());
       if (!(value instanceof Map<?, ?> inner)) {
         settings.values().put(key, value.toString());
-      } else if (prefix.equals(ConfigKeys.PARAMETER)) {
+      } else if (prefix.equals(ConfigKeys.PARAMETER) || key.equals(ConfigKeys.AUDIT_FILTER)) {
         settings.values().put(key, Json.write(document(key, inner)));
       } else {
         flatten(key + ".", inner);

@@ -10,6 +10,8 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ProcessFacts;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -41,6 +44,7 @@ public final class ServerLog implements NodeLog {
   private final Encoder<ILoggingEvent> encoder;
   private final FileAppender<ILoggingEvent> file;
   private volatile boolean starting = true;
+  private volatile AuditFile audit;
 
   private ServerLog(LoggerContext context, Path path) {
     this.encoder = encoder(context);
@@ -140,6 +144,21 @@ public final class ServerLog implements NodeLog {
     }
   }
 
+  /**
+   * Keeps an audit log as well; called before the node is opened.
+   *
+   * @param path its file, or null for standard output
+   * @throws IOException if the file cannot be written
+   */
+  public void openAudit(Path path, Doc filter) throws IOException {
+    audit = AuditFile.open(path, filter);
+  }
+
+  /** The audit log, if there is one. */
+  public Optional<AuditTrail> auditTrail() {
+    return Optional.ofNullable(audit);
+  }
+
   /** Ends the startup phase: later warnings are not startup warnings. */
   public void started() {
     starting = false;
@@ -185,6 +204,9 @@ public final class ServerLog implements NodeLog {
 
   /** Flushes and closes the log. */
   public void close() {
+    if (audit != null) {
+      audit.sync();
+    }
     logger.getLoggerContext().stop();
   }
 }

@@ -21,6 +21,11 @@ final class MetricDefinitions {
     mirroredReads(all);
     replication(all);
     stores(all);
+    all.add(
+        MetricDefinition.gauge(
+            "tapdb.access.exposed",
+            "accessControl.exposed",
+            "1 if other machines can use this node without a login"));
     return all;
   }
 

@@ -8,6 +8,7 @@ import io.tapdb.engine.store.io.RocksLibrary;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.oplog.io.FileDisk;
 import io.tapdb.replica.ReplicaNode;
+import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
@@ -181,14 +182,6 @@ public final class NodeProcess implements AutoCloseable {
             .put("dbPath", options.dataFolder().toString())
             .put("storageEngine", options.storageEngine()));
     ListenAddresses addresses = ListenAddresses.parse(options.bindAddress());
-    if (!addresses.isLocalOnly()) {
-      log.warn(
-          NodeLog.Component.CONTROL,
-          LOG_NOT_LOCAL,
-          "Access control does not exist yet: everybody who can reach this address can read and"
-              + " change all data",
-          new DocWriter().put("bindIp", options.bindAddress()));
-    }
     if (options.isVolatile()) {
       log.warn(
           NodeLog.Component.STORAGE,
@@ -202,6 +195,7 @@ public final class NodeProcess implements AutoCloseable {
           new DocWriter());
     }
     NodeProcess process = new NodeProcess(options, addresses, arguments, log);
+    process.node.exposure().ifPresent(process::warnOf);
     try {
       process.listen(options);
     } catch (IOException refused) {
@@ -217,6 +211,12 @@ public final class NodeProcess implements AutoCloseable {
             .put("startMillis", (System.nanoTime() - begun) / 1_000_000));
     log.started();
     return process;
+  }
+
+  /** Also on standard error, which is seen even if the log goes to a file. */
+  private void warnOf(Exposure exposure) {
+    log.warn(NodeLog.Component.CONTROL, LOG_NOT_LOCAL, Exposure.TEXT, exposure.attributes());
+    System.err.println("tapdb: WARNING: " + exposure);
   }
 
   /** The addresses it listens on. */

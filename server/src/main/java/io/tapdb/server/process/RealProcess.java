@@ -4,6 +4,7 @@ package io.tapdb.server.process;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.server.config.ServerOptions;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /** The process that a node runs in. */
@@ -71,6 +73,16 @@ final class RealProcess implements ProcessFacts {
   @Override
   public String listeningHint(List<HostPort> hosts) {
     return new OwnAddress(addresses, boundPort).hint(hosts);
+  }
+
+  @Override
+  public Optional<String> publicAddresses() {
+    return addresses.isLocalOnly() ? Optional.empty() : Optional.of(options.bindAddress());
+  }
+
+  @Override
+  public Optional<AuditTrail> auditTrail() {
+    return log.auditTrail();
   }
 
   @Override

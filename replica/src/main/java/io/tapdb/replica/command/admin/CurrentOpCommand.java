@@ -4,6 +4,7 @@ package io.tapdb.replica.command.admin;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
 public final class CurrentOpCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("currentOp", "shows the operations in progress")
-          .mayNeed(Action.INPROG.onCluster())
+          .mayNeed(CurrentOpCommand::check, Action.INPROG.onCluster())
           .aliases("currentop")
           .adminOnly()
           .withoutData()
@@ -35,6 +36,12 @@ public final class CurrentOpCommand extends Command {
     this.rows = rows;
   }
 
+  private static void check(AccessCheck request) {
+    if (!request.arguments().flag("$ownOps", false)) {
+      request.need(Action.INPROG.onCluster());
+    }
+  }
+
   @Override
   public void run(Invocation invocation) {
     Doc command = invocation.command();
@@ -44,9 +51,10 @@ public final class CurrentOpCommand extends Command {
     Predicate<Doc> filter = data.engine().reads().filter(filter(command), invocation.operation());
     DocWriter reply = new DocWriter(4096).openArray("inprog");
     List<Doc> shown =
-        own
+        own && !invocation.identity().isLoggedIn()
             ? rows.of(invocation.connection())
-            : rows.all(new OperationRows.Wanted(all, false, true));
+            : rows.all(
+                new OperationRows.Wanted(all, false, true, own ? invocation.identity() : null));
     shown.stream().filter(filter).forEach(reply::add);
     reply.close();
     if (writeLock.count() > 0) {

@@ -8,6 +8,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.port.ProcessFacts;
+import io.tapdb.replica.slow.Secrets;
 import java.util.Set;
 
 /** Shows the options that the node was started with. */
@@ -31,7 +32,7 @@ public final class GetCmdLineOptsCommand extends Command {
   public void run(Invocation invocation) {
     Arguments.strict(invocation.command(), Set.of());
     DocWriter reply = new DocWriter().openArray("argv");
-    process.arguments().forEach(reply::add);
+    Secrets.mask(process.arguments()).forEach(reply::add);
     invocation.reply(reply.close().put("parsed", process.parsedOptions()));
   }
 }

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -12,25 +13,33 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.OperationRegistry;
+import io.tapdb.replica.port.RunningOperation;
 import java.util.Set;
 
 /** Stops an operation in progress. */
 public final class KillOpCommand extends Command {
-  private static final CommandSpec SPEC =
-      CommandSpec.of("killOp", "stops an operation in progress, by its opid")
-          .mayNeed(Action.KILLOP.onCluster())
-          .adminOnly()
-          .withoutData()
-          .inline()
-          .build();
-
   private final NodeData data;
   private final OperationRegistry operations;
 
   public KillOpCommand(NodeData data, OperationRegistry operations) {
-    super(SPEC);
+    super(
+        CommandSpec.of("killOp", "stops an operation in progress, by its opid")
+            .mayNeed(request -> check(request, operations), Action.KILLOP.onCluster())
+            .adminOnly()
+            .withoutData()
+            .inline()
+            .build());
     this.data = data;
     this.operations = operations;
+  }
+
+  /** Users may stop their own operations. Ids are never used twice, so the answer stays true. */
+  private static void check(AccessCheck request, OperationRegistry operations) {
+    Value op = request.command().get("op");
+    RunningOperation found = op.isNumber() ? operations.find(Numbers.toLong(op)) : null;
+    if (found == null || !found.identity().isSameUser(request.identity())) {
+      request.need(Action.KILLOP.onCluster());
+    }
   }
 
   @Override

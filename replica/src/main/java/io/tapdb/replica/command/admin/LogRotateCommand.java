@@ -13,7 +13,7 @@ import io.tapdb.replica.port.ProcessFacts;
 import java.io.IOException;
 import java.util.Set;
 
-/** Renames the log file and starts a new one. */
+/** Renames the log file, the audit log or both, and starts new ones. */
 public final class LogRotateCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("logRotate", "renames the log file and starts a new one")
@@ -21,6 +21,8 @@ public final class LogRotateCommand extends Command {
           .adminOnly()
           .withoutData()
           .build();
+
+  private static final Set<String> LOGS = Set.of("server", "audit");
 
   private final ProcessFacts process;
 
@@ -33,12 +35,19 @@ public final class LogRotateCommand extends Command {
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), Set.of());
     Value which = arguments.first();
-    if (which.isString() && !which.string().equals("server")) {
+    Set<String> logs = which.isString() ? Set.of(which.string()) : LOGS;
+    if (!LOGS.containsAll(logs)) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE, "there is no log '" + which.string() + "' to rotate, only 'server'");
+          ErrorCode.BAD_VALUE,
+          "there is no log '" + which.string() + "' to rotate, only 'server' and 'audit'");
     }
     try {
-      process.rotateLog();
+      if (logs.contains("server")) {
+        process.rotateLog();
+      }
+      if (logs.contains("audit") && process.auditTrail().isPresent()) {
+        process.auditTrail().get().rotate();
+      }
     } catch (IOException refused) {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED, "the log was not rotated: " + refused.getMessage());

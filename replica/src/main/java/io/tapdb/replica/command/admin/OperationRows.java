@@ -5,6 +5,9 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.session.SessionId;
+import io.tapdb.replica.command.SessionOwners;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OpenCursor;
@@ -41,8 +44,18 @@ public final class OperationRows {
    * @param idleConnections connections without a request
    * @param idleCursors cursors without a request
    * @param idleSessions sessions with an open transaction but without a request
+   * @param user the only user that is of interest; null for all, and for the work of the node
    */
-  public record Wanted(boolean idleConnections, boolean idleCursors, boolean idleSessions) {}
+  public record Wanted(
+      boolean idleConnections, boolean idleCursors, boolean idleSessions, Identity user) {
+    boolean shows(Identity owner) {
+      return user == null || user.isSameUser(owner);
+    }
+
+    SessionOwners sessions() {
+      return user == null ? SessionOwners.ALL : SessionOwners.of(user);
+    }
+  }
 
   public OperationRows(
       Membership member,
@@ -71,20 +84,24 @@ public final class OperationRows {
   public List<Doc> all(Wanted wanted) {
     List<RunningOperation> operations = operations();
     List<Doc> rows = new ArrayList<>();
-    operations.forEach(each -> rows.add(operation(each)));
+    operations.stream()
+        .filter(each -> wanted.shows(each.identity()))
+        .forEach(each -> rows.add(operation(each)));
     InitialSyncStatus copy = member.recoveryHistory().copy();
-    if (copy != null && copy.isRunning()) {
+    if (wanted.user() == null && copy != null && copy.isRunning()) {
       rows.add(initialSync(copy));
     }
     if (wanted.idleConnections()) {
-      idleConnections(operations, rows);
+      idleConnections(wanted, operations, rows);
     }
     if (wanted.idleSessions()) {
-      transactions.idle().forEach(each -> rows.add(idleSession(each)));
+      transactions.idle().stream()
+          .filter(each -> wanted.sessions().test(each.session()))
+          .forEach(each -> rows.add(idleSession(each)));
     }
     if (wanted.idleCursors()) {
       cursors.all().stream()
-          .filter(each -> !each.isInUse())
+          .filter(each -> !each.isInUse() && wanted.shows(each.owner().identity()))
           .forEach(each -> rows.add(idleCursor(each)));
     }
     return rows;
@@ -115,6 +132,10 @@ public final class OperationRows {
     return now(row.put("active", active));
   }
 
+  private static DocWriter user(Identity identity, DocWriter row) {
+    return identity.isLoggedIn() ? OperationRecord.users("effectiveUsers", identity, row) : row;
+  }
+
   private DocWriter now(DocWriter row) {
     return row.put("currentOpTime", Instant.ofEpochMilli(clock.millis()).toString());
   }
@@ -122,7 +143,7 @@ public final class OperationRows {
   private Doc operation(RunningOperation operation) {
     long micros = operation.runningNanos() / 1000;
     DocWriter row =
-        row(operation.connection(), true)
+        user(operation.identity(), row(operation.connection(), true))
             .put("opid", operation.id())
             .put("secs_running", micros / 1_000_000)
             .put("microsecs_running", micros)
@@ -133,8 +154,12 @@ public final class OperationRows {
       row.put("planSummary", operation.planSummary());
     }
     cursorOf(operation, row);
-    if (operation.command().has("autocommit")) {
-      transactions.write(operation.command().get("lsid"), row);
+    SessionId session = operation.session();
+    if (session != null) {
+      row.put("lsid", session.lsid());
+      if (operation.command().has("autocommit")) {
+        transactions.write(session, row);
+      }
     }
     row.put("waitingForFlowControl", operation.flow().isWaiting());
     operation.flow().write(row.open("flowControlStats"));
@@ -152,7 +177,7 @@ public final class OperationRows {
   private void cursorOf(RunningOperation operation, DocWriter row) {
     Value id = operation.command().get("getMore");
     OpenCursor cursor = id.isNumber() ? cursors.find(Numbers.toLong(id)) : null;
-    if (cursor != null) {
+    if (cursor != null && cursor.owner().identity().isSameUser(operation.identity())) {
       cursor(cursor, row);
     }
   }
@@ -172,12 +197,12 @@ public final class OperationRows {
         .build();
   }
 
-  private void idleConnections(List<RunningOperation> operations, List<Doc> rows) {
+  private void idleConnections(Wanted wanted, List<RunningOperation> operations, List<Doc> rows) {
     Set<String> busy = new HashSet<>();
     operations.forEach(each -> busy.add(each.connection().remote()));
     for (Connection each : process.clients()) {
-      if (!busy.contains(each.remote())) {
-        rows.add(row(each, false).put("op", "none").put("ns", "").build());
+      if (!busy.contains(each.remote()) && wanted.shows(each.identity())) {
+        rows.add(user(each.identity(), row(each, false)).put("op", "none").put("ns", "").build());
       }
     }
   }
@@ -195,6 +220,7 @@ public final class OperationRows {
 
   private Doc idleCursor(OpenCursor cursor) {
     DocWriter row = row("idleCursor").put("ns", cursor.namespace().toString());
+    user(cursor.owner().identity(), row);
     if (cursor.session() != null) {
       row.put("lsid", cursor.session().lsid());
     }

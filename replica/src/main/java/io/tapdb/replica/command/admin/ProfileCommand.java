@@ -11,6 +11,7 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -18,6 +19,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.slow.Profiles;
 import io.tapdb.replica.slow.SlowOperations;
@@ -28,7 +30,10 @@ public final class ProfileCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of(
               "profile", "sets which operations are profiled, and the threshold for slow ones")
-          .needs(Action.ENABLE_PROFILER.onDatabase())
+          .mayNeed(
+              ProfileCommand::check,
+              Action.FIND.onCollection(),
+              Action.ENABLE_PROFILER.onDatabase())
           .runsOn(RunsOn.ANY_MEMBER)
           .build();
 
@@ -45,6 +50,21 @@ public final class ProfileCommand extends Command {
     this.data = data;
     this.parameters = parameters;
     this.slow = slow;
+  }
+
+  /** A user who may read the profile may also read its settings. */
+  private static void check(AccessCheck request) {
+    Value level = request.arguments().first();
+    boolean reads =
+        level.isNumber()
+            && Numbers.toLong(level) == READ_ONLY
+            && FIELDS.stream().noneMatch(request.command()::has);
+    Namespace profile = Namespace.profile(request.database());
+    if (!reads
+        || !request.has(
+            Action.FIND, Resource.collection(profile.database(), profile.collection()))) {
+      request.need(Action.ENABLE_PROFILER.onDatabase());
+    }
   }
 
   @Override

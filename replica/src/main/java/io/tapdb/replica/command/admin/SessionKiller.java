@@ -2,7 +2,6 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.node.Cursors;
@@ -39,19 +38,12 @@ public final class SessionKiller {
    */
   void kill(Predicate<SessionId> sessions, RunningOperation asking) {
     for (RunningOperation each : operations.all()) {
-      SessionId session = each == asking ? null : session(each);
+      SessionId session = each == asking ? null : each.session();
       if (session != null && sessions.test(session)) {
         each.stop(ErrorCode.INTERRUPTED);
       }
     }
     data.use(() -> data.engine().failKilledWrites());
     end(sessions);
-  }
-
-  private static SessionId session(RunningOperation operation) {
-    Value lsid = operation.command().get("lsid");
-    return lsid.isDocument() && SessionId.isId(lsid.doc().get("id"))
-        ? SessionId.of(lsid.doc())
-        : null;
   }
 }

@@ -8,6 +8,8 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.SessionFields;
+import io.tapdb.replica.command.SessionOwners;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.session.Sessions;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -15,11 +17,18 @@ import java.util.function.BiConsumer;
 
 /** The commands that take a list of sessions. */
 public final class SessionListCommand extends Command {
+  private final Action forOthers;
   private final BiConsumer<Invocation, Set<SessionId>> event;
 
+  /**
+   * A command for the sessions of its sender.
+   *
+   * @param forOthers the action that lets it name sessions of other users
+   */
   private SessionListCommand(
-      String name, String help, BiConsumer<Invocation, Set<SessionId>> event) {
-    super(CommandSpec.of(name, help).loggedIn().withoutData().build());
+      String name, String help, Action forOthers, BiConsumer<Invocation, Set<SessionId>> event) {
+    super(CommandSpec.of(name, help).checksItself(forOthers.onCluster()).withoutData().build());
+    this.forOthers = forOthers;
     this.event = event;
   }
 
@@ -28,6 +37,7 @@ public final class SessionListCommand extends Command {
     return new SessionListCommand(
         "endSessions",
         "ends sessions of the client, with their cursors",
+        Action.IMPERSONATE,
         (invocation, sessions) -> {
           sessions.forEach(known::end);
           end.end(sessions::contains);
@@ -39,17 +49,20 @@ public final class SessionListCommand extends Command {
     return new SessionListCommand(
         "refreshSessions",
         "keeps idle sessions from expiring",
-        (invocation, sessions) -> sessions.forEach(known::use));
+        Action.IMPERSONATE,
+        (invocation, sessions) -> sessions.forEach(each -> known.use(each, invocation.identity())));
   }
 
   /** Stops the operations and cursors of sessions. */
   public static SessionListCommand kill(SessionKiller end) {
     return new SessionListCommand(
         "killSessions",
-        "stops operations and cursors of sessions; of all if none is named",
+        "stops operations and cursors of sessions; of all of the user if none is named",
+        Action.KILL_ANY_SESSION,
         (invocation, sessions) ->
             end.kill(
-                sessions.isEmpty() ? any -> true : sessions::contains, invocation.operation()));
+                sessions.isEmpty() ? SessionOwners.of(invocation.identity()) : sessions::contains,
+                invocation.operation()));
   }
 
   @Override
@@ -57,7 +70,7 @@ public final class SessionListCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), Set.of());
     Set<SessionId> sessions = new LinkedHashSet<>();
     for (Doc each : arguments.documents(name())) {
-      sessions.add(SessionFields.id(name(), each));
+      sessions.add(SessionFields.id(name(), each, invocation, forOthers));
     }
     event.accept(invocation, sessions);
     invocation.replyOk();

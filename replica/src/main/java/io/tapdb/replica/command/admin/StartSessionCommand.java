@@ -8,6 +8,8 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.SessionFields;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.session.Sessions;
 import java.util.Set;
@@ -37,7 +39,9 @@ public final class StartSessionCommand extends Command {
   public void run(Invocation invocation) {
     Arguments.strict(invocation.command(), Set.of());
     SessionId session = SessionId.of(Uuids.random(random));
-    sessions.use(session);
+    sessions.use(
+        SessionFields.id(name(), session.lsid(), invocation, Action.IMPERSONATE),
+        invocation.identity());
     invocation.reply(
         new DocWriter()
             .put("id", session.lsid())

@@ -2,7 +2,7 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Value;
+import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.TransactionEnd;
 import io.tapdb.engine.write.Transactions;
@@ -80,8 +80,8 @@ public final class TransactionStatus {
   }
 
   /** Writes the field {@code transaction} of an operation in that session, if it has one. */
-  void write(Value lsid, DocWriter into) {
-    write(transactions.of(lsid), into);
+  void write(SessionId session, DocWriter into) {
+    write(transactions.of(session), into);
   }
 
   /** Writes the same field for a session. */

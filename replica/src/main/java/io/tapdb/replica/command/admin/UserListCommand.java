@@ -36,12 +36,12 @@ public final class UserListCommand extends Command {
     return List.of(
         new UserListCommand(
             CommandSpec.of("usersInfo", "lists users, of which there are none")
-                .mayNeed(Action.VIEW_USER.onDatabase()),
+                .checksItself(Action.VIEW_USER.onDatabase()),
             "users",
             OF_USERS),
         new UserListCommand(
             CommandSpec.of("rolesInfo", "lists roles, of which there are none")
-                .mayNeed(Action.VIEW_ROLE.onDatabase()),
+                .checksItself(Action.VIEW_ROLE.onDatabase()),
             "roles",
             OF_ROLES));
   }

@@ -25,6 +25,7 @@ public final class CollModCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("collMod", "changes options of a collection or of one of its indexes")
           .needs(Action.COLL_MOD.onCollection())
+          .mayNeed(DefinitionRights::ofCollMod, Action.FIND.onCollection())
           .writes()
           .build();
 

@@ -26,11 +26,12 @@ import java.util.Set;
 public final class CreateCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("create", "creates a collection")
-          // one of the first two is enough; a capped collection needs the third as well
           .mayNeed(
+              DefinitionRights::ofCreate,
               Action.CREATE_COLLECTION.onCollection(),
               Action.INSERT.onCollection(),
-              Action.CONVERT_TO_CAPPED.onCollection())
+              Action.CONVERT_TO_CAPPED.onCollection(),
+              Action.FIND.onCollection())
           .writes()
           .transactional()
           .runsOn(Targets::membersFor)

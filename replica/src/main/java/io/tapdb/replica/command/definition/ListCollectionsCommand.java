@@ -15,6 +15,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.member.Membership;
 import java.util.ArrayList;
@@ -22,12 +23,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists the collections of a database. */
 public final class ListCollectionsCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("listCollections", "lists the collections of the database")
-          .mayNeed(Action.LIST_COLLECTIONS.onDatabase())
+          .mayNeed(DefinitionRights::ofListCollections, Action.LIST_COLLECTIONS.onDatabase())
           .build();
 
   private static final Set<String> FIELDS =
@@ -48,22 +50,31 @@ public final class ListCollectionsCommand extends Command {
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     boolean nameOnly = arguments.flag("nameOnly", false);
-    // without access control every collection is authorized
+    // the rule of the command has asked for it if the privilege is missing
     arguments.flag("authorizedCollections", false);
     Predicate<Doc> filter =
         data.engine()
             .reads()
             .filter(arguments.document("filter", Doc.EMPTY), invocation.operation());
     List<Doc> found =
-        all(invocation.database()).stream()
-            .filter(filter)
-            .map(each -> nameOnly ? nameOf(each) : each)
-            .toList();
+        visible(invocation).filter(filter).map(each -> nameOnly ? nameOf(each) : each).toList();
     replies.list(
         invocation,
         new Namespace(invocation.database(), "$cmd.listCollections"),
         found,
         arguments.document("cursor", Doc.EMPTY));
+  }
+
+  /** What the sender may know; the filter sees no more, or it could be used to find out. */
+  private Stream<Doc> visible(Invocation invocation) {
+    String database = invocation.database();
+    Stream<Doc> all = all(database).stream();
+    if (invocation.may(Action.LIST_COLLECTIONS, Resource.database(database))) {
+      return all;
+    }
+    return all.filter(
+            each -> invocation.identity().hasAnyRightOn(database, each.get("name").string()))
+        .map(ListCollectionsCommand::nameOf);
   }
 
   /** Includes the oplog and the like, which are stored elsewhere. */

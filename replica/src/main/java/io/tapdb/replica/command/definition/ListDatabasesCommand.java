@@ -10,6 +10,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Resource;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
 public final class ListDatabasesCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("listDatabases", "lists the databases that are not empty, with their sizes")
-          .mayNeed(Action.LIST_DATABASES.onCluster())
+          .mayNeed(DefinitionRights::ofListDatabases, Action.LIST_DATABASES.onCluster())
           .adminOnly()
           .build();
 
@@ -34,8 +35,10 @@ public final class ListDatabasesCommand extends Command {
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     boolean nameOnly = arguments.flag("nameOnly", false);
-    // without access control every database is authorized
-    arguments.flag("authorizedDatabases", false);
+    boolean ownOnly =
+        arguments.flag(
+                "authorizedDatabases", !invocation.may(Action.LIST_DATABASES, Resource.CLUSTER))
+            && invocation.isRestricted();
     Predicate<Doc> filter =
         data.engine()
             .reads()
@@ -43,6 +46,9 @@ public final class ListDatabasesCommand extends Command {
     DocWriter reply = new DocWriter().openArray("databases");
     long total = 0;
     for (String name : data.engine().listings().databases()) {
+      if (ownOnly && !invocation.identity().hasAnyRightIn(name)) {
+        continue;
+      }
       Listings.DatabaseSize size = nameOnly ? null : data.engine().listings().sizeOf(name);
       Doc shown = show(name, size);
       if (filter.test(shown)) {

@@ -23,10 +23,12 @@ public final class RenameCollectionCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("renameCollection", "renames a collection, also to another database")
           .mayNeed(
+              DefinitionRights::ofRename,
               Action.RENAME_COLLECTION_SAME_DB.onCollection(),
               Action.DROP_COLLECTION.onCollection(),
               Action.FIND.onCollection(),
-              Action.INSERT.onCollection())
+              Action.INSERT.onCollection(),
+              Action.CREATE_INDEX.onCollection())
           .adminOnly()
           .writes()
           .build();
@@ -73,7 +75,7 @@ public final class RenameCollectionCommand extends Command {
     return new DocWriter(16);
   }
 
-  private static Namespace namespace(String which, String full) {
+  static Namespace namespace(String which, String full) {
     try {
       return Namespace.parse(full);
     } catch (TapdbException invalid) {

@@ -18,6 +18,7 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.PipelineRights;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
@@ -31,10 +32,13 @@ public final class AggregateCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("aggregate", "runs an aggregation pipeline")
           .mayNeed(
+              PipelineRights::ofAggregate,
               Action.FIND.onCollection(),
+              Action.CHANGE_STREAM.onCollection(),
               Action.COLL_STATS.onCollection(),
               Action.INDEX_STATS.onCollection(),
               Action.PLAN_CACHE_READ.onCollection(),
+              Action.LIST_SEARCH_INDEXES.onCollection(),
               Action.INSERT.onCollection(),
               Action.UPDATE.onCollection(),
               Action.REMOVE.onCollection(),
@@ -118,7 +122,7 @@ public final class AggregateCommand extends Command {
             "aggregate.cursor", arguments.requiredDocument("cursor"), Set.of("batchSize"));
     if (WritingAggregation.isAsked(invocation.command())) {
       cursor.count("batchSize", 0);
-      writing.run(invocation, nodeStages.replace(request));
+      writing.run(invocation, nodeStages.replace(request, invocation));
       return;
     }
     long batchSize = cursor.count("batchSize", CursorReplies.FIRST_BATCH);
@@ -126,7 +130,7 @@ public final class AggregateCommand extends Command {
       streams.open(invocation, request, (int) Math.min(batchSize, Integer.MAX_VALUE));
       return;
     }
-    QueryCursor results = reads.aggregate(nodeStages.replace(request), invocation.operation());
+    QueryCursor results = reads.aggregate(nodeStages.replace(request, invocation), invocation);
     replies.first(
         invocation,
         request.namespace(),

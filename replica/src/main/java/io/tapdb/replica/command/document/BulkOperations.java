@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.document;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.Numbers;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
+import io.tapdb.replica.command.WriteRights;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -80,25 +78,13 @@ final class BulkOperations {
       case "insert" -> insert(place, Arguments.part(WHERE, operation, INSERT_FIELDS));
       case "update" -> update(place, Arguments.part(WHERE, operation, UPDATE_FIELDS));
       case "delete" -> delete(place, Arguments.part(WHERE, operation, DELETE_FIELDS));
-      default ->
-          throw new TapdbException(
-              ErrorCode.FAILED_TO_PARSE,
-              "an operation of bulkWrite begins with insert, update or delete, not with " + kind);
+      default -> throw WriteRights.unknownOperation(operation);
     }
   }
 
   /** The collection at the index in {@code nsInfo} that is the first value of an operation. */
   private Namespace namespace(int place, Arguments operation) {
-    Value index = operation.first();
-    if (!index.isNumber()) {
-      throw operation.wrongType(operation.document().firstName(), index, "int");
-    }
-    long number = Numbers.toLong(index);
-    if (number < 0 || number >= namespaces.size()) {
-      throw new TapdbException(
-          ErrorCode.BAD_VALUE, "BulkWrite ops entry " + place + " has an invalid nsInfo index.");
-    }
-    return namespaces.get((int) number);
+    return namespaces.get(WriteRights.target(place, operation.document(), namespaces.size()));
   }
 
   private void insert(int place, Arguments operation) {

@@ -42,7 +42,7 @@ public final class CountCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     Namespace namespace = Targets.collection(invocation, arguments);
     FindRequest request = request(options, namespace, arguments);
-    long count = reads.count(request, invocation.operation());
+    long count = reads.count(request, invocation);
     DocWriter reply = new DocWriter(32);
     invocation.reply(
         count <= Integer.MAX_VALUE ? reply.put("n", (int) count) : reply.put("n", count));

@@ -20,6 +20,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.command.WriteRights;
 import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
@@ -34,7 +35,7 @@ public final class DeleteCommand extends StatementCommand<DeleteCommand.Statemen
     super(
         CommandSpec.of("delete", "deletes documents of a collection")
             .needs(Action.REMOVE.onCollection())
-            .mayNeed(Action.BYPASS_DOCUMENT_VALIDATION.onCollection()),
+            .mayNeed(WriteRights::bypass, Action.BYPASS_DOCUMENT_VALIDATION.onCollection()),
         parts,
         LIST);
   }

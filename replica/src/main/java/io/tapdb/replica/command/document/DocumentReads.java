@@ -36,18 +36,20 @@ public final class DocumentReads {
       // there is no index, so it scans files
       throw WouldBlock.INSTANCE;
     }
-    return virtual.find(request, invocation.operation());
+    return virtual.seenBy(invocation).find(request, invocation.operation());
   }
 
-  long count(FindRequest request, RunningOperation operation) {
+  long count(FindRequest request, Invocation invocation) {
+    RunningOperation operation = invocation.operation();
     return VirtualCollections.has(request.namespace())
-        ? virtual.count(request, operation)
+        ? virtual.seenBy(invocation).count(request, operation)
         : data.engine().reads().count(request, operation);
   }
 
-  QueryCursor aggregate(AggregateRequest request, RunningOperation operation) {
+  QueryCursor aggregate(AggregateRequest request, Invocation invocation) {
+    RunningOperation operation = invocation.operation();
     return VirtualCollections.has(request.namespace())
-        ? virtual.aggregate(request, operation)
+        ? virtual.seenBy(invocation).aggregate(request, operation)
         : data.engine().reads().aggregate(request, operation);
   }
 

@@ -6,18 +6,22 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.FindAndModifyRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.request.Verbosity;
+import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.GenericFields;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.PipelineRights;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
+import io.tapdb.replica.command.WriteRights;
 import io.tapdb.replica.command.admin.BuildInfoCommand;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.port.ProcessFacts;
@@ -29,6 +33,7 @@ public final class ExplainCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("explain", "shows how another command would be executed")
           .mayNeed(
+              ExplainCommand::check,
               Action.FIND.onCollection(),
               Action.INSERT.onCollection(),
               Action.UPDATE.onCollection(),
@@ -45,6 +50,37 @@ public final class ExplainCommand extends Command {
     this.reads = reads;
     this.options = options;
     this.process = process;
+  }
+
+  /** Explaining a command needs what running it needs. */
+  private static void check(AccessCheck outer) {
+    Value explained = outer.arguments().first();
+    if (!explained.isDocument() || explained.doc().isEmpty()) {
+      return;
+    }
+    AccessCheck request = new AccessCheck(outer.identity(), outer.database(), explained.doc());
+    switch (explained.doc().firstName()) {
+      case "find", "count", "distinct" -> request.need(Action.FIND.onCollection());
+      case "aggregate" -> PipelineRights.ofAggregate(request);
+      case "update" -> {
+        request.need(Action.UPDATE.onCollection());
+        WriteRights.ofUpdate(request);
+      }
+      case "delete" -> {
+        request.need(Action.REMOVE.onCollection());
+        WriteRights.bypass(request);
+      }
+      case "findAndModify", "findandmodify" -> {
+        request.need(Action.FIND.onCollection());
+        WriteRights.ofFindAndModify(request);
+      }
+      default -> throw unknown(explained.doc().firstName());
+    }
+  }
+
+  private static TapdbException unknown(String name) {
+    return new TapdbException(
+        ErrorCode.COMMAND_NOT_FOUND, "explain does not know the command: " + name);
   }
 
   /** The explained command, its collection, and how much to show. */
@@ -113,9 +149,7 @@ public final class ExplainCommand extends Command {
       case "delete" -> delete(asked(explained, DeleteCommand.FIELDS, verbosity, invocation));
       case "findAndModify", "findandmodify" ->
           findAndModify(asked(explained, FindAndModifyCommand.FIELDS, verbosity, invocation));
-      default ->
-          throw new TapdbException(
-              ErrorCode.COMMAND_NOT_FOUND, "explain does not know the command: " + name);
+      default -> throw unknown(name);
     };
   }
 

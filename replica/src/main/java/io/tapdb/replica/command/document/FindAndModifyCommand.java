@@ -23,6 +23,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
+import io.tapdb.replica.command.WriteRights;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
@@ -35,6 +36,7 @@ public final class FindAndModifyCommand extends Command {
       CommandSpec.of("findAndModify", "updates or deletes one document and returns it")
           .needs(Action.FIND.onCollection())
           .mayNeed(
+              WriteRights::ofFindAndModify,
               Action.UPDATE.onCollection(),
               Action.REMOVE.onCollection(),
               Action.INSERT.onCollection(),

@@ -5,15 +5,20 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.Transaction;
+import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.CursorReplies;
+import io.tapdb.replica.command.CursorRights;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OpenCursor;
 import io.tapdb.replica.parameter.FailPoints;
@@ -24,14 +29,6 @@ import java.util.Set;
 
 /** Returns the next batch of a cursor. */
 public final class GetMoreCommand extends Command {
-  private static final CommandSpec SPEC =
-      CommandSpec.of("getMore", "returns the next batch of a cursor")
-          .loggedIn()
-          .countedApart()
-          .transactional()
-          .runsOn(RunsOn.READABLE_MEMBER)
-          .build();
-
   private static final Set<String> FIELDS =
       Set.of(
           "collection",
@@ -46,19 +43,35 @@ public final class GetMoreCommand extends Command {
   private final NodeClock clock;
   private final WaitingRequests waiting;
   private final CursorReplies replies;
+  private final AccessControl access;
 
   public GetMoreCommand(
       NodeData data,
       FailPoints failPoints,
       NodeClock clock,
       WaitingRequests waiting,
-      CursorReplies replies) {
-    super(SPEC);
+      CursorReplies replies,
+      AccessControl access) {
+    super(
+        CommandSpec.of("getMore", "returns the next batch of a cursor")
+            .mayNeed(request -> check(request, replies.cursors()))
+            .countedApart()
+            .transactional()
+            .runsOn(RunsOn.READABLE_MEMBER)
+            .build());
+    this.access = access;
     this.data = data;
     this.failPoints = failPoints;
     this.clock = clock;
     this.waiting = waiting;
     this.replies = replies;
+  }
+
+  private static void check(AccessCheck request, Cursors cursors) {
+    Value id = request.arguments().first();
+    if (id.isNumber()) {
+      CursorRights.toRead(request, cursors.find(Numbers.toLong(id)));
+    }
   }
 
   @Override
@@ -195,8 +208,23 @@ public final class GetMoreCommand extends Command {
     return reply;
   }
 
+  /** The user may have lost its privileges while the request waited. */
+  private void checkAgain(Invocation invocation, OpenCursor open) {
+    Identity now = access.identity(invocation.connection());
+    if (invocation.isRestricted() && now != invocation.identity()) {
+      try {
+        CursorRights.toRead(
+            new AccessCheck(now, invocation.database(), invocation.command()), open);
+      } catch (TapdbException refused) {
+        replies.cursors().finish(open);
+        throw refused;
+      }
+    }
+  }
+
   private void again(Invocation invocation, OpenCursor open, int documents, long waitUntil) {
     try {
+      checkAgain(invocation, open);
       if (!data.use(() -> fill(invocation, open, documents, waitUntil))) {
         replies.cursors().finish(open);
         throw NodeData.closedForNow();

@@ -15,6 +15,7 @@ import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.command.WriteRights;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.Action;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class InsertCommand extends Command {
               "insert",
               "inserts documents into a collection, which is created if it does not exist")
           .needs(Action.INSERT.onCollection())
-          .mayNeed(Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
+          .mayNeed(WriteRights::bypass, Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
           .writes()
           .retryable()
           .transactional()

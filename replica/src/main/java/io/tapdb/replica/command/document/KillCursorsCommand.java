@@ -6,9 +6,11 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.CursorRights;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
@@ -19,18 +21,22 @@ import java.util.Set;
 
 /** Closes the cursors whose ids a client no longer needs. */
 public final class KillCursorsCommand extends Command {
-  private static final CommandSpec SPEC =
-      CommandSpec.of("killCursors", "closes cursors")
-          .mayNeed(Action.KILL_ANY_CURSOR.onCluster())
-          .runsOn(RunsOn.ANY_MEMBER)
-          .transactional()
-          .build();
-
   private final Cursors cursors;
 
   public KillCursorsCommand(Cursors cursors) {
-    super(SPEC);
+    super(
+        CommandSpec.of("killCursors", "closes cursors")
+            .mayNeed(request -> check(request, cursors), Action.KILL_ANY_CURSOR.onCluster())
+            .runsOn(RunsOn.ANY_MEMBER)
+            .transactional()
+            .build());
     this.cursors = cursors;
+  }
+
+  private static void check(AccessCheck request, Cursors cursors) {
+    for (long id : ids(request.arguments())) {
+      CursorRights.toKill(request, cursors.find(id));
+    }
   }
 
   @Override

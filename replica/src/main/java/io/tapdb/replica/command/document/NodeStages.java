@@ -10,6 +10,8 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.SessionOwners;
 import io.tapdb.replica.command.admin.OperationRows;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.ProcessFacts;
@@ -29,8 +31,7 @@ public final class NodeStages {
   private static final String SESSIONS = "$listLocalSessions";
 
   /**
-   * Only {@code idleConnections} and {@code idleCursors} have an effect: there are no users,
-   * routers or transactions, and long commands are always truncated.
+   * The last three have no effect: there are no routers, and long commands are always truncated.
    */
   private static final Set<String> CURRENT_OP_FIELDS =
       Set.of(
@@ -62,7 +63,7 @@ public final class NodeStages {
   }
 
   /** Replaces such a stage with {@code $documents}; returns other requests unchanged. */
-  AggregateRequest replace(AggregateRequest request) {
+  AggregateRequest replace(AggregateRequest request, Invocation invocation) {
     Value stage = request.pipeline().doc().get("0");
     if (!stage.isDocument()) {
       return request;
@@ -73,8 +74,9 @@ public final class NodeStages {
       return request;
     }
     return switch (name) {
-      case CURRENT_OP -> over(currentOp(request.namespace(), first.get(name)), request, 1);
-      case SESSIONS -> over(sessions(request.namespace(), first.get(name)), request, 1);
+      case CURRENT_OP ->
+          over(currentOp(request.namespace(), first.get(name), invocation), request, 1);
+      case SESSIONS -> over(sessions(request.namespace(), first.get(name), invocation), request, 1);
       case CollStatsStage.NAME ->
           over(collStats.rows(request.namespace(), first.get(name)), request, 1);
       case INDEX_STATS -> over(indexStats(request.namespace(), first.get(name)), request, 1);
@@ -103,7 +105,7 @@ public final class NodeStages {
         request.options());
   }
 
-  private List<Doc> currentOp(Namespace namespace, Value options) {
+  private List<Doc> currentOp(Namespace namespace, Value options, Invocation invocation) {
     Arguments given = options(CURRENT_OP, options, CURRENT_OP_FIELDS);
     CURRENT_OP_FIELDS.forEach(each -> given.flag(each, false));
     if (!namespace.database().equals("admin") || !isNowhere(namespace)) {
@@ -115,17 +117,20 @@ public final class NodeStages {
         new OperationRows.Wanted(
             given.flag("idleConnections", false),
             given.flag("idleCursors", false),
-            given.flag("idleSessions", true)));
+            given.flag("idleSessions", true),
+            given.flag("allUsers", false) || !invocation.isRestricted()
+                ? null
+                : invocation.identity()));
   }
 
-  private List<Doc> sessions(Namespace namespace, Value options) {
-    // no effect without users
-    options(SESSIONS, options, Set.of("allUsers")).flag("allUsers", false);
+  private List<Doc> sessions(Namespace namespace, Value options, Invocation invocation) {
+    Doc given = options(SESSIONS, options, Set.of("allUsers", "users")).document();
+    SessionOwners owners = SessionOwners.asked(SESSIONS, given, invocation.identity());
     if (!isNowhere(namespace)) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE, SESSIONS + " must be run against {aggregate: 1}");
     }
-    return sessions.rows();
+    return sessions.rows(owners);
   }
 
   private List<Doc> indexStats(Namespace namespace, Value options) {

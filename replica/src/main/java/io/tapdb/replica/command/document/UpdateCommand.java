@@ -22,6 +22,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.command.WriteRights;
 import io.tapdb.replica.identity.Action;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,10 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
     super(
         CommandSpec.of("update", "updates documents of a collection")
             .needs(Action.UPDATE.onCollection())
-            .mayNeed(Action.INSERT.onCollection(), Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
+            .mayNeed(
+                WriteRights::ofUpdate,
+                Action.INSERT.onCollection(),
+                Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
             .mirrored(),
         parts,
         LIST);

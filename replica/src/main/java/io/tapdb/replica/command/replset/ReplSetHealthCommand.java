@@ -10,6 +10,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.flow.FlowControl;
 import io.tapdb.replica.flow.FlowStatus;
 import io.tapdb.replica.health.Diagnosis;
+import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.health.Symptoms;
 import io.tapdb.replica.identity.Action;
@@ -20,6 +21,7 @@ import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.Progress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Lists the problems of the set, as this member sees them. */
@@ -40,7 +42,8 @@ public final class ReplSetHealthCommand extends SetCommand {
       ConcernWaiters waiters,
       WriteLock writeLock,
       FlowControl flow,
-      NodeClock clock) {}
+      NodeClock clock,
+      Optional<Exposure> exposure) {}
 
   public ReplSetHealthCommand(Membership member, Parts parts) {
     super(
@@ -76,6 +79,8 @@ public final class ReplSetHealthCommand extends SetCommand {
     view.primary().ifPresent(primary -> reply.put("primary", primary.host().toString()));
     reply.openArray("problems");
     findings.forEach(each -> each.write(reply));
+    reply.close().openArray("warnings");
+    parts.exposure().ifPresent(each -> each.finding().write(reply));
     invocation.reply(reply.close());
   }
 

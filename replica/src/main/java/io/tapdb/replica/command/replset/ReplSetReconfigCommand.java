@@ -2,13 +2,16 @@
 package io.tapdb.replica.command.replset;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.SetConfig;
+import io.tapdb.replica.audit.Audit;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.MissingPorts;
+import io.tapdb.replica.data.BsonDocuments;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.AdminReply;
@@ -21,14 +24,16 @@ public final class ReplSetReconfigCommand extends SetCommand {
   private static final Set<String> FIELDS = Set.of("force");
 
   private final NodeLog log;
+  private final Audit audit;
 
-  public ReplSetReconfigCommand(Membership member, NodeLog log) {
+  public ReplSetReconfigCommand(Membership member, NodeLog log, Audit audit) {
     super(
         CommandSpec.of("replSetReconfig", "changes the configuration of the set")
             .needs(Action.REPL_SET_CONFIGURE.onCluster()),
         FIELDS,
         member);
     this.log = log;
+    this.audit = audit;
   }
 
   @Override
@@ -44,12 +49,31 @@ public final class ReplSetReconfigCommand extends SetCommand {
     // the time limit ends the wait until the configuration is committed, but does not undo the
     // change
     invocation.operation().liftLimit();
+    AdminReply answer = audited(invocation, present, given.doc());
     member()
         .reconfigure(
             config,
             arguments.flag("force", false),
             maxTimeMillis,
-            missing.isEmpty() ? answer(invocation) : warning(missing, answer(invocation)));
+            missing.isEmpty() ? answer : warning(missing, answer));
+  }
+
+  private AdminReply audited(Invocation invocation, SetConfig present, Doc wanted) {
+    Doc old = BsonDocuments.bytes(present.toPublicBson());
+    AdminReply answer = answer(invocation);
+    return new AdminReply() {
+      @Override
+      public void done(String note) {
+        audit.reconfigured(invocation.operation(), old, wanted, 0);
+        answer.done(note);
+      }
+
+      @Override
+      public void refused(TapdbException why) {
+        audit.reconfigured(invocation.operation(), old, wanted, why.code().code());
+        answer.refused(why);
+      }
+    };
   }
 
   private AdminReply warning(String missing, AdminReply answer) {

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command;
+
+import io.tapdb.document.Rows;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Resource;
+import java.util.Set;
+
+/** Hides the keys of users in the oplog from readers who may not read the users themselves. */
+public final class OplogSecrets {
+  static final Resource USERS = Resource.collection("admin", "system.users");
+
+  private static final Value NAMESPACE = Value.of("admin.system.users");
+
+  /** The field in a document, and its name in the difference between two documents. */
+  private static final Set<String> HIDDEN = Set.of("credentials", "scredentials");
+
+  private OplogSecrets() {}
+
+  /** Whether the sender of a request sees the entries as they are. */
+  public static boolean areShownTo(Invocation invocation) {
+    return invocation.may(Action.FIND, USERS);
+  }
+
+  /** The entries without the keys, so that no filter or expression sees them either. */
+  static Rows hiddenIn(Rows entries) {
+    return new Rows() {
+      @Override
+      public Doc next() {
+        Doc entry = entries.next();
+        return entry == null ? null : hiddenIn(entry);
+      }
+
+      @Override
+      public void close() {
+        entries.close();
+      }
+    };
+  }
+
+  private static Doc hiddenIn(Doc entry) {
+    return concernsUsers(entry) ? copy(entry, new DocWriter(entry.length())).build() : entry;
+  }
+
+  private static boolean concernsUsers(Doc entry) {
+    if (entry.get("ns").sameBytes(NAMESPACE)) {
+      return true;
+    }
+    Value object = entry.get("o");
+    Value operations = object.isDocument() ? object.doc().get("applyOps") : Value.MISSING;
+    FieldCursor each = (operations.isArray() ? operations.doc() : Doc.EMPTY).fields();
+    while (each.next()) {
+      if (each.value().isDocument() && each.value().doc().get("ns").sameBytes(NAMESPACE)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static DocWriter copy(Doc from, DocWriter into) {
+    FieldCursor field = from.fields();
+    while (field.next()) {
+      if (HIDDEN.contains(field.name())) {
+        continue;
+      }
+      if (field.value().isDocument()) {
+        copy(field.value().doc(), into.open(field.name())).close();
+      } else if (field.value().isArray()) {
+        copy(field.value().doc(), into.openArray(field.name())).close();
+      } else {
+        into.copy(field);
+      }
+    }
+    return into;
+  }
+}

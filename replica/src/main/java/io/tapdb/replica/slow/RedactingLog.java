@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.slow;
+
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.replica.port.NodeLog;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A log that keeps the data of clients out of its lines: field names, codes and measurements stay.
+ *
+ * @param isOn whether {@code redactClientLogData} is set
+ */
+public record RedactingLog(NodeLog to, BooleanSupplier isOn) implements NodeLog {
+  /** The attributes that hold or quote documents, in any event. */
+  private static final Set<String> DATA =
+      Set.of("document", "documentId", "_id", "errInfo", "errMsg", "filter", "keyValue");
+
+  /** The components whose errors may quote documents, such as a duplicate key. */
+  private static final Set<Component> QUOTING =
+      EnumSet.of(
+          Component.COMMAND, Component.INDEX, Component.QUERY, Component.TXN, Component.WRITE);
+
+  @Override
+  public void write(Event event) {
+    to.write(isOn.getAsBoolean() ? redacted(event) : event);
+  }
+
+  private static Event redacted(Event event) {
+    DocWriter shown = new DocWriter(event.attributes().length());
+    FieldCursor field = event.attributes().fields();
+    while (field.next()) {
+      String name = field.name();
+      if (name.equals("command") && field.value().isDocument()) {
+        shown.put(name, Secrets.withoutValues(field.value().doc()));
+      } else if (DATA.contains(name)
+          || (name.equals("error") && QUOTING.contains(event.component()))) {
+        Secrets.mask(name, field.value(), shown);
+      } else {
+        shown.copy(field);
+      }
+    }
+    return new Event(
+        event.severity(), event.component(), event.id(), event.message(), shown.build());
+  }
+}
