@@ -80,7 +80,7 @@ public final class CatalogChanges {
   private WriteTask<Boolean> creation(Namespace namespace, Doc options) {
     return CreateView.isAsked(options)
         ? new CreateView(namespace, options, parser)
-        : new CreateCollection(namespace, options, Uuids.random(ports.random()));
+        : new CreateCollection(namespace, options, Uuids.random(ports.random()), parser);
   }
 
   /** Throws what {@link #modify} would fail with now; changes nothing. */

@@ -7,6 +7,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.define.CreateIndexes;
 import io.tapdb.engine.define.ReplicatedIndexBuilds;
 import io.tapdb.engine.query.Aggregations;
+import io.tapdb.engine.query.DefinitionParsing;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.request.IndexBuildListener;
 import io.tapdb.engine.store.Checkpoint;
@@ -71,15 +72,9 @@ public final class Engine implements AutoCloseable {
     this.reads = new Reads(sets, queries, aggregations);
     this.writes = new Writes(sets, queries, aggregations, ports);
     this.outputs =
-        new Outputs(
-            sets,
-            replicated,
-            reads,
-            aggregations,
-            operation -> writes.context(new Writes.Call(operation, false)),
-            ports.workers());
-    this.catalogChanges = new CatalogChanges(sets, aggregations::checkView, ports);
-    this.listings = new Listings(replicated, local);
+        new Outputs(sets, replicated, reads, aggregations, writes::context, ports.workers());
+    this.catalogChanges = new CatalogChanges(sets, new DefinitionParsing(queries), ports);
+    this.listings = new Listings(replicated, local, queries);
     this.sessions = new SessionRecords(replicated);
     this.role =
         new ReplicationRole(replicated, database -> catalogChanges.dropProfile(database, () -> {}));

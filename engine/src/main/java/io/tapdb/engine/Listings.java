@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.query.CollectionDigest;
+import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.query.Validation;
 import io.tapdb.engine.store.CollectionTotals;
 import java.util.ArrayList;
@@ -33,10 +34,12 @@ public final class Listings {
 
   private final DataSet replicated;
   private final DataSet local;
+  private final Queries queries;
 
-  Listings(DataSet replicated, DataSet local) {
+  Listings(DataSet replicated, DataSet local, Queries queries) {
     this.replicated = replicated;
     this.local = local;
+    this.queries = queries;
   }
 
   private List<CollectionEntry> collections(String database) {
@@ -290,7 +293,9 @@ public final class Listings {
     try (ReadView moment = set.readView()) {
       CollectionEntry collection = moment.find(namespace);
       moment.catalog().refuseView(namespace);
-      return collection == null ? null : Validation.run(collection, moment, operation);
+      return collection == null
+          ? null
+          : Validation.run(collection, moment, queries.parsing(operation));
     }
   }
 

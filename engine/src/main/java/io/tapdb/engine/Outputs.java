@@ -2,7 +2,6 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.Namespace;
-import io.tapdb.document.Operation;
 import io.tapdb.document.aggregate.Merge;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.output.MergeRun;
@@ -23,7 +22,7 @@ public final class Outputs {
   private final DataSet replicated;
   private final Reads reads;
   private final Aggregations aggregations;
-  private final Function<Operation, WriteContext> contexts;
+  private final Function<Writes.Call, WriteContext> contexts;
   private final Executor workers;
   private final UnfinishedOutputs unfinished;
 
@@ -32,7 +31,7 @@ public final class Outputs {
       DataSet replicated,
       Reads reads,
       Aggregations aggregations,
-      Function<Operation, WriteContext> contexts,
+      Function<Writes.Call, WriteContext> contexts,
       Executor workers) {
     this.sets = sets;
     this.replicated = replicated;
@@ -60,16 +59,16 @@ public final class Outputs {
    */
   public void run(
       AggregateRequest asked,
-      Operation operation,
+      Writes.Call call,
       OutputMonitor monitor,
       WriteListener<Boolean> listener) {
     AggregateRequest request = reads.resolve(asked);
     DataSet source = sets.apply(request.namespace());
     OutputRows output =
-        aggregations.output(request, source.readView(request.options().at()), operation);
+        aggregations.output(request, source.readView(request.options().at()), call.operation());
     OutputRun<?> run;
     try {
-      run = of(request, output, operation, monitor, listener);
+      run = of(request, output, call, monitor, listener);
     } catch (RuntimeException refused) {
       output.rows().close();
       throw refused;
@@ -80,12 +79,12 @@ public final class Outputs {
   private OutputRun<?> of(
       AggregateRequest request,
       OutputRows output,
-      Operation operation,
+      Writes.Call call,
       OutputMonitor monitor,
       WriteListener<Boolean> listener) {
     OutputRun.Environment environment =
-        new OutputRun.Environment(replicated.lane(), workers, operation, monitor);
-    WriteContext context = contexts.apply(operation);
+        new OutputRun.Environment(replicated.lane(), workers, call.operation(), monitor);
+    WriteContext context = contexts.apply(call);
     Namespace target = output.stage().target(request.namespace().database());
     replicated.catalogs().newest().refuseView(target);
     if (output.stage() instanceof Merge merge) {

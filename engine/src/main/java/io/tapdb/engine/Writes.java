@@ -12,6 +12,7 @@ import io.tapdb.engine.modify.FindAndModify;
 import io.tapdb.engine.modify.Insert;
 import io.tapdb.engine.modify.MultiDocumentWrite;
 import io.tapdb.engine.modify.UpdateOne;
+import io.tapdb.engine.modify.Validators;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.query.Aggregations;
 import io.tapdb.engine.query.Queries;
@@ -23,6 +24,7 @@ import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
+import io.tapdb.engine.request.ValidationRequest;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.WriteListener;
@@ -37,6 +39,7 @@ public final class Writes {
   private final Aggregations aggregations;
   private final EnginePorts ports;
   private final ObjectIds ids;
+  private final Validators validators;
 
   Writes(
       Function<Namespace, DataSet> sets,
@@ -47,6 +50,7 @@ public final class Writes {
     this.queries = queries;
     this.aggregations = aggregations;
     this.ports = ports;
+    this.validators = new Validators(queries);
     this.ids = new ObjectIds(ports.clock(), ports.random());
   }
 
@@ -58,9 +62,23 @@ public final class Writes {
    *     before anything has happened
    * @param retryable identifies the write, or null if it is not retryable
    * @param transaction the open transaction that it belongs to, or null
+   * @param validation whether validators apply; collects what they report
    */
   public record Call(
-      Operation operation, boolean memoryOnly, RetryableWrite retryable, Transaction transaction) {
+      Operation operation,
+      boolean memoryOnly,
+      RetryableWrite retryable,
+      Transaction transaction,
+      ValidationRequest validation) {
+    /** A write to which validators apply. */
+    public Call(
+        Operation operation,
+        boolean memoryOnly,
+        RetryableWrite retryable,
+        Transaction transaction) {
+      this(operation, memoryOnly, retryable, transaction, new ValidationRequest(false));
+    }
+
     /** A write that is not retryable. */
     public Call(Operation operation, boolean memoryOnly) {
       this(operation, memoryOnly, null);
@@ -84,7 +102,9 @@ public final class Writes {
         () -> Uuids.random(ports.random()),
         ports.clock(),
         aggregations::transformation,
-        call.retryable());
+        call.retryable(),
+        validators,
+        call.validation());
   }
 
   /** Inserts documents; unless {@code ordered}, a failure does not stop the others. */

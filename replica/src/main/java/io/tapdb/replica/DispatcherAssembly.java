@@ -54,7 +54,8 @@ public final class DispatcherAssembly {
                 admission,
                 times,
                 node.requestHooks().audit(),
-                node.access().isEnforced()));
+                node.access().isEnforced(),
+                node.log()));
     Steps steps =
         new Steps(
             steps(node, commands, queue, admission),

@@ -3,9 +3,11 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.schema.Schema;
 import java.util.List;
 import java.util.Map;
 
@@ -65,5 +67,26 @@ public final class Filters {
    */
   public static Map<String, Value> equalities(Filter filter) {
     return new EqualityValues().of(filter);
+  }
+
+  /** Whether the condition for a path is a document of operators, not a value to compare with. */
+  public static boolean isOperators(Value condition) {
+    return FilterParser.isOperators(condition);
+  }
+
+  /** The schema of a filter that consists of {@code $jsonSchema} alone. */
+  public static Schema schemaOf(Filter filter) {
+    return ((SchemaFilter) filter).schema();
+  }
+
+  /**
+   * The first values that a filter tests at a path, for a message.
+   *
+   * @param elements whether an array at the end of the path counts as its elements
+   */
+  public static List<Value> valuesAt(Doc document, FieldPath path, boolean elements) {
+    TestedValues tested = new TestedValues(elements);
+    var unused = new PathWalk(path).any(document, tested, null);
+    return tested.values();
   }
 }

@@ -69,15 +69,18 @@ final class ObjectKeywords {
     public boolean accepts(Value value, Variables work) {
       FieldCursor field = fields(value);
       while (field.next()) {
-        String name = field.name();
-        boolean listed =
-            names.contains(name)
-                || patterns.stream().anyMatch(pattern -> pattern.matches(name, work));
-        if (!listed && (schema == null || !schema.accepts(field.value(), work))) {
+        if (!lists(field.name(), work)
+            && (schema == null || !schema.accepts(field.value(), work))) {
           return false;
         }
       }
       return true;
+    }
+
+    /** Whether a field is not an additional one. */
+    boolean lists(String name, Variables work) {
+      return names.contains(name)
+          || patterns.stream().anyMatch(pattern -> pattern.matches(name, work));
     }
   }
 

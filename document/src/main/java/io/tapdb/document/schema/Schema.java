@@ -39,6 +39,10 @@ public final class Schema {
     return firstBroken(value, work) == null;
   }
 
+  List<Rule> rules() {
+    return rules;
+  }
+
   /** The first rule that the value breaks, or null. */
   Rule firstBroken(Value value, Variables work) {
     work.countStep();

@@ -32,8 +32,16 @@ final class SortedValues {
   }
 
   boolean hasDuplicate() {
+    return !duplicate().isMissing();
+  }
+
+  /** A value that occurs more than once; missing if there is none. */
+  Value duplicate() {
     return IntStream.range(1, values.size())
-        .anyMatch(i -> BsonOrder.equal(values.get(i - 1), values.get(i)));
+        .filter(i -> BsonOrder.equal(values.get(i - 1), values.get(i)))
+        .mapToObj(values::get)
+        .findFirst()
+        .orElse(Value.MISSING);
   }
 
   private static Value withSortedFields(Value value, Variables work) {

@@ -188,6 +188,17 @@ class SchemaTwinTest {
                 .as("%s on %s", text, json)
                 .isEqualTo(expected);
             outcomes[expected ? 1 : 0]++;
+            DocWriter report = new DocWriter();
+            new SchemaReport(
+                    report, new ReportBudget(1 << 20), new Variables(Operation.UNSTOPPABLE))
+                .write("rules", schema, value(json));
+            assertThat(
+                    report
+                        .build()
+                        .toString()
+                        .matches(".*\"(rules|details|\\w+Satisfied)\": \\[].*"))
+                .as("a report without a reason for %s on %s", text, json)
+                .isEqualTo(expected);
           }
         });
     Seeds.assertCovered(Math.min(outcomes[0], outcomes[1]), 3000);

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.image.PreImages;
 
 /** Validates the options of {@code create} and normalizes them for storage. */
@@ -43,6 +44,7 @@ final class CollectionOptions {
     while (field.next()) {
       switch (field.name()) {
         case "capped", "size", "max", "autoIndexId" -> {}
+        case Validator.OPTION, Validator.LEVEL, Validator.ACTION -> {}
         case PreImages.OPTION -> {
           if (PreImages.enables(field.value())) {
             kept.put(PreImages.OPTION, field.value());
@@ -55,6 +57,7 @@ final class CollectionOptions {
                 "the option '" + field.name() + "' of create is not supported");
       }
     }
+    ValidationOptions.check(given, kept);
     return kept.build();
   }
 

@@ -31,10 +31,11 @@ public final class CreateCollection implements WriteTask<Boolean> {
    * @param options from the user; validated here
    * @param uuid the UUID of the new collection
    */
-  public CreateCollection(Namespace namespace, Doc options, UUID uuid) {
+  public CreateCollection(Namespace namespace, Doc options, UUID uuid, DefinitionParser parser) {
     this.namespace = namespace;
     this.options = CollectionOptions.check(options);
     this.uuid = uuid;
+    ValidationOptions.checkValidator(namespace, this.options, parser);
   }
 
   @Override

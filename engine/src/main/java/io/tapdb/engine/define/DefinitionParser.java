@@ -12,4 +12,7 @@ public interface DefinitionParser {
    * @throws io.tapdb.document.TapdbException if it is not valid
    */
   void checkView(Doc options);
+
+  /** The same for the validator of a collection, if it has one. */
+  void checkValidator(Doc options);
 }

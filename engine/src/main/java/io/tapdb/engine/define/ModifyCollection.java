@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -66,7 +67,8 @@ public final class ModifyCollection implements WriteTask<Doc> {
         case ViewEntry.VIEW_ON, ViewEntry.PIPELINE ->
             throw new TapdbException(
                 ErrorCode.INVALID_OPTIONS, "option only supported on a view: " + field.name());
-        case PreImages.OPTION -> options.put(PreImages.OPTION, field.value());
+        case PreImages.OPTION, Validator.OPTION, Validator.LEVEL, Validator.ACTION ->
+            options.copy(field);
         default ->
             throw new TapdbException(
                 ErrorCode.INVALID_OPTIONS,
@@ -75,11 +77,20 @@ public final class ModifyCollection implements WriteTask<Doc> {
     }
     Doc changed = options.build();
     if (!changed.isEmpty()) {
-      command.put("options", CollectionOptions.with(collection.options(), changed));
+      command.put("options", changedOptions(collection.options(), changed));
     }
     PlanBuilder plan = new PlanBuilder(moment);
     plan.define(namespace.database(), collection.uuid(), command.build(), before.build());
     return new Planned<>(plan.build(), answer.build());
+  }
+
+  private Doc changedOptions(Doc present, Doc changed) {
+    if (Validator.isSame(changed, Doc.EMPTY)) {
+      return CollectionOptions.with(present, changed);
+    }
+    Doc options = CollectionOptions.with(ValidationOptions.withDefaults(present), changed);
+    ValidationOptions.checkValidator(namespace, options, parser);
+    return options;
   }
 
   private WritePlan changeView(ReadView moment, ViewEntry view) {

@@ -68,7 +68,7 @@ public final class Insert implements WriteTask<InsertResult> {
     }
     SessionState session = context.session(moment, plan);
     List<Integer> repeated = session == null ? List.of() : new ArrayList<>();
-    InsertTarget target = new InsertTarget(namespace, newCollection, moment, plan);
+    InsertTarget target = new InsertTarget(namespace, newCollection, moment, plan, context);
     int inserted = 0;
     for (int i = 0; i < documents.size(); i++) {
       Doc document = documents.get(i);

@@ -15,6 +15,7 @@ public final class InsertTarget {
   private final UUID newCollection;
   private final ReadView moment;
   private final PlanBuilder plan;
+  private final WriteContext context;
   private CollectionEntry collection;
   private Capped capped;
 
@@ -23,11 +24,17 @@ public final class InsertTarget {
    *
    * @param newCollection the UUID of the collection if it has to be created
    */
-  public InsertTarget(Namespace namespace, UUID newCollection, ReadView moment, PlanBuilder plan) {
+  public InsertTarget(
+      Namespace namespace,
+      UUID newCollection,
+      ReadView moment,
+      PlanBuilder plan,
+      WriteContext context) {
     this.namespace = namespace;
     this.newCollection = newCollection;
     this.moment = moment;
     this.plan = plan;
+    this.context = context;
   }
 
   /**
@@ -39,6 +46,7 @@ public final class InsertTarget {
     if (collection == null) {
       prepare();
     }
+    context.validate(collection, null, document);
     if (capped == null) {
       plan.insert(collection, document);
     } else {

@@ -13,7 +13,6 @@ import io.tapdb.document.update.UpdateOptions;
 import io.tapdb.document.update.Upsert;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.PlanBuilder;
@@ -84,6 +83,7 @@ final class ParsedUpdate {
 
   /** Adds the new version of a document, and to the log what the update did. */
   void update(PlanBuilder plan, CollectionEntry collection, long recordId, Doc before, Doc after) {
+    context.validate(collection, before, after);
     plan.update(collection, recordId, before, after, update.diff(before, after));
   }
 
@@ -93,16 +93,8 @@ final class ParsedUpdate {
     Filters.equalities(query.filter())
         .forEach((path, value) -> equalities.add(new Upsert.Equality(path, value)));
     Doc made = Upsert.document(equalities, update, () -> freshId, context.updating());
-    CollectionEntry collection = moment.find(statement.target().namespace());
-    if (collection == null) {
-      collection =
-          CreateCollection.create(plan, statement.target().namespace(), Doc.EMPTY, newCollection);
-    }
-    if (collection.isCapped()) {
-      new Capped(collection, moment, plan).insert(made);
-    } else {
-      plan.insert(collection, made);
-    }
+    new InsertTarget(statement.target().namespace(), newCollection, moment, plan, context)
+        .insert(made);
     return made;
   }
 

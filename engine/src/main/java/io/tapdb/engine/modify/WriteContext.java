@@ -2,6 +2,7 @@
 package io.tapdb.engine.modify;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -11,8 +12,11 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.document.update.DocumentLimits;
 import io.tapdb.document.update.QueryLanguage;
 import io.tapdb.document.update.UpdateContext;
+import io.tapdb.document.validation.Validator;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.Queries;
+import io.tapdb.engine.request.ValidationRequest;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionState;
 import io.tapdb.engine.write.PlanBuilder;
@@ -34,6 +38,8 @@ import org.bson.types.ObjectId;
  * @param clock time for {@code $currentDate}
  * @param pipelines compiles the stages of a pipeline into a function
  * @param retryable identifies the write, or null if it is not retryable
+ * @param validators has the parsed validators of collections
+ * @param validation whether they apply; collects what they report
  */
 public record WriteContext(
     Queries queries,
@@ -42,7 +48,9 @@ public record WriteContext(
     Supplier<UUID> uuids,
     InstantSource clock,
     BiFunction<Value, ParseContext, UnaryOperator<Doc>> pipelines,
-    RetryableWrite retryable) {
+    RetryableWrite retryable,
+    Validators validators,
+    ValidationRequest validation) {
 
   public static final DocumentLimits LIMITS = DocumentLimits.DEFAULT;
 
@@ -73,6 +81,23 @@ public record WriteContext(
     SessionState state = SessionState.of(moment.snapshot(), retryable);
     plan.relyOn(state.head());
     return state;
+  }
+
+  /**
+   * Checks the new version of a document against the validator of its collection.
+   *
+   * @param before the old version, or null for a new document
+   * @throws TapdbException if it must not be stored
+   */
+  public void validate(CollectionEntry collection, Doc before, Doc after) {
+    validate(collection, collection.namespace(), before, after);
+  }
+
+  /** The same for a collection that users know by another name. */
+  public void validate(CollectionEntry collection, Namespace shown, Doc before, Doc after) {
+    if (Validator.isActive(collection.options()) && !validation.bypasses()) {
+      validators.check(collection, shown, before, after, this);
+    }
   }
 
   /** What the result of an update depends on besides the document. */

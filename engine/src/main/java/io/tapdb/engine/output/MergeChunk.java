@@ -66,7 +66,7 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
       this.moment = moment;
       this.plan = new PlanBuilder(moment);
       this.collection = moment.find(merger.target());
-      this.target = new InsertTarget(merger.target(), newCollection, moment, plan);
+      this.target = new InsertTarget(merger.target(), newCollection, moment, plan, context);
       merger.checkUnique(collection);
     }
 
@@ -107,6 +107,7 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
         Doc before = found.document();
         boolean replaces = merger.stage().whenMatched() == WhenMatched.REPLACE;
         Doc diff = replaces ? null : DocDiff.between(before, after);
+        context.validate(collection, before, after);
         plan.update(collection, found.recordId(), before, after, diff);
         modified++;
         full = !row.identifies(after);

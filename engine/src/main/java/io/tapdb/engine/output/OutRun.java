@@ -108,6 +108,7 @@ public final class OutRun extends OutputRun<Doc> {
 
   /** Errors name the target, because users do not know the other collection. */
   private void insert(PlanBuilder plan, CollectionEntry collection, Doc document) {
+    context.validate(collection, target, null, document);
     try {
       plan.insert(collection, document);
     } catch (TapdbException refused) {

@@ -14,7 +14,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
@@ -174,12 +173,6 @@ public final class Aggregations {
   private static FindRequest find(AggregateRequest request) {
     return FindRequest.of(request.namespace(), Doc.EMPTY, request.options())
         .withHint(request.hint());
-  }
-
-  /** Parses the pipeline in the options of a view, to report what is wrong with it. */
-  public void checkView(Doc options) {
-    var unused =
-        ResolvedView.parse(options.get(ViewEntry.PIPELINE), queries.parsing(Operation.UNSTOPPABLE));
   }
 
   /** Explains a pipeline: as a find, if it is equivalent to one, otherwise stage by stage. */

@@ -5,6 +5,9 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -18,13 +21,16 @@ import java.util.List;
 
 /**
  * Validates one collection: every record must be a document and have all its keys in every index,
- * and the indexes must contain nothing else.
+ * and the indexes must contain nothing else. Documents that its validator would refuse are counted,
+ * but are no damage.
  *
  * <p>Checksums over documents and indexes show whether the keys match. Only if they differ is each
  * key looked up, to report what is missing.
  */
 public final class Validation {
   private static final int MAX_FINDINGS = 100;
+  private static final int MAX_EXAMPLES = 10;
+  private static final int MAX_ID_BYTES = 256;
   private static final int MAX_DEPTH = 200;
 
   private final CollectionEntry collection;
@@ -32,21 +38,30 @@ public final class Validation {
   private final Operation operation;
   private final KeyChecksum[] expected;
   private final List<String> findings = new ArrayList<>();
+
+  /** Null if the collection has none. */
+  private final Validator validator;
+
+  private final List<String> examples = new ArrayList<>();
+  private long nonCompliant;
   private long records;
   private long bytes;
   private long invalid;
 
-  private Validation(CollectionEntry collection, ReadView moment, Operation operation) {
+  private Validation(CollectionEntry collection, ReadView moment, ParseContext parsing) {
     this.collection = collection;
     this.moment = moment;
-    this.operation = operation;
+    this.operation = parsing.operation();
+    Doc options = collection.options();
+    this.validator =
+        Validator.isActive(options) ? DefinitionParsing.validator(options, parsing) : null;
     this.expected = new KeyChecksum[collection.indexes().size()];
     Arrays.setAll(expected, i -> new KeyChecksum());
   }
 
   /** Validates the collection in that snapshot and returns the findings. */
-  public static Doc run(CollectionEntry collection, ReadView moment, Operation operation) {
-    Validation validation = new Validation(collection, moment, operation);
+  public static Doc run(CollectionEntry collection, ReadView moment, ParseContext parsing) {
+    Validation validation = new Validation(collection, moment, parsing);
     validation.walk(validation::checkRecord);
     return validation.report();
   }
@@ -79,6 +94,9 @@ public final class Validation {
       return;
     }
     Doc document = new Doc(record);
+    if (validator != null && !validator.accepts(document)) {
+      noteNonCompliant(document.get("_id"));
+    }
     for (int i = 0; i < expected.length; i++) {
       IndexEntry index = collection.indexes().get(i);
       if (!index.building()) {
@@ -87,6 +105,23 @@ public final class Validation {
         }
       }
     }
+  }
+
+  private void noteNonCompliant(Value id) {
+    nonCompliant++;
+    if (examples.size() < MAX_EXAMPLES && id.length() <= MAX_ID_BYTES) {
+      examples.add(id.toString());
+    }
+  }
+
+  private Value warnings() {
+    DocWriter warnings = DocWriter.array();
+    if (nonCompliant > 0) {
+      warnings.add(
+          "Detected one or more documents not compliant with the collection's schema, such as those with the _id "
+              + String.join(", ", examples));
+    }
+    return warnings.buildArray();
   }
 
   /** Looks up the keys of all valid records. */
@@ -170,7 +205,7 @@ public final class Validation {
             .put("ns", collection.namespace().toString())
             .put("uuid", collection.uuidValue())
             .put("nInvalidDocuments", invalid)
-            .put("nNonCompliantDocuments", 0L)
+            .put("nNonCompliantDocuments", nonCompliant)
             .put("nrecords", records)
             .put("dataSize", bytes)
             .put("nIndexes", collection.indexes().size())
@@ -178,8 +213,7 @@ public final class Validation {
             .put("indexDetails", details.build())
             .put("valid", findings.isEmpty())
             .put("repaired", false)
-            .openArray("warnings")
-            .close()
+            .put("warnings", warnings())
             .openArray("errors");
     findings.forEach(report::add);
     return report.close().build();

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -176,6 +177,9 @@ public final class PlanBuilder {
     if (!isSame(planned, present) && derives) {
       if (present.isCapped()) {
         throw CommitTransaction.conflict(present.namespace() + " has become capped");
+      }
+      if (write.after() != null && !Validator.isSame(planned.options(), present.options())) {
+        throw CommitTransaction.conflict("the validator of " + present.namespace() + " changed");
       }
       write = write.derivedFor(present);
       unique.admit(write);

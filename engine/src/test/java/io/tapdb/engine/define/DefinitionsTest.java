@@ -66,7 +66,7 @@ class DefinitionsTest {
             {capped: true, size: -5} | 2 | not -5
             {capped: true, size: 1, max: -1} | 2 | not -1
             {capped: true, size: 1, max: NumberLong(2147483648)} | 2 | not 2147483648
-            {validator: {}} | 72 | the option 'validator' of create is not supported
+            {encryptedFields: {}} | 72 | the option 'encryptedFields' of create is not supported
             {idIndex: {key: {a: 1}}} | 2 | the 'idIndex' must be on {_id: 1}
             """)) {
       String message =
@@ -216,7 +216,7 @@ class DefinitionsTest {
             {index: {name: "ab", foo: true}} | 40415 | BSON field 'collMod.index.foo' is an unknown field.
             {cappedSize: 5000} | 72 | Collection must be capped
             {cappedMax: 5000} | 72 | Collection must be capped
-            {validator: {}} | 72 | the option 'validator' of collMod is not supported
+            {timeseries: {}} | 72 | the option 'timeseries' of collMod is not supported
             """)) {
       assertThat(failsWith(Integer.parseInt(row[1]), row[0], () -> definer.modify(row[0])))
           .as(row[0])

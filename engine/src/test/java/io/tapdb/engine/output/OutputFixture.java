@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.OutputMonitor;
@@ -90,7 +91,7 @@ final class OutputFixture implements OutputMonitor {
         .outputs()
         .run(
             request,
-            operation,
+            new Writes.Call(operation, false),
             this,
             new WriteListener<>() {
               @Override

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.expression.ParseContext;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.query.Validation;
 import io.tapdb.oplog.OpTime;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** The findings of a validation for an index that does not match the documents. */
@@ -21,7 +23,8 @@ class DamagedIndexTest {
   private Doc validate() {
     try (ReadView moment = scene.catalogs.readView(scene.store.open())) {
       CollectionEntry collection = moment.find(LaneScene.COLL);
-      return Validation.run(collection, moment, Operation.UNSTOPPABLE);
+      return Validation.run(
+          collection, moment, new ParseContext(Operation.UNSTOPPABLE, 0, new Random(0)));
     }
   }
 

@@ -112,7 +112,9 @@ public class PointUpdatePlan {
         (stages, parsing) -> {
           throw new IllegalStateException("no pipelines here");
         },
-        retryable);
+        retryable,
+        null,
+        null);
   }
 
   /** Frees the memory of the store. */

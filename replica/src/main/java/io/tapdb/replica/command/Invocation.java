@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.ShortOperation;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.request.ValidationRequest;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
@@ -19,6 +20,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One run of one command: the request, and the one reply that ends it. Safe for many threads. */
@@ -49,6 +51,7 @@ public final class Invocation {
   private volatile Doc addition = Doc.EMPTY;
   private volatile Proof proof;
   private volatile TransactionUse transactionUse;
+  private volatile ValidationRequest validation;
 
   /** Takes the reply when the run has ended. */
   public interface Consumer {
@@ -220,7 +223,25 @@ public final class Invocation {
   public Writes.Call call(int place) {
     RetryableWrite write = session.retryable();
     return new Writes.Call(
-        work(), isMemoryOnly(), write == null ? null : write.from(place), transaction());
+        work(),
+        isMemoryOnly(),
+        write == null ? null : write.from(place),
+        transaction(),
+        validation());
+  }
+
+  /** How the writes of the request meet validators; its statements ask one after another. */
+  public ValidationRequest validation() {
+    if (validation == null) {
+      validation = ValidationFields.of(command());
+    }
+    return validation;
+  }
+
+  /** The documents that the request has stored although they are not valid. */
+  List<ValidationRequest.Warning> invalidDocuments() {
+    ValidationRequest used = validation;
+    return used == null ? List.of() : used.warnings();
   }
 
   /** The statement id of the statement at that index. */

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.replica.audit.Audit;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OperationRegistry;
+import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
@@ -27,7 +28,8 @@ public final class RequestEnd implements Invocation.Consumer {
       Admission admission,
       ReplyTimes times,
       Audit audit,
-      boolean enforcesAccess) {}
+      boolean enforcesAccess,
+      NodeLog log) {}
 
   public RequestEnd(Parts parts) {
     this.parts = parts;
@@ -60,6 +62,7 @@ public final class RequestEnd implements Invocation.Consumer {
     if (ended.found() != null) {
       parts.audit().ended(ended.spec().name(), ended.operation(), reply, failure);
     }
+    ValidationFields.log(ended, parts.log());
     Doc sent = reply;
     if (ended.isRetryable()) {
       RetriedStatements.count(reply, parts.counters());

@@ -80,7 +80,7 @@ class CollectionCommandsTest {
     node.fails(72, "{create: 'c', autoIndexId: false}");
     node.fails(2, "{create: 'c', idIndex: {key: {a: 1}, name: 'a_1'}}");
     assertThat(node.fails(72, "{create: 'v', pipeline: []}")).contains("viewOn");
-    assertThat(node.fails(72, "{create: 'c', validator: {a: 1}}")).contains("validator");
+    assertThat(node.fails(72, "{create: 'c', encryptedFields: {}}")).contains("encryptedFields");
     assertThat(node.fails(72, "{create: 'c', timeseries: {timeField: 't'}}"))
         .contains("timeseries");
     node.fails(73, "{create: 'system.foo'}");
@@ -312,7 +312,7 @@ class CollectionCommandsTest {
     node.fails(72, "{collMod: 'c', index: {name: '_id_', expireAfterSeconds: 5}}");
     node.fails(72, "{collMod: 'c', cappedSize: 5000}");
     node.fails(40415, "{collMod: 'c', foo: 5000}");
-    assertThat(node.fails(72, "{collMod: 'c', validator: {a: 1}}")).contains("validator");
+    assertThat(node.fails(72, "{collMod: 'c', timeseries: {}}")).contains("timeseries");
     node.fails(72, "{collMod: 'c', dryRun: true}");
     assertThat(node.ok("{collMod: 'c'}").toString()).isEqualTo("{\"ok\": 1.0}");
   }

@@ -54,6 +54,10 @@ class DefinitionsInSetTest {
       set.advance(5000);
       assertThat(set.primary().run("test", VIEW + ALL).toString())
           .contains("238", "views need feature level 3", old.host().toString());
+      assertThat(code(set.primary().run("test", "{collMod: 'c', validator: {n: 1}}")))
+          .isEqualTo(238);
+      assertThat(code(set.primary().run("test", "{create: 'd', validator: {n: 1}" + first(1))))
+          .isEqualTo(238);
       set.primary()
           .ok("{create: 'plain', capped: true, size: 9, collation: {locale: 'simple'}" + ALL);
       set.primary().ok("{createIndexes: 'c', indexes: [{key: {n: 1}, sparse: true}]" + ALL);
@@ -61,7 +65,9 @@ class DefinitionsInSetTest {
       old.restartKnowing(FeatureLevel.DEFINITIONS);
       set.advance(5000);
       assertThat(code(set.primary().run("test", "{create: 'c', viewOn: 'v'}"))).isEqualTo(48);
-      assertThat(set.primary().markedLevel()).as("after a refused request").isZero();
+      assertThat(set.primary().markedLevel())
+          .as("after a refused request")
+          .isLessThan(FeatureLevel.DEFINITIONS);
       set.primary().ok(VIEW + ALL);
       for (TestMember each : set.members()) {
         assertThat(each.markedLevel()).isEqualTo(FeatureLevel.DEFINITIONS);
@@ -134,6 +140,29 @@ class DefinitionsInSetTest {
           .doesNotContain("collectionUUID");
       assertThat(events(primary, plain)).isEqualTo("[]");
       assertThat(events(primary, named)).isEqualTo("[]");
+    }
+  }
+
+  @Test
+  void validatorsHoldInTransactionsAndNotForReplication() {
+    try (TestSet set = set()) {
+      TestMember primary = set.primary();
+      primary.ok("{create: 'checked', validator: {n: 1}" + first(1));
+      assertThat(primary.run("test", "{insert: 'checked', documents: [{}]" + next(1)).toString())
+          .contains("\"code\": 121");
+
+      primary.ok("{insert: 'c', documents: [{n: 3}]" + first(2));
+      primary.ok("{collMod: 'c', validator: {n: {$lt: 3}}}");
+      assertThat(code(primary.run("admin", "{commitTransaction: 1" + next(2)))).isEqualTo(112);
+
+      primary.ok("{insert: 'c', documents: [{n: 3}], bypassDocumentValidation: true" + ALL);
+      for (TestMember each : set.members()) {
+        assertThat(each.markedLevel()).isEqualTo(FeatureLevel.DEFINITIONS);
+        assertThat(count(each, "c")).isEqualTo(3);
+      }
+      primary.kill();
+      assertThat(set.primary().run("test", "{insert: 'c', documents: [{n: 3}]}").has("writeErrors"))
+          .isTrue();
     }
   }
 

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.OutputMonitor;
 import io.tapdb.replica.command.Invocation;
@@ -69,7 +70,7 @@ public final class WritingAggregation {
         .outputs()
         .run(
             request,
-            invocation.operation(),
+            new Writes.Call(invocation.operation(), false, null, null, invocation.validation()),
             new Monitor(invocation),
             parts.acknowledgement().listener(invocation, concern, done -> reply));
   }

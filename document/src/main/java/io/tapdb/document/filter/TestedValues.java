@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.filter;
+
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Collects the values that a walk along a path meets; it matches when it has enough.
+ *
+ * @param elements whether it collects the elements of arrays instead of the arrays
+ */
+record TestedValues(boolean elements, List<Value> values) implements ValueMatcher {
+  private static final int MOST = 10;
+
+  TestedValues(boolean elements) {
+    this(elements, new ArrayList<>());
+  }
+
+  @Override
+  public boolean accepts(Value value, ArrayPosition position) {
+    if (elements && value.isArray()) {
+      FieldCursor element = value.doc().fields();
+      while (values.size() < MOST && element.next()) {
+        values.add(element.value());
+      }
+    } else if (!value.isMissing()) {
+      values.add(value);
+    }
+    return values.size() >= MOST;
+  }
+
+  @Override
+  public boolean descendsIntoArrays() {
+    return false;
+  }
+
+  @Override
+  public Intervals intervals() {
+    return null;
+  }
+
+  @Override
+  public String operator() {
+    return "$exists";
+  }
+
+  @Override
+  public Value argument() {
+    return Value.TRUE;
+  }
+}

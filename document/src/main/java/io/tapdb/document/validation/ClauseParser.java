@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.validation;
+
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Splits a filter into its clauses. Each is parsed as a filter first, which checks its form. */
+record ClauseParser(ParseContext context) {
+  /** A filter document; several conditions in it are an {@code $and}. */
+  Clause document(Doc text) {
+    Filter filter = Filters.parse(text, context);
+    List<Clause> clauses = new ArrayList<>();
+    FieldCursor field = text.fields();
+    while (field.next()) {
+      if (!field.name().startsWith("$")) {
+        atPath(field.name(), field.value(), clauses);
+      } else if (!field.nameIs("$comment")) {
+        clauses.add(topLevel(field.name(), field.value()));
+      }
+    }
+    return all(filter, clauses);
+  }
+
+  private static Clause all(Filter filter, List<Clause> clauses) {
+    return clauses.size() == 1
+        ? clauses.getFirst()
+        : new Clause.Combination(filter, "$and", List.copyOf(clauses));
+  }
+
+  private Clause topLevel(String name, Value argument) {
+    Doc text = single(name, argument);
+    Filter filter = Filters.parse(text, context);
+    return switch (name) {
+      case "$and", "$or", "$nor" -> new Clause.Combination(filter, name, documents(argument.doc()));
+      case "$jsonSchema" -> new Clause.JsonSchema(filter, Filters.schemaOf(filter));
+      default -> new Clause.Whole(filter, text);
+    };
+  }
+
+  private List<Clause> documents(Doc array) {
+    List<Clause> clauses = new ArrayList<>();
+    FieldCursor element = array.fields();
+    while (element.next()) {
+      clauses.add(document(element.value().doc()));
+    }
+    return List.copyOf(clauses);
+  }
+
+  private void atPath(String path, Value condition, List<Clause> into) {
+    if (!Filters.isOperators(condition)) {
+      into.add(leaf(path, condition.type() == BsonTypes.REGEX ? "$regex" : "$eq", condition));
+      return;
+    }
+    FieldCursor operator = condition.doc().fields();
+    while (operator.next()) {
+      DocWriter alone = new DocWriter().copy(operator);
+      switch (operator.name()) {
+        case "$options" -> {}
+        case "$not" -> into.add(negation(path, operator.value()));
+        case "$regex" ->
+            into.add(
+                leaf(
+                    path,
+                    "$regex",
+                    Value.of(alone.put("$options", condition.doc().get("$options")).build())));
+        default -> into.add(leaf(path, operator.name(), Value.of(alone.build())));
+      }
+    }
+  }
+
+  private Clause negation(String path, Value condition) {
+    List<Clause> inner = new ArrayList<>();
+    atPath(path, condition, inner);
+    Filter not = Filters.parse(single(path, Value.of(single("$not", condition))), context);
+    return new Clause.Negation(not, all(Filters.parse(single(path, condition), context), inner));
+  }
+
+  private Clause leaf(String path, String operator, Value condition) {
+    Doc text = single(path, condition);
+    return new PathClause(Filters.parse(text, context), FieldPath.of(path), operator, text);
+  }
+
+  private static Doc single(String name, Value value) {
+    return new DocWriter().put(name, value).build();
+  }
+}

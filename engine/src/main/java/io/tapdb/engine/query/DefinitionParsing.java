@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.query;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.validation.Validator;
+import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.define.DefinitionParser;
+
+/** Parses the pipelines of views and the validators of collections. */
+public record DefinitionParsing(Queries queries) implements DefinitionParser {
+  @Override
+  public void checkView(Doc options) {
+    var unused =
+        ResolvedView.parse(options.get(ViewEntry.PIPELINE), queries.parsing(Operation.UNSTOPPABLE));
+  }
+
+  @Override
+  public void checkValidator(Doc options) {
+    if (options.has(Validator.OPTION)) {
+      var unused = validator(options, queries.parsing(Operation.UNSTOPPABLE));
+    }
+  }
+
+  /** The validator in the options of a collection. */
+  public static Validator validator(Doc options, ParseContext parsing) {
+    return new Validator(options, parsing);
+  }
+}

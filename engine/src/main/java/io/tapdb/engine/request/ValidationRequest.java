@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.request;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.KeyWriter;
+import io.tapdb.document.validation.Validator;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How the writes of one request meet validators, and what they have to report. All reports of a
+ * request share one budget, since a batch may have 100,000 invalid documents. Thread-safe.
+ */
+public final class ValidationRequest {
+  private static final int REQUEST_BYTES = 4 << 20;
+  private static final int ERROR_BYTES = 1 << 20;
+  private static final int WARNING_BYTES = 8 << 10;
+  private static final int MOST_WARNINGS = 100;
+
+  /** A document that was stored although it is not valid. */
+  public record Warning(Namespace namespace, Doc errInfo) {}
+
+  /** A write may be planned more than once, and warns each time. */
+  private record Subject(Namespace namespace, ByteBuffer id) {}
+
+  private final boolean bypasses;
+  private int reported;
+  private Map<Subject, Warning> warnings = Map.of();
+
+  /**
+   * Creates the request.
+   *
+   * @param bypasses whether validators are ignored
+   */
+  public ValidationRequest(boolean bypasses) {
+    this.bypasses = bypasses;
+  }
+
+  public boolean bypasses() {
+    return bypasses;
+  }
+
+  /**
+   * The error for a document that is not valid; without {@code errInfo} once the budget is spent.
+   */
+  public synchronized TapdbException refusal(Validator validator, Doc document) {
+    DocWriter details = new DocWriter();
+    if (reported < REQUEST_BYTES) {
+      details.put("errInfo", validator.explain(document, ERROR_BYTES));
+      reported += details.size();
+    }
+    return new TapdbException(
+        ErrorCode.DOCUMENT_VALIDATION_FAILURE, "Document failed validation", details.build());
+  }
+
+  /** Notes a document that is not valid but is stored. */
+  public synchronized void warn(Namespace namespace, Validator validator, Doc document) {
+    if (warnings.isEmpty()) {
+      warnings = new LinkedHashMap<>();
+    }
+    if (warnings.size() < MOST_WARNINGS) {
+      warnings.put(
+          new Subject(namespace, ByteBuffer.wrap(KeyWriter.keyOf(document.get("_id")))),
+          new Warning(namespace, validator.explain(document, WARNING_BYTES)));
+    }
+  }
+
+  /** The first documents that were noted. */
+  public synchronized List<Warning> warnings() {
+    return warnings.isEmpty() ? List.of() : List.copyOf(warnings.values());
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.request.ValidationRequest;
+import io.tapdb.replica.port.NodeLog;
+
+/** Reads what a request says about validators, and logs what they warn of. */
+final class ValidationFields {
+  private static final int LOG_INVALID = 20294;
+
+  private ValidationFields() {}
+
+  static ValidationRequest of(Doc command) {
+    Value bypass = command.get("bypassDocumentValidation");
+    return new ValidationRequest(
+        bypass.sameBytes(Value.TRUE) || (bypass.isNumber() && Numbers.toDouble(bypass) != 0));
+  }
+
+  static void log(Invocation ended, NodeLog log) {
+    for (ValidationRequest.Warning warning : ended.invalidDocuments()) {
+      log.warn(
+          NodeLog.Component.STORAGE,
+          LOG_INVALID,
+          "Document would fail validation",
+          new DocWriter()
+              .put("namespace", warning.namespace().toString())
+              .put("errInfo", warning.errInfo()));
+    }
+  }
+}
