@@ -10,8 +10,10 @@ import io.tapdb.driver.internal.command.Replies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInvalidOperationException;
+import org.bson.BsonString;
 import org.bson.BsonValue;
 import org.bson.Document;
 import org.bson.codecs.Codec;
@@ -58,6 +60,16 @@ record DatabaseCommands(Scope scope) {
       command.value(option.getKey(), option.getValue());
     }
     return scope.writing(command, Replies::done);
+  }
+
+  Operation<Void> createView(
+      String name, String source, List<? extends Bson> stages, Bson options) {
+    BsonArray pipeline = new BsonArray();
+    stages.forEach(stage -> pipeline.add(stage.toBsonDocument(Document.class, Encoding.REGISTRY)));
+    BsonDocument all =
+        new BsonDocument("viewOn", new BsonString(source)).append("pipeline", pipeline);
+    all.putAll(options.toBsonDocument(Document.class, Encoding.REGISTRY));
+    return createCollection(name, all);
   }
 
   <T> TapAggregate<T> aggregate(List<? extends Bson> pipeline, Codec<T> codec) {

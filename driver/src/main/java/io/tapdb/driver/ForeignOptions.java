@@ -13,8 +13,8 @@ import java.util.Map;
  * here too.
  *
  * <p>Options that only tune another driver are ignored with a warning. Options that users rely on,
- * such as credentials, are refused, and so are unknown ones, because a misspelt option may matter
- * for the safety of data.
+ * such as a proxy, are refused, and so are unknown ones, because a misspelt option may matter for
+ * the safety of data.
  */
 final class ForeignOptions {
   /** Ignored options by reason. */
@@ -32,8 +32,8 @@ final class ForeignOptions {
               "waitQueueSize"),
           "messages are not compressed",
           List.of("compressors", "zlibCompressionLevel"),
-          "there is no authentication yet",
-          List.of("authSource"),
+          "revocation of certificates is not checked",
+          List.of("tlsDisableOCSPEndpointCheck", "tlsDisableCertificateRevocationCheck"),
           "UUIDs always have the standard form",
           List.of("uuidRepresentation"),
           "servers push their state changes",
@@ -44,8 +44,7 @@ final class ForeignOptions {
   /** Refused options, each with the reason. */
   private static final Map<String, String> RELIED_ON =
       Map.of(
-          "authMechanism", "authentication is not available yet",
-          "authMechanismProperties", "authentication is not available yet",
+          "authMechanismProperties", "SCRAM and MONGODB-X509 have no properties",
           "loadBalanced", "name the members of the set, not a load balancer",
           "proxyHost", "connections do not go through a proxy");
 
@@ -81,17 +80,16 @@ final class ForeignOptions {
             throw refused(option, missing);
           }
         });
-    if (name.startsWith("tls") || name.startsWith("ssl")) {
-      ofTls = given;
-      return;
-    }
     for (Map.Entry<String, List<String>> each : IDLE.entrySet()) {
       if (each.getValue().stream().anyMatch(given::equalsIgnoreCase)) {
         idle.computeIfAbsent(each.getKey(), reason -> new ArrayList<>()).add("'" + given + "'");
         return;
       }
     }
-    throw unknown(given);
+    if (!name.startsWith("tls") && !name.startsWith("ssl")) {
+      throw unknown(given);
+    }
+    ofTls = given;
   }
 
   private static IllegalArgumentException refused(String given, String reason) {
@@ -111,13 +109,13 @@ final class ForeignOptions {
   }
 
   /**
-   * Refuses TLS options unless TLS is explicitly turned off.
+   * Refuses unknown TLS options unless TLS is explicitly turned off.
    *
    * @param plain whether the URI turns TLS off
    */
   void check(boolean plain) {
     if (ofTls != null && !plain) {
-      throw refused(ofTls, "TLS is not available yet");
+      throw unknown(ofTls);
     }
   }
 

@@ -69,6 +69,18 @@ public final class TapAsyncDatabase {
     return commands.scope().send(commands.createCollection(name, options));
   }
 
+  /** Creates a read-only view: the result of a pipeline on a collection or on another view. */
+  public CompletableFuture<Void> createView(
+      String name, String source, List<? extends Bson> pipeline) {
+    return createView(name, source, pipeline, new BsonDocument());
+  }
+
+  /** Creates a view with options such as {@code {collation: {locale: "de"}}}. */
+  public CompletableFuture<Void> createView(
+      String name, String source, List<? extends Bson> pipeline, Bson options) {
+    return commands.scope().send(commands.createView(name, source, pipeline, options));
+  }
+
   /** Creates an aggregation on the database itself, for stages such as {@code $currentOp}. */
   public TapAggregate<Document> aggregate(List<? extends Bson> pipeline) {
     return commands.aggregate(pipeline, Encoding.DOCUMENT);

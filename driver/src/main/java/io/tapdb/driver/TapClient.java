@@ -18,6 +18,10 @@ import org.bson.conversions.Bson;
  * running on it fail with {@link TapNetworkException}, commands not sent yet wait, and the next use
  * reopens it.
  *
+ * <p><b>Logins.</b> With credentials in the {@link TapUri}, each stream logs in before its first
+ * command, also after a reconnect or a failover. If the server refuses, the waiting commands fail
+ * with a {@link TapCommandException} of code 18.
+ *
  * <p><b>Replica sets.</b> The client discovers and monitors all members, also those that the URI
  * does not name, and learns of state changes at once. Writes go to the primary, reads to the
  * members that the {@link TapReadPreference} allows. If no server is suitable, a command waits for
@@ -64,6 +68,8 @@ public final class TapClient implements AutoCloseable {
    * {@link System#getLogger}.
    *
    * @throws TapTimeoutException if no server is usable within {@code serverSelectionTimeoutMS}
+   * @throws TapCommandException if the login is refused
+   * @throws IllegalArgumentException if a password is missing or a certificate file cannot be used
    * @throws TapException if the servers are incompatible with this driver or do not belong to the
    *     replica set
    */

@@ -96,6 +96,16 @@ public final class TapDatabase {
     commands.scope().run(commands.createCollection(name, options));
   }
 
+  /** Creates a read-only view: the result of a pipeline on a collection or on another view. */
+  public void createView(String name, String source, List<? extends Bson> pipeline) {
+    createView(name, source, pipeline, new BsonDocument());
+  }
+
+  /** Creates a view with options such as {@code {collation: {locale: "de"}}}. */
+  public void createView(String name, String source, List<? extends Bson> pipeline, Bson options) {
+    commands.scope().run(commands.createView(name, source, pipeline, options));
+  }
+
   /** Creates an aggregation on the database itself, for stages such as {@code $currentOp}. */
   public TapAggregate<Document> aggregate(List<? extends Bson> pipeline) {
     return aggregate(pipeline, Encoding.DOCUMENT);

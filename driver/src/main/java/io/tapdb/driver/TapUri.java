@@ -9,12 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A connection string: {@code tapdb://host:port[,host:port]/[database][?options]}.
+ * A connection string: {@code tapdb://[user:password@]host:port[,host:port]/[database][?options]}.
  *
  * <p>The prefix {@code mongodb://} is accepted too. The default port is 27017, the default database
- * {@code test}.
+ * {@code test}. In the user name and the password, {@code @ : / ? %} have to be percent-encoded;
+ * {@link #withCredentials} takes them as they are.
  *
  * <p>Options, in any letter case; the default is in brackets:
  *
@@ -39,7 +41,17 @@ import java.util.stream.Collectors;
  *   <li>{@code retryWrites}: retry writes whose statements each affect a single document; they
  *       still take effect only once [true]
  *   <li>{@code retryReads}: retry reads once after a transient failure [true]
- *   <li>{@code tls}, {@code ssl}, {@code loadBalanced}: only false is supported
+ *   <li>{@code authSource}: database in which the user was created [the database in the URI, or
+ *       else {@code admin}]
+ *   <li>{@code authMechanism}: {@code SCRAM-SHA-256}, {@code SCRAM-SHA-1} or {@code MONGODB-X509}
+ *       [the stronger SCRAM mechanism that the user has]
+ *   <li>{@code tls}, or {@code ssl}: encrypt connections [true if another TLS option is given]
+ *   <li>{@code tlsCAFile}: PEM file with the authorities to trust [those of the JVM]
+ *   <li>{@code tlsCertificateKeyFile}, {@code tlsCertificateKeyFilePassword}: PEM file with the
+ *       client's certificate and key, and the key's password [none]
+ *   <li>{@code tlsAllowInvalidHostnames}: accept a certificate for another host [false]
+ *   <li>{@code tlsAllowInvalidCertificates}, or {@code tlsInsecure}: accept any certificate [false]
+ *   <li>{@code loadBalanced}: only false is supported
  *   <li>{@code sessions}: number of streams per server [2]
  *   <li>{@code maxInFlight}: concurrent commands per stream [1000]
  *   <li>{@code maxQueued}: further commands of asynchronous callers that may wait per stream
@@ -47,48 +59,58 @@ import java.util.stream.Collectors;
  * </ul>
  *
  * <p>Options of MongoDB's drivers for connection pools, compression and the like are ignored, and
- * so are options without a value; {@link #warnings} lists them. Everything else is refused,
- * including credentials and TLS, which are not available yet.
+ * so are options without a value; {@link #warnings} lists them. Everything else is refused.
  */
 public final class TapUri {
   private final List<HostAddress> hosts;
-  private final String database;
-  private final UriOptions options;
 
-  private TapUri(List<HostAddress> hosts, String database, UriOptions options) {
+  /** Empty if the URI names none. */
+  private final String database;
+
+  private final UriOptions options;
+  private final SecurityOptions security;
+
+  private TapUri(List<HostAddress> hosts, String database, UriOptions options, UserInfo user) {
+    if (hosts.size() > 1 && options.direct()) {
+      throw new IllegalArgumentException(
+          "The URI option 'directConnection=true' cannot be used with several hosts.");
+    }
     this.hosts = hosts;
     this.database = database;
     this.options = options;
+    this.security = new SecurityOptions(options, user, database);
   }
 
   /**
    * Parses a URI.
    *
-   * @throws IllegalArgumentException if it is invalid; the message names the problem
+   * @throws IllegalArgumentException if it is invalid; the message names the problem, and never
+   *     contains a password
    */
   public static TapUri parse(String uri) {
-    String rest = withoutScheme(uri);
-    int question = rest.indexOf('?');
-    String query = question < 0 ? "" : rest.substring(question + 1);
-    String place = question < 0 ? rest : rest.substring(0, question);
-    int slash = place.indexOf('/');
-    String authority = slash < 0 ? place : place.substring(0, slash);
-    // The text before an @ is a secret, so it is not repeated in the message.
-    if (authority.indexOf('@') >= 0 || place.indexOf('@') >= 0) {
-      throw new IllegalArgumentException(
-          "The URI contains credentials (a user before '@'): authentication is not available yet.");
+    String[] placeAndQuery = withoutScheme(uri).split("\\?", 2);
+    String query = placeAndQuery.length == 1 ? "" : placeAndQuery[1];
+    String[] authorityAndPath = placeAndQuery[0].split("/", 2);
+    String path = authorityAndPath.length == 1 ? "" : authorityAndPath[1];
+    if (path.indexOf('@') >= 0) {
+      throw UserInfo.notEncoded();
     }
-    String database = slash < 0 ? "" : decode(place.substring(slash + 1));
+    try {
+      return of(authorityAndPath[0], decode(path), query);
+    } catch (IllegalArgumentException invalid) {
+      // if a password has a ?, its parts are taken for hosts and options, which errors repeat
+      throw query.indexOf('@') >= 0 ? UserInfo.notEncoded() : invalid;
+    }
+  }
+
+  private static TapUri of(String authority, String database, String query) {
+    int at = authority.lastIndexOf('@');
+    UserInfo user = at < 0 ? UserInfo.NONE : UserInfo.parse(authority.substring(0, at));
     if (database.indexOf('/') >= 0) {
       throw new IllegalArgumentException("'" + database + "' is not a valid database name.");
     }
     UriOptions options = UriOptions.parse(query);
-    List<HostAddress> hosts = parseHosts(authority);
-    if (hosts.size() > 1 && options.direct()) {
-      throw new IllegalArgumentException(
-          "The URI option 'directConnection=true' cannot be used with several hosts.");
-    }
-    return new TapUri(hosts, database.isEmpty() ? "test" : database, options);
+    return new TapUri(parseHosts(authority.substring(at + 1)), database, options, user);
   }
 
   private static String withoutScheme(String uri) {
@@ -109,8 +131,7 @@ public final class TapUri {
       return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException noEscape) {
       throw new IllegalArgumentException(
-          "The URI has a % without two hexadecimal digits after it; write %25 for a literal %.",
-          noEscape);
+          "The URI has a % without two hexadecimal digits after it; write %25 for a literal %.");
     }
   }
 
@@ -122,6 +143,57 @@ public final class TapUri {
     return List.copyOf(hosts);
   }
 
+  /**
+   * Returns this URI with another user and password, which need no percent-encoding here.
+   *
+   * @param user null for no login, or for the subject of the certificate with {@code MONGODB-X509}
+   * @param password null with {@code MONGODB-X509}
+   */
+  public TapUri withCredentials(String user, String password) {
+    return new TapUri(hosts, database, options, new UserInfo(user, password));
+  }
+
+  /**
+   * Returns this URI with another value of an option, which needs no percent-encoding here.
+   *
+   * @param value null removes the option
+   * @throws IllegalArgumentException if the option or its value is invalid
+   */
+  public TapUri withOption(String name, String value) {
+    return new TapUri(hosts, database, options.with(name, value), security.userInfo());
+  }
+
+  /** Returns this URI with the credentials and the TLS options of another one. */
+  public TapUri withSecurityOf(TapUri other) {
+    UriOptions changed = options;
+    for (String name : SecurityOptions.ALL) {
+      changed = changed.with(name, other.options.text(name));
+    }
+    changed =
+        changed.with(SecurityOptions.SOURCE, other.security.logsIn() ? other.authSource() : null);
+    return new TapUri(hosts, database, changed, other.security.userInfo());
+  }
+
+  /** Returns the name of the user, or null. */
+  public String user() {
+    return security.userInfo().user();
+  }
+
+  /** Returns the database in which the user is looked up. */
+  public String authSource() {
+    return security.source();
+  }
+
+  /** Whether it names a user, but not the password that the login needs. */
+  public boolean lacksPassword() {
+    return security.lacksPassword();
+  }
+
+  /** Whether connections are encrypted. */
+  public boolean usesTls() {
+    return security.usesTls();
+  }
+
   /** Returns the hosts, each as {@code name:port}. */
   public List<String> hosts() {
     return hosts.stream().map(HostAddress::toString).toList();
@@ -129,12 +201,12 @@ public final class TapUri {
 
   /** Returns the default database. */
   public String database() {
-    return database;
+    return database.isEmpty() ? "test" : database;
   }
 
   /** Returns a sentence for each option that has no effect. */
   public List<String> warnings() {
-    return options.warnings();
+    return Stream.concat(options.warnings().stream(), security.warnings()).toList();
   }
 
   /** Returns the name of the replica set that the servers must belong to, or null. */
@@ -194,12 +266,14 @@ public final class TapUri {
             options.number("sessions"),
             options.number("maxInFlight"),
             options.number("maxQueued"),
-            options.connectMillis()));
+            options.connectMillis(),
+            security.tls(),
+            security.credential()));
   }
 
-  /** Returns the hosts and the database, without options. */
+  /** Returns the hosts and the database, without credentials and options. */
   @Override
   public String toString() {
-    return "tapdb://" + hosts().stream().collect(Collectors.joining(",")) + "/" + database;
+    return "tapdb://" + hosts().stream().collect(Collectors.joining(",")) + "/" + database();
   }
 }

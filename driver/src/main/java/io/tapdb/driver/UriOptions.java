@@ -47,14 +47,23 @@ final class UriOptions {
           "maxStalenessSeconds",
           TAGS);
   private static final List<String> FLAGS =
-      List.of("journal", "retryWrites", "retryReads", "directConnection", "tls", "ssl");
+      List.of("journal", "retryWrites", "retryReads", "directConnection");
   private static final Set<String> KNOWN =
-      Stream.of(NUMBERS.keySet(), TEXTS, FLAGS)
+      Stream.of(NUMBERS.keySet(), TEXTS, FLAGS, SecurityOptions.ALL)
           .flatMap(Collection::stream)
           .collect(Collectors.toUnmodifiableSet());
 
   private static final Map<String, String> OLD_NAMES =
-      Map.of("j", "journal", "wtimeout", "wtimeoutMS");
+      Map.of(
+          "j",
+          "journal",
+          "wtimeout",
+          "wtimeoutMS",
+          "sslinvalidhostnameallowed",
+          "tlsAllowInvalidHostnames");
+
+  /** The options as they were written. */
+  private final List<String> pairs = new ArrayList<>();
 
   private final Map<String, String> values = new HashMap<>();
   private final List<Map<String, String>> tagSets = new ArrayList<>();
@@ -67,13 +76,55 @@ final class UriOptions {
     UriOptions options = new UriOptions();
     for (String pair : query.split("&", -1)) {
       if (!pair.isEmpty()) {
-        options.add(pair);
+        options.addDiscreetly(pair);
       }
     }
     options.check();
-    options.foreign.check(options.says("tls") || options.says("ssl"));
+    options.foreign.check(
+        (options.says("tls") || options.says("ssl"))
+            && !options.flag("tls")
+            && !options.flag("ssl"));
     options.warnings.addAll(options.foreign.warnings());
     return options;
+  }
+
+  /** These options with another value for one of them; null removes it. */
+  UriOptions with(String name, String value) {
+    List<String> changed = new ArrayList<>(pairs);
+    changed.removeIf(pair -> canonical(nameIn(pair)).equalsIgnoreCase(canonical(name)));
+    if (value != null) {
+      changed.add(encode(name) + "=" + encode(value));
+    }
+    return parse(String.join("&", changed));
+  }
+
+  private static String encode(String text) {
+    return text.replace("%", "%25").replace("&", "%26").replace("=", "%3D");
+  }
+
+  private static String nameIn(String pair) {
+    return TapUri.decode(pair.split("=", 2)[0]);
+  }
+
+  private static String canonical(String given) {
+    return OLD_NAMES.getOrDefault(given.toLowerCase(Locale.ROOT), given);
+  }
+
+  /** What follows a password may be a part of it, which an error must not repeat. */
+  private void addDiscreetly(String pair) {
+    boolean followsPassword =
+        !pairs.isEmpty() && nameIn(pairs.getLast()).equalsIgnoreCase(SecurityOptions.KEY_PASSWORD);
+    try {
+      add(pair);
+    } catch (IllegalArgumentException invalid) {
+      throw followsPassword
+          ? new IllegalArgumentException(
+              "The URI option after '"
+                  + SecurityOptions.KEY_PASSWORD
+                  + "' is invalid; write %26 for an & in the password.")
+          : invalid;
+    }
+    pairs.add(pair);
   }
 
   private void add(String pair) {
@@ -99,8 +150,7 @@ final class UriOptions {
 
   /** The canonical spelling of an option, or null if this driver does not use it. */
   private static String nameOf(String given) {
-    String name = OLD_NAMES.getOrDefault(given.toLowerCase(Locale.ROOT), given);
-    return KNOWN.stream().filter(name::equalsIgnoreCase).findAny().orElse(null);
+    return KNOWN.stream().filter(canonical(given)::equalsIgnoreCase).findAny().orElse(null);
   }
 
   private void put(String name, String value) {
@@ -134,12 +184,7 @@ final class UriOptions {
   private void check() {
     NUMBERS.keySet().forEach(this::number);
     FLAGS.forEach(this::flag);
-    for (String name : List.of("tls", "ssl")) {
-      if (flag(name)) {
-        throw new IllegalArgumentException(
-            "The URI option '" + name + "=true' cannot be used: TLS is not available yet.");
-      }
-    }
+    SecurityOptions.FLAGS.forEach(this::flag);
     writeConcern();
     readConcern();
     readPreference();
@@ -172,7 +217,7 @@ final class UriOptions {
     };
   }
 
-  private IllegalArgumentException bad(String name, String expected) {
+  IllegalArgumentException bad(String name, String expected) {
     return new IllegalArgumentException(
         "The URI option '"
             + name
@@ -181,6 +226,11 @@ final class UriOptions {
             + "'; it must be "
             + expected
             + ".");
+  }
+
+  /** The value of an option, or null. */
+  String text(String name) {
+    return values.get(name);
   }
 
   boolean says(String name) {

@@ -147,23 +147,6 @@ class TapUriTest {
   }
 
   @Test
-  void credentialsAreRefusedWithoutRepeatingThem() {
-    refused("tapdb://eve:secret@a/", "credentials", "authentication is not available");
-    assertThatThrownBy(() -> TapUri.parse("tapdb://eve:sec/ret@a/"))
-        .hasMessageNotContaining("sec")
-        .hasMessageContaining("credentials");
-    refused("tapdb://a/?authmechanism=X", "authMechanism", "authentication is not available");
-  }
-
-  @Test
-  void encryptionIsRefusedByName() {
-    refused("tapdb://a/?tls=true", "'tls=true'", "TLS is not available");
-    refused("tapdb://a/?ssl=true", "'ssl=true'", "TLS is not available");
-    refused("tapdb://a/?tlsCAFile=ca.pem", "'tlsCAFile'", "TLS is not available");
-    assertThat(TapUri.parse("tapdb://a/?tlsInsecure=true&tls=false").warnings()).isEmpty();
-  }
-
-  @Test
   void tuningOptionsOfOtherDriversAreIgnoredWithAWarning() {
     TapUri uri =
         TapUri.parse(
@@ -183,7 +166,7 @@ class TapUriTest {
   void unsupportedOptionsThatMatterAreRejected() {
     refused("tapdb://a/?loadBalanced=true", "'loadBalanced'", "load balancer");
     refused("tapdb://a/?proxyHost=p", "'proxyHost'", "proxy");
-    refused("tapdb://a/?authMechanismProperties=X:1", "authentication is not available");
+    refused("tapdb://a/?authMechanismProperties=X:1", "have no properties");
   }
 
   @Test

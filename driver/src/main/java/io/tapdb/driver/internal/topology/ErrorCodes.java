@@ -27,7 +27,7 @@ public final class ErrorCodes {
   }
 
   /** Whether a read is retried after this error. */
-  static boolean isPassing(TapCommandException failure) {
+  public static boolean isPassing(TapCommandException failure) {
     return contradictsState(failure) || PASSING.contains(failure.code());
   }
 

@@ -4,6 +4,7 @@ package io.tapdb.driver.internal.wire;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.tapdb.driver.TapNetworkException;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
  * The connection to one server: a gRPC channel with a few streams that carry all commands.
  *
  * <p>A call goes to the least busy stream, so a slow stream does not delay the rest. {@code hello}
- * has a stream of its own, which keeps working while the others are interrupted.
+ * has a stream of its own, which keeps working while the others are interrupted, and never logs in.
  */
 public final class ServerLink implements AutoCloseable {
   /** The maximum message size of the protocol, with room for gRPC's framing. */
@@ -41,8 +42,7 @@ public final class ServerLink implements AutoCloseable {
     // gRPC's own retries would keep copies of all messages; the dispatcher knows what can be
     // retried
     this.channel =
-        HostResolver.channelTo(host)
-            .usePlaintext()
+        channelTo(host, settings)
             .directExecutor()
             .disableRetry()
             .disableServiceConfigLookUp()
@@ -61,6 +61,11 @@ public final class ServerLink implements AutoCloseable {
     LinkSettings ofHellos =
         new LinkSettings(1, HELLOS_IN_FLIGHT, HELLOS_IN_FLIGHT, settings.connectTimeoutMillis());
     this.hellos = new SessionStream(this, ofHellos, HelloListener.INSTANCE);
+  }
+
+  private static NettyChannelBuilder channelTo(HostAddress host, LinkSettings settings) {
+    NettyChannelBuilder builder = HostResolver.channelTo(host);
+    return settings.tls() == null ? builder.usePlaintext() : builder.sslContext(settings.tls());
   }
 
   /** A link that connects on first use. */

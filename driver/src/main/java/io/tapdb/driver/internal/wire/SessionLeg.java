@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.driver.internal.wire;
 
+import com.google.common.base.Throwables;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.tapdb.driver.TapNetworkException;
 import java.net.ConnectException;
+import java.security.cert.CertPathBuilderException;
+import javax.net.ssl.SSLException;
 
 /**
  * One gRPC call of a {@link SessionStream}, from its start to its end, with the commands sent on
@@ -127,11 +131,18 @@ final class SessionLeg extends ClientCall.Listener<Reply> {
 
   @Override
   public void onClose(Status status, Metadata trailers) {
+    endFor(describe(status), status.getCause());
+  }
+
+  private static String describe(Status status) {
     StringBuilder what = new StringBuilder(status.getCode().name());
     if (status.getDescription() != null) {
       what.append(", ").append(status.getDescription());
     }
     for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
+      if (cause instanceof SSLException tls) {
+        return describe(tls);
+      }
       if (cause.getCause() == null && cause instanceof ConnectException) {
         // such as "Connection refused", which needs no wrapping
         what.setLength(0);
@@ -140,11 +151,22 @@ final class SessionLeg extends ClientCall.Listener<Reply> {
         what.append(" (").append(cause.getMessage()).append(')');
       }
     }
-    endFor(what.toString(), status.getCause());
+    return what.toString();
+  }
+
+  private static String describe(SSLException failure) {
+    if (failure instanceof NotSslRecordException) {
+      return "TLS failed: the server answers without it";
+    }
+    Throwable root = Throwables.getRootCause(failure);
+    return "TLS failed: "
+        + (root instanceof CertPathBuilderException
+            ? "the server's certificate is not signed by a trusted authority (tlsCAFile)"
+            : root.getMessage());
   }
 
   /** Lets the drainer end the gRPC call, so that nothing is sent on a cancelled one. */
-  private void endFor(String what, Throwable cause) {
+  void endFor(String what, Throwable cause) {
     if (interruption != null) {
       end = interruption;
     } else if (end == null) {

@@ -22,6 +22,9 @@ import java.util.function.Consumer;
  * call) ends, the drainer reports the calls sent on it and returns the others; the next call opens
  * a new leg. Interrupted legs are ended through gRPC too, so a reply and the end are never handled
  * concurrently.
+ *
+ * <p>A login lasts as long as its leg. Calls wait until it has succeeded, and fail if it is
+ * refused.
  */
 final class SessionStream {
   private final ServerLink link;
@@ -39,6 +42,9 @@ final class SessionStream {
   private volatile TapNetworkException interruption;
 
   private volatile boolean closed;
+
+  /** The login of the open leg until it has succeeded, or null. The drainer's. */
+  private LegLogin login;
 
   SessionStream(ServerLink link, LinkSettings settings, LinkListener listener) {
     this.link = link;
@@ -142,12 +148,17 @@ final class SessionStream {
       return;
     }
     sendCancels(open);
+    if (open != null && login != null && !logsIn(open)) {
+      return;
+    }
     while (!waiting.isEmpty()) {
       if (open == null) {
         open = SessionLeg.open(this, link, settings);
         leg = open;
+        // its first command makes the drainer come back
+        login = settings.credential() == null ? null : LegLogin.start(this, settings.credential());
       }
-      if (!open.canSend()) {
+      if (login != null || !open.canSend()) {
         return;
       }
       PendingCall<?> next = waiting.poll();
@@ -160,6 +171,30 @@ final class SessionStream {
         open.send(next);
       }
     }
+  }
+
+  /** Takes the next step of the login; returns whether it has succeeded. */
+  private boolean logsIn(SessionLeg open) {
+    if (login.hasSucceeded()) {
+      login = null;
+      return true;
+    }
+    Throwable failure = login.failure();
+    PendingCall<?> command = login.takeCommand();
+    if (command != null) {
+      load.getAndIncrement();
+      open.send(command);
+    } else if (failure != null && LegLogin.isPassing(failure)) {
+      open.endFor("the login failed: " + failure.getMessage(), failure);
+    } else if (failure != null) {
+      leg = null;
+      open.abort();
+      for (PendingCall<?> call : takeWaiting()) {
+        released(1);
+        call.fail(LegLogin.forCaller(failure, link.host()));
+      }
+    }
+    return false;
   }
 
   /** The open leg, after handling those that have ended or have to end. */

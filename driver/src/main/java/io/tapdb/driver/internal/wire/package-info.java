@@ -5,8 +5,9 @@
  * <p>{@link io.tapdb.driver.internal.wire.ServerLink} is the connection to a server: a gRPC channel
  * with a few {@code SessionStream}s; a {@code HostResolver} looks up its address. A stream accepts
  * calls from any thread and has one {@code SessionLeg}, a gRPC call, at a time, whose {@code
- * CallTable} matches replies to calls. A {@link io.tapdb.driver.internal.wire.PendingCall} is a
- * running command and the future with its result, for which a thread can block with {@link
+ * CallTable} matches replies to calls, and which starts with a {@code LegLogin} if the client has
+ * credentials. A {@link io.tapdb.driver.internal.wire.PendingCall} is a running command and the
+ * future with its result, for which a thread can block with {@link
  * io.tapdb.driver.internal.wire.Await}. It is sent as a {@code SentMessage} and answered by a
  * {@link io.tapdb.driver.internal.wire.Reply}, both in encoded form.
  *

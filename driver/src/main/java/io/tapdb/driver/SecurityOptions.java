@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.driver;
+
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.tapdb.driver.internal.security.Credential;
+import io.tapdb.driver.internal.security.Mechanism;
+import io.tapdb.proto.tls.KeyedCertificate;
+import io.tapdb.proto.tls.Pem;
+import io.tapdb.proto.tls.Trust;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/** What a {@link TapUri} says about login and TLS. */
+final class SecurityOptions {
+  static final String KEY_PASSWORD = "tlsCertificateKeyFilePassword";
+  static final String SOURCE = "authSource";
+  private static final String MECHANISM = "authMechanism";
+  private static final String CA_FILE = "tlsCAFile";
+  private static final String KEY_FILE = "tlsCertificateKeyFile";
+  private static final String ANY_HOST = "tlsAllowInvalidHostnames";
+  private static final String ANY_CERTIFICATE = "tlsAllowInvalidCertificates";
+  private static final String INSECURE = "tlsInsecure";
+  private static final String EXTERNAL = "$external";
+
+  static final List<String> TEXTS = List.of(SOURCE, MECHANISM, CA_FILE, KEY_FILE, KEY_PASSWORD);
+  static final List<String> FLAGS = List.of("tls", "ssl", ANY_HOST, ANY_CERTIFICATE, INSECURE);
+  static final List<String> ALL = Stream.concat(TEXTS.stream(), FLAGS.stream()).toList();
+
+  private final UriOptions options;
+  private final UserInfo userInfo;
+  private final Mechanism mechanism;
+  private final String source;
+
+  /** Shared by all clients of this URI, so that the keys are derived once. */
+  private final Credential credential;
+
+  /**
+   * Checks the options. What is missing is noticed only on connecting, because it may be added.
+   *
+   * @param database the database that the URI names, or an empty string
+   */
+  SecurityOptions(UriOptions options, UserInfo userInfo, String database) {
+    this.options = options;
+    this.userInfo = userInfo;
+    this.mechanism = mechanismIn(options);
+    this.source = sourceFor(database);
+    this.credential =
+        userInfo.user() == null && mechanism != Mechanism.X509
+            ? null
+            : new Credential(userInfo.user(), userInfo.password(), source, mechanism);
+    checkConflicts();
+  }
+
+  private static Mechanism mechanismIn(UriOptions options) {
+    String name = options.text(MECHANISM);
+    if (name == null || name.equalsIgnoreCase("DEFAULT")) {
+      return null;
+    }
+    if (Mechanism.named(name) == null) {
+      throw options.bad(MECHANISM, "SCRAM-SHA-256, SCRAM-SHA-1 or MONGODB-X509");
+    }
+    return Mechanism.named(name);
+  }
+
+  private String sourceFor(String database) {
+    if (options.says(SOURCE)) {
+      return options.text(SOURCE);
+    }
+    if (mechanism == Mechanism.X509) {
+      return EXTERNAL;
+    }
+    return database.isEmpty() ? "admin" : database;
+  }
+
+  private void checkConflicts() {
+    refuseIf("".equals(userInfo.user()), "The user name is empty.");
+    if (mechanism == Mechanism.X509) {
+      refuseIf(userInfo.password() != null, "A login with MONGODB-X509 has no password.");
+      refuseIf(!source.equals(EXTERNAL), "The authSource of MONGODB-X509 is $external.");
+    }
+    refuseIf(
+        options.says("tls") && options.says("ssl") && options.flag("tls") != options.flag("ssl"),
+        "The URI options 'tls' and 'ssl' mean the same, but have different values.");
+    refuseIf(
+        usesTls()
+            && options.says(INSECURE)
+            && (options.says(ANY_HOST) || options.says(ANY_CERTIFICATE)),
+        "The URI option 'tlsInsecure' includes 'tlsAllowInvalidHostnames' and"
+            + " 'tlsAllowInvalidCertificates', and cannot be used with them.");
+  }
+
+  private static void refuseIf(boolean wrong, String message) {
+    if (wrong) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+
+  UserInfo userInfo() {
+    return userInfo;
+  }
+
+  String source() {
+    return source;
+  }
+
+  boolean logsIn() {
+    return credential != null;
+  }
+
+  boolean lacksPassword() {
+    return logsIn() && mechanism != Mechanism.X509 && userInfo.password() == null;
+  }
+
+  /** Whether TLS is turned on, or has options and is not turned off. */
+  boolean usesTls() {
+    if (options.says("tls") || options.says("ssl")) {
+      return options.flag("tls") || options.flag("ssl");
+    }
+    return ALL.stream().anyMatch(name -> name.startsWith("tls") && options.says(name));
+  }
+
+  /** A sentence for each option that has no effect. */
+  Stream<String> warnings() {
+    return Stream.of(SOURCE, MECHANISM)
+        .filter(name -> options.says(name) && !logsIn())
+        .map(name -> "The URI sets '" + name + "' without effect: it names no user.");
+  }
+
+  /** How to log in, or null. */
+  Credential credential() {
+    refuseIf(lacksPassword(), "The user '" + userInfo.user() + "' is given without a password.");
+    refuseIf(
+        mechanism == Mechanism.X509 && !(usesTls() && options.says(KEY_FILE)),
+        "A login with MONGODB-X509 needs TLS and the option 'tlsCertificateKeyFile'.");
+    return credential;
+  }
+
+  /** Reads the certificates; returns null without TLS. */
+  SslContext tls() {
+    if (!usesTls()) {
+      return null;
+    }
+    try {
+      SslContextBuilder builder = GrpcSslContexts.forClient().trustManager(trust());
+      if (options.says(KEY_FILE)) {
+        Path file = Path.of(options.text(KEY_FILE));
+        builder.keyManager(KeyedCertificate.read(file, options.text(KEY_PASSWORD)).keyManager());
+      }
+      return builder.build();
+    } catch (IOException unusable) {
+      throw new IllegalArgumentException(
+          "TLS cannot be set up: " + unusable.getMessage(), unusable);
+    }
+  }
+
+  private X509ExtendedTrustManager trust() throws IOException {
+    if (options.flag(INSECURE) || options.flag(ANY_CERTIFICATE)) {
+      return Trust.anyCertificate();
+    }
+    X509ExtendedTrustManager authorities =
+        options.says(CA_FILE)
+            ? Trust.of(Pem.certificates(Path.of(options.text(CA_FILE))))
+            : Trust.ofSystem();
+    return options.flag(ANY_HOST) ? Trust.anyHost(authorities) : authorities;
+  }
+}
