@@ -58,6 +58,11 @@
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
       <artifactId>tapdb-server</artifactId>
       <scope>test</scope>
     </dependency>

@@ -148,18 +148,36 @@ become_node() {
   exec "${in_english[@]}" "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} "$@"
 }
 
+# Sets arguments to the given ones, but moves those with a password to the environment: every user of the machine
+# can read a command line. The tool puts them back.
+hide_passwords() {
+  local argument before= count=0 script='pwd|[.](auth|changeUserPassword) *[(]'
+  arguments=()
+  for argument; do
+    if [[ $before == -p || $before == --*[Pp]assword || $argument == -p?* || $argument == *[Pp]assword=* ||
+      $argument == *://*@* || $argument =~ $script ]]; then
+      export "TAPDB_ARGUMENT_$((++count))=$argument"
+      arguments+=("\$TAPDB_ARGUMENT_$count")
+    else
+      arguments+=("$argument")
+    fi
+    before=$argument
+  done
+}
+
 become_tool() {
   prepare
   class_path "$current" tools
   tool_flags
   with_archive tools
-  local streams=
+  local streams= arguments
+  hide_passwords "$@"
   [[ -t 0 ]] && streams+=0
   [[ -t 1 ]] && streams+=1
   [[ -t 2 ]] && streams+=2
   flags+=("-Dtapdb.terminals=$streams" "-Dtapdb.launcher=$launcher")
   # shellcheck disable=SC2086
-  exec "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} -cp "$class_path" io.tapdb.shell.Main "$@"
+  exec "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} -cp "$class_path" io.tapdb.shell.Main "${arguments[@]}"
 }
 
 # Runs a command that every installation has; version and usage are functions of the caller.

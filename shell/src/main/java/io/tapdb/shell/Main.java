@@ -2,6 +2,7 @@
 package io.tapdb.shell;
 
 import io.tapdb.shell.cli.MongoOptions;
+import io.tapdb.shell.cli.Secrets;
 import io.tapdb.shell.cli.Spelling;
 import io.tapdb.shell.cli.Version;
 import io.tapdb.shell.cluster.ClusterCommand;
@@ -50,7 +51,7 @@ public final class Main implements Runnable {
   public static void main(String[] arguments) {
     // libraries log lost connections here, which the tools report themselves
     ROOT_LOGGER.setLevel(Level.OFF);
-    System.exit(commandLine().execute(arguments));
+    System.exit(commandLine().execute(Secrets.restore(arguments, System::getenv)));
   }
 
   static CommandLine commandLine() {
@@ -58,7 +59,8 @@ public final class Main implements Runnable {
     line.setParameterExceptionHandler(
         (refused, given) -> {
           String tool = refused.getCommandLine().getCommandSpec().qualifiedName();
-          System.err.println("tapdb: " + reason(refused) + "; see " + tool + " --help");
+          System.err.println(
+              "tapdb: " + Secrets.masked(reason(refused)) + "; see " + tool + " --help");
           return 2;
         });
     return line;

@@ -2,11 +2,16 @@
 package io.tapdb.shell.cli;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapTimeoutException;
 import io.tapdb.driver.TapUri;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
 
 /** Connects the tools to a server. */
 public final class Connection {
@@ -21,6 +26,8 @@ public final class Connection {
 
   /** Exit code of a tool that found no server. */
   public static final int CANNOT_CONNECT = 2;
+
+  private static final int AUTHENTICATION_FAILED = 18;
 
   /** How the driver describes a server before the first attempt to connect has ended. */
   private static final String NO_ATTEMPT_ENDED = ": it has not answered yet";
@@ -46,13 +53,22 @@ public final class Connection {
    * @throws io.tapdb.driver.TapException if no server can be reached
    */
   public static TapClient open(String uri, String tool) {
-    TapUri whole = complete(uri, tool);
+    return open(TapUri.parse(uri), tool);
+  }
+
+  /** The same for a parsed URI; a refused login is a {@link TapCommandException}. */
+  public static TapClient open(TapUri uri, String tool) {
+    TapUri whole = uri.appName() == null ? uri.withOption("appName", tool) : uri;
     whole.warnings().forEach(warning -> System.err.println("tapdb: " + warning));
     WaitingNotice notice = WaitingNotice.about(whole.hosts());
     try {
       return connect(whole, TapClient::connect);
     } catch (TapTimeoutException late) {
-      throw new TapTimeoutException(late.getMessage() + advice(late), late);
+      throw new TapTimeoutException(late.getMessage() + advice(late, whole), late);
+    } catch (TapCommandException refused) {
+      BsonDocument reply = refused.reply().clone();
+      reply.put("errmsg", new BsonString(aboutLogin(refused, whole)));
+      throw new TapCommandException(reply, reply);
     } finally {
       notice.cancel();
     }
@@ -70,8 +86,22 @@ public final class Connection {
     }
   }
 
-  private static String advice(TapTimeoutException late) {
+  private static String advice(TapTimeoutException late, TapUri uri) {
+    if (late.getMessage().contains("TLS failed")) {
+      return ".";
+    }
+    if (late.getCause() != null
+        && !(rootOf(late) instanceof ConnectException
+            || rootOf(late) instanceof UnknownHostException)) {
+      return uri.usesTls()
+          ? ". Does the node use TLS, and does it require --tlsCertificateKeyFile?"
+          : ADVICE + " If it requires TLS, add --tls.";
+    }
     return late.getCause() == null ? ". (" + ON_PATIENCE + ")" : ADVICE;
+  }
+
+  private static Throwable rootOf(Throwable failure) {
+    return failure.getCause() == null ? failure : rootOf(failure.getCause());
   }
 
   /** How long to wait for a server, in milliseconds. */
@@ -80,17 +110,13 @@ public final class Connection {
     return given.find() ? Long.parseLong(given.group(1)) : DEFAULT_PATIENCE_MILLIS;
   }
 
-  /** Adds the tool's name as application name, unless the URI has one. */
-  private static TapUri complete(String uri, String tool) {
-    TapUri given = TapUri.parse(uri);
-    return given.appName() == null ? TapUri.parse(with(uri, "appName=" + tool)) : given;
-  }
-
-  private static String with(String uri, String option) {
-    if (uri.indexOf('?') >= 0) {
-      return uri + "&" + option;
-    }
-    int authority = uri.indexOf("://") + 3;
-    return uri + (uri.indexOf('/', authority) < 0 ? "/?" : "?") + option;
+  /** What to say about a refused login, which the server does not explain. */
+  public static String aboutLogin(TapCommandException refused, TapUri uri) {
+    return refused.code() != AUTHENTICATION_FAILED || uri.user() == null
+        ? refused.errmsg()
+        : refused.errmsg().replaceFirst("\\.$", "")
+            + ". Check the password, and that the user was created in the database '"
+            + uri.authSource()
+            + "'; --authenticationDatabase names another.";
   }
 }

@@ -3,6 +3,7 @@ package io.tapdb.shell.cluster;
 
 import io.tapdb.shell.cli.Connection;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,6 +115,11 @@ public final class ClusterCommand implements Runnable {
       @Option(names = "--arbiter", description = "makes the last member an arbiter")
           boolean arbiter,
       @Option(
+              names = "--auth",
+              description =
+                  "turns access control on: creates a key for the members and the user root, whose password is in DIR/password")
+          boolean auth,
+      @Option(
               names = "--setParameter",
               paramLabel = "K=V",
               description = "sets a parameter of all members; can be repeated")
@@ -128,7 +134,7 @@ public final class ClusterCommand implements Runnable {
       LocalCluster set =
           new LocalCluster(
               place.folder(),
-              layout(place, new Layout(asked(members), arbiter, 0, given)),
+              layout(place, new Layout(asked(members), arbiter, 0, given, auth)),
               List.of(launcher, "start"));
       LocalMember primary = set.start();
       tell(set, primary, place.folder().toAbsolutePath());
@@ -159,7 +165,8 @@ public final class ClusterCommand implements Runnable {
               asked.members() == 0 ? DEFAULT_MEMBERS : asked.members(),
               asked.arbiter(),
               place.basePort == null ? DEFAULT_PORT : place.basePort,
-              asked.parameters());
+              asked.parameters(),
+              asked.auth());
       check(fresh);
       return fresh;
     }
@@ -174,9 +181,20 @@ public final class ClusterCommand implements Runnable {
               + (there.arbiter() ? " with an arbiter" : " without an arbiter")
               + "; give another --dir, or delete the folder");
     }
+    if (asked.auth() && !there.auth() && place.existing().isRunning()) {
+      throw new ClusterFailure(
+          "the set in "
+              + place.folder()
+              + " runs without access control; stop it, then start it with --auth");
+    }
     Map<String, String> parameters = new LinkedHashMap<>(there.parameters());
     parameters.putAll(asked.parameters());
-    return new Layout(there.members(), there.arbiter(), there.basePort(), parameters);
+    return new Layout(
+        there.members(),
+        there.arbiter(),
+        there.basePort(),
+        parameters,
+        there.auth() || asked.auth());
   }
 
   private static void tell(LocalCluster set, LocalMember primary, Path folder) {
@@ -193,6 +211,13 @@ public final class ClusterCommand implements Runnable {
     System.out.println("Connect with TapDB's driver and tools, or with MongoDB's URI form:");
     System.out.println("  " + layout.uri("tapdb", ""));
     System.out.println("  " + layout.uri("mongodb", ""));
+    if (layout.auth()) {
+      Path password = new LocalAccess(folder).passwordFile();
+      System.out.println(
+          Files.exists(password)
+              ? "Log in with -u " + LocalAccess.USER + "; its first password is in " + password
+              : "Log in with -u and one of the users that the set has.");
+    }
   }
 
   @Command(

@@ -20,8 +20,10 @@ import org.bson.json.JsonParseException;
  * @param arbiter whether the last member is one
  * @param basePort port of the first member; the others follow
  * @param parameters server parameters of all members, by name
+ * @param auth whether access control is on
  */
-public record Layout(int members, boolean arbiter, int basePort, Map<String, String> parameters) {
+public record Layout(
+    int members, boolean arbiter, int basePort, Map<String, String> parameters, boolean auth) {
   /** Name of every set created here. */
   public static final String SET = "rs0";
 
@@ -29,6 +31,11 @@ public record Layout(int members, boolean arbiter, int basePort, Map<String, Str
   static final String ADDRESS = "127.0.0.1";
 
   private static final String FILE = "cluster.json";
+
+  /** A layout without access control. */
+  public Layout(int members, boolean arbiter, int basePort, Map<String, String> parameters) {
+    this(members, arbiter, basePort, parameters, false);
+  }
 
   /** Ports of the members, in order. */
   List<Integer> ports() {
@@ -77,7 +84,8 @@ public record Layout(int members, boolean arbiter, int basePort, Map<String, Str
               kept.getInteger("members"),
               kept.getBoolean("arbiter"),
               kept.getInteger("basePort"),
-              parameters));
+              parameters,
+              kept.getBoolean("auth", false)));
     } catch (JsonParseException | NullPointerException | ClassCastException damaged) {
       throw new ClusterFailure(
           "the file " + file + " is damaged; give another --dir, or delete the folder");
@@ -90,6 +98,9 @@ public record Layout(int members, boolean arbiter, int basePort, Map<String, Str
             .append("arbiter", arbiter)
             .append("basePort", basePort)
             .append("setParameter", new Document(new LinkedHashMap<>(parameters)));
+    if (auth) {
+      kept.append("auth", true);
+    }
     Files.createDirectories(folder);
     Files.writeString(folder.resolve(FILE), kept.toJson() + "\n");
   }

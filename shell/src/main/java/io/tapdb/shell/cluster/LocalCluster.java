@@ -65,7 +65,11 @@ public final class LocalCluster {
     layout.write(folder);
     startMissing();
     initiateOnce();
-    return awaitPrimary();
+    LocalMember primary = awaitPrimary();
+    if (layout.auth()) {
+      new LocalAccess(folder).createUserOnce(primary);
+    }
+    return primary;
   }
 
   /** Starts the members that are down and waits until all answer. */
@@ -96,6 +100,9 @@ public final class LocalCluster {
 
   private Process startOne(int number) throws IOException {
     List<String> options = new ArrayList<>(LocalMember.asOptions(layout.parameters()));
+    if (layout.auth()) {
+      options.addAll(new LocalAccess(folder).options());
+    }
     String javaOptions = "";
     if (layout.isArbiter(number)) {
       options.addAll(List.of("--cacheSizeMB", "64", "--oplogSize", "64"));
@@ -143,6 +150,11 @@ public final class LocalCluster {
         () -> primary().isPresent(),
         "no member became primary; their logs are in the folders of " + folder);
     return primary().orElseThrow(() -> new ClusterFailure("the primary is gone again"));
+  }
+
+  /** Whether any member runs. */
+  boolean isRunning() {
+    return members.stream().anyMatch(member -> member.pid().isPresent());
   }
 
   /** The member that accepts writes, if any. */

@@ -18,6 +18,11 @@ import org.bson.Document;
 /** One member of a local set: a folder, a port, and a process while it runs. */
 public final class LocalMember {
   static final String DOWN = "DOWN";
+  static final int UNAUTHORIZED = 13;
+
+  /** For a write that waits for a majority of members that have just started. */
+  static final int LONG_PATIENCE_MILLIS = 60_000;
+
   private static final String LOCK_FILE = "tapdb.lock";
   private static final String ERRORS = "tapdb.err";
   private static final String MAIN_CLASS = "io.tapdb.server.Main";
@@ -119,20 +124,28 @@ public final class LocalMember {
 
   /** A client that is connected to this member only. */
   public TapClient client(String database) {
+    return client(database, PATIENCE_MILLIS);
+  }
+
+  private TapClient client(String database, int patienceMillis) {
     return TapClient.connect(
         "tapdb://"
             + host()
             + "/"
             + database
             + "?directConnection=true&appName=tapdb-cluster&serverSelectionTimeoutMS="
-            + PATIENCE_MILLIS
+            + patienceMillis
             + "&timeoutMS="
-            + PATIENCE_MILLIS);
+            + patienceMillis);
   }
 
   /** Its reply to a command; null if it does not answer. */
   Document ask(Document command) {
-    try (TapClient client = client("admin")) {
+    return ask(command, PATIENCE_MILLIS);
+  }
+
+  Document ask(Document command, int patienceMillis) {
+    try (TapClient client = client("admin", patienceMillis)) {
       return client.database("admin").runCommand(command);
     } catch (TapCommandException refused) {
       throw refused;
@@ -147,7 +160,11 @@ public final class LocalMember {
     try {
       status = ask(new Document("replSetGetStatus", 1));
     } catch (TapCommandException refused) {
-      return refused.code() == NOT_YET_INITIALIZED ? "STARTUP" : "UNKNOWN";
+      return switch (refused.code()) {
+        case NOT_YET_INITIALIZED -> "STARTUP";
+        case UNAUTHORIZED -> stateWithoutLogin();
+        default -> "UNKNOWN";
+      };
     }
     if (status == null) {
       return DOWN;
@@ -157,6 +174,24 @@ public final class LocalMember {
         .map(row -> row.getString("stateStr"))
         .findFirst()
         .orElse("REMOVED");
+  }
+
+  /** Its state as far as {@code hello} shows it, so that no password is needed. */
+  private String stateWithoutLogin() {
+    Document hello = ask(new Document("hello", 1));
+    if (hello == null) {
+      return DOWN;
+    }
+    if (hello.getBoolean("isWritablePrimary", false)) {
+      return "PRIMARY";
+    }
+    if (hello.getBoolean("secondary", false)) {
+      return "SECONDARY";
+    }
+    if (hello.getBoolean("arbiterOnly", false)) {
+      return "ARBITER";
+    }
+    return hello.containsKey("setName") ? "RECOVERING" : "STARTUP";
   }
 
   /** Whether it accepts writes. */
@@ -175,7 +210,10 @@ public final class LocalMember {
       Document config = ask(new Document("replSetGetConfig", 1));
       return config == null ? Readiness.SILENT : Readiness.CONFIGURED;
     } catch (TapCommandException refused) {
-      return refused.code() == NOT_YET_INITIALIZED ? Readiness.BLANK : Readiness.CONFIGURED;
+      boolean isBlank =
+          refused.code() == NOT_YET_INITIALIZED
+              || (refused.code() == UNAUTHORIZED && stateWithoutLogin().equals("STARTUP"));
+      return isBlank ? Readiness.BLANK : Readiness.CONFIGURED;
     }
   }
 

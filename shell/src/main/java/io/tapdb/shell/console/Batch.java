@@ -2,15 +2,13 @@
 package io.tapdb.shell.console;
 
 import io.tapdb.shell.cli.Connection;
+import io.tapdb.shell.cli.Terminals;
 import io.tapdb.shell.print.JsonText;
 import io.tapdb.shell.script.ResultPrinter;
 import io.tapdb.shell.script.ScriptEngine;
 import io.tapdb.shell.script.ScriptFailure;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import org.graalvm.polyglot.PolyglotException;
 import org.graalvm.polyglot.Value;
@@ -46,10 +44,9 @@ final class Batch {
    * code.
    */
   int runLines(InputStream in) throws IOException {
-    BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     Completeness completeness = new Completeness(engine);
     StringBuilder pending = new StringBuilder();
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+    for (String line = Terminals.readLine(in); line != null; line = Terminals.readLine(in)) {
       pending.append(line).append('\n');
       String text = pending.toString();
       if (completeness.isComplete(text)) {

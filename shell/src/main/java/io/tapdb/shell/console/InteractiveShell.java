@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.console;
 
-import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
+import io.tapdb.shell.cli.Passwords;
 import io.tapdb.shell.cli.Version;
 import io.tapdb.shell.script.ResultPrinter;
 import io.tapdb.shell.script.ScriptEngine;
 import io.tapdb.shell.script.ScriptFailure;
+import io.tapdb.shell.script.ShellClient;
 import io.tapdb.shell.script.ShellOutput;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
+import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.Terminal.SignalHandler;
@@ -27,20 +29,20 @@ final class InteractiveShell {
   private static final String HISTORY = ".tapdb_history";
 
   private final ScriptEngine engine;
-  private final TapClient client;
+  private final ShellClient client;
   private final ShellOutput output;
   private final boolean quiet;
   private final Statements statements;
   private final ServerState state;
 
-  InteractiveShell(ScriptEngine engine, TapClient client, ShellOutput output, boolean quiet) {
+  InteractiveShell(ScriptEngine engine, ShellClient client, ShellOutput output, boolean quiet) {
     this.engine = engine;
     this.client = client;
     this.output = output;
     this.quiet = quiet;
     this.statements =
         new Statements(engine, new ResultPrinter(engine, output, ResultPrinter.Form.PAGES));
-    this.state = new ServerState(client);
+    this.state = new ServerState(client::driver);
   }
 
   /** Runs until the user leaves; returns the exit code. */
@@ -57,13 +59,15 @@ final class InteractiveShell {
               .terminal(terminal)
               .appName("tapdb")
               .parser(new StatementParser(new Completeness(engine)))
-              .completer(new NameCompleter(engine, new Names(client)))
+              .completer(new NameCompleter(engine, new Names(client::driver)))
+              .history(new DiscreetHistory())
               .variable(LineReader.HISTORY_FILE, history())
               .variable(LineReader.SECONDARY_PROMPT_PATTERN, "... ")
               .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
               .option(LineReader.Option.HISTORY_IGNORE_SPACE, true)
               .option(LineReader.Option.INSERT_TAB, false)
               .build();
+      engine.askPasswordsWith(() -> askPassword(terminal));
       greet();
       while (true) {
         try {
@@ -79,6 +83,20 @@ final class InteractiveShell {
     }
   }
 
+  /** Uses a line editor without history and completion. */
+  private static String askPassword(Terminal terminal) {
+    try {
+      return LineReaderBuilder.builder()
+          .terminal(terminal)
+          .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
+          .parser(new DefaultParser().quoteChars(new char[0]).escapeChars(new char[0]))
+          .build()
+          .readLine(Passwords.PROMPT, '\0');
+    } catch (UserInterruptException | EndOfFileException givenUp) {
+      throw new IllegalArgumentException("No password was entered.");
+    }
+  }
+
   /**
    * The home directory as other programs see it, which may differ from the JVM's {@code user.home}.
    */
@@ -91,11 +109,11 @@ final class InteractiveShell {
     if (quiet) {
       return;
     }
-    output.line("TapDB shell " + Version.TEXT + ", connected to " + client.uri());
+    output.line("TapDB shell " + Version.TEXT + ", connected to " + client.driver().uri());
     output.line("Type help for what can be typed, exit to leave.");
     try {
       Document warnings =
-          client.database("admin").runCommand(new Document("getLog", "startupWarnings"));
+          client.driver().database("admin").runCommand(new Document("getLog", "startupWarnings"));
       warningsIn(warnings.getList("log", String.class)).forEach(output::line);
     } catch (TapException | org.bson.json.JsonParseException unknown) {
       // a server without startup warnings has none to show
@@ -108,8 +126,13 @@ final class InteractiveShell {
     return log.stream()
         .map(Document::parse)
         .filter(line -> line.getInteger("id", 0) != 0)
-        .map(line -> "warning: " + line.getString("msg"))
+        .map(line -> "warning: " + line.getString("msg") + remedyIn(line))
         .toList();
+  }
+
+  private static String remedyIn(Document line) {
+    String remedy = line.get("attr", new Document()).getString("remedy");
+    return remedy == null ? "" : "\n  " + remedy;
   }
 
   private void runInterruptibly(Terminal terminal, String line) {

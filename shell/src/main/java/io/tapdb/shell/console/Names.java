@@ -7,25 +7,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.bson.Document;
 
 /** The names of databases and collections for completion, if the server answers quickly. */
 class Names {
   private static final int PATIENCE_MILLIS = 500;
 
-  private final TapClient client;
+  private final Supplier<TapClient> client;
 
-  Names(TapClient client) {
+  Names(Supplier<TapClient> client) {
     this.client = client;
   }
 
   List<String> collections(String database) {
-    return now(client.database(database).async().listCollectionNames());
+    return now(client.get().database(database).async().listCollectionNames());
   }
 
   List<String> databases() {
     return now(
         client
+            .get()
             .database("admin")
             .async()
             .runCommand(new Document("listDatabases", 1).append("nameOnly", true))

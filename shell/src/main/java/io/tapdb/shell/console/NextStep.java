@@ -6,6 +6,7 @@ import io.tapdb.shell.script.ScriptFailure;
 
 /** What people can do about an error whose text, which programs match, does not say it. */
 final class NextStep {
+  private static final int UNAUTHORIZED = 13;
   private static final int NOT_YET_INITIALIZED = 94;
   private static final int NOT_WRITABLE_PRIMARY = 10107;
   private static final int NOT_PRIMARY_NO_SECONDARY_OK = 13435;
@@ -23,6 +24,8 @@ final class NextStep {
       return "The transaction may be committed or not: call session.commitTransaction() again.";
     }
     return switch (failure.code()) {
+      case UNAUTHORIZED ->
+          "db.auth(USER) logs in; db.runCommand({connectionStatus: 1}) shows the current user and its roles.";
       case NOT_YET_INITIALIZED -> "This node has no replica set yet: rs.initiate() creates one.";
       case NOT_WRITABLE_PRIMARY ->
           "Connect to the primary, which rs.status() shows. If there is none,"

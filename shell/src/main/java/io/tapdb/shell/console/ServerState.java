@@ -6,27 +6,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.bson.Document;
 
 /** The server's state for the prompt, if it answers quickly. */
 final class ServerState {
   private static final int PATIENCE_MILLIS = 100;
 
-  private final TapClient client;
+  private final Supplier<TapClient> client;
   private String role = "";
 
-  ServerState(TapClient client) {
+  ServerState(Supplier<TapClient> client) {
     this.client = client;
   }
 
   /** The prompt: set name and member state, if there is a set, and the database. */
   String prompt(String database) {
     CompletableFuture<Document> hello =
-        client.database("admin").async().runCommand(new Document("hello", 1));
+        client.get().database("admin").async().runCommand(new Document("hello", 1));
     try {
       role =
           roleOf(
-              hello.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS), client.uri().directConnection());
+              hello.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS),
+              client.get().uri().directConnection());
     } catch (TimeoutException | ExecutionException unknown) {
       hello.cancel(true);
       role = role.isEmpty() || role.endsWith("? ") ? role : role.strip() + "? ";

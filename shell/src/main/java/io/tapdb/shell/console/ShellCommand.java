@@ -2,8 +2,10 @@
 package io.tapdb.shell.console;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapException;
 import io.tapdb.shell.cli.Connection;
+import io.tapdb.shell.cli.LoginOptions;
 import io.tapdb.shell.cli.Terminals;
 import io.tapdb.shell.print.JsonText;
 import io.tapdb.shell.print.Palette;
@@ -22,6 +24,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -56,6 +59,8 @@ public final class ShellCommand implements Callable<Integer> {
   @Option(names = "--json", description = "prints values as relaxed Extended JSON, one per line")
   private boolean json;
 
+  @Mixin private LoginOptions login = new LoginOptions();
+
   @Override
   public Integer call() throws IOException {
     Work work = work();
@@ -64,8 +69,8 @@ public final class ShellCommand implements Callable<Integer> {
     Palette palette = Terminals.isOutput() && !json ? Palette.COLOURED : Palette.PLAIN;
     StandardOutput output = new StandardOutput(palette);
     try (ScriptEngine engine = new ScriptEngine(output);
-        TapClient client = connecting.join()) {
-      engine.start(new ShellClient(client));
+        ShellClient client = new ShellClient(connecting.join())) {
+      engine.start(client);
       if (dialogue) {
         return new InteractiveShell(engine, client, output, quiet).run();
       }
@@ -77,7 +82,7 @@ public final class ShellCommand implements Callable<Integer> {
     }
   }
 
-  private static CompletableFuture<TapClient> connect(String uri) {
+  private CompletableFuture<TapClient> connect(String uri) {
     CompletableFuture<TapClient> client = new CompletableFuture<>();
     Thread.ofPlatform()
         .daemon()
@@ -85,7 +90,7 @@ public final class ShellCommand implements Callable<Integer> {
         .start(
             () -> {
               try {
-                client.complete(Connection.open(uri, "tapdb-shell"));
+                client.complete(Connection.open(login.applyTo(uri), "tapdb-shell"));
               } catch (RuntimeException failed) {
                 client.completeExceptionally(failed);
               }
@@ -103,6 +108,11 @@ public final class ShellCommand implements Callable<Integer> {
             .append("code", new BsonInt32(unreachable ? 6 : 2))
             .append("codeName", new BsonString(unreachable ? "HostUnreachable" : "BadValue"))
             .append("errmsg", new BsonString(cause.getMessage()));
+    if (cause instanceof TapCommandException refused) {
+      error.put("code", new BsonInt32(refused.code()));
+      error.put("codeName", new BsonString(refused.codeName()));
+      error.put("errmsg", new BsonString(refused.errmsg()));
+    }
     System.err.println(
         dialogue ? "Cannot connect: " + cause.getMessage() : JsonText.relaxed(error));
     return Connection.CANNOT_CONNECT;

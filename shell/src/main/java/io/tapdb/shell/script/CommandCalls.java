@@ -29,6 +29,7 @@ final class CommandCalls {
     table.add("mainDatabase", arguments -> main.uri().database());
     table.add("connect", arguments -> connector.apply(arguments[0].asString()));
     table.add("disconnect", CommandCalls::disconnect);
+    table.add("logIn", CommandCalls::logIn);
     table.add("uri", arguments -> ScriptArguments.client(arguments[0]).uri().toString());
     table.add("databaseOfUri", arguments -> ScriptArguments.client(arguments[0]).uri().database());
     table.add("readPreference", arguments -> ScriptArguments.client(arguments[0]).readPreference());
@@ -39,6 +40,16 @@ final class CommandCalls {
     return crossing.toScript(
         ScriptArguments.client(arguments[0])
             .run(arguments[1].asString(), crossing.document(arguments[2], "The command")));
+  }
+
+  private static Object logIn(Value[] arguments) {
+    ScriptArguments.client(arguments[0])
+        .logIn(text(arguments[1]), text(arguments[2]), text(arguments[3]), text(arguments[4]));
+    return null;
+  }
+
+  private static String text(Value value) {
+    return value.isNull() ? null : value.isString() ? value.asString() : value.toString();
   }
 
   private static Object disconnect(Value[] arguments) {

@@ -2,6 +2,7 @@
 package io.tapdb.shell.script;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.shell.cli.Passwords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.bson.BsonValue;
 import org.graalvm.polyglot.Context;
 import org.graalvm.polyglot.PolyglotException;
@@ -37,6 +39,7 @@ public final class ScriptEngine implements AutoCloseable {
           "explain",
           "collection",
           "database",
+          "users",
           "session",
           "help",
           "shell",
@@ -57,6 +60,7 @@ public final class ScriptEngine implements AutoCloseable {
   private final Context context;
   private final HostFunctions host = new HostFunctions();
   private final ShellOutput output;
+  private Supplier<String> passwords = Passwords::ask;
   private Value tap;
   private JsReader reader;
 
@@ -104,6 +108,12 @@ public final class ScriptEngine implements AutoCloseable {
     SessionCalls.addTo(host, crossing);
     new CommandCalls(crossing, client, uri -> new ShellClient(TapClient.connect(uri))).addTo(host);
     ConsoleCalls.addTo(host, reader, output, this::load);
+    host.add("askPassword", arguments -> passwords.get());
+  }
+
+  /** Sets how {@code passwordPrompt()} asks. */
+  public void askPasswordsWith(Supplier<String> prompt) {
+    passwords = prompt;
   }
 
   private static String resource(String name) {

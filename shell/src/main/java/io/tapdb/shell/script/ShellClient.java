@@ -22,8 +22,8 @@ import org.bson.codecs.BsonDocumentCodec;
 public final class ShellClient implements AutoCloseable {
   private static final BsonDocumentCodec CODEC = new BsonDocumentCodec();
 
-  private final TapClient client;
   private final TapSession session;
+  private TapClient client;
   private TapReadPreference preference;
 
   /** Wraps an open connection. */
@@ -60,6 +60,28 @@ public final class ShellClient implements AutoCloseable {
   /** The session of its commands, or null. */
   TapSession session() {
     return session;
+  }
+
+  /** The driver's client, which is replaced by each login. */
+  public TapClient driver() {
+    return client;
+  }
+
+  /**
+   * Connects again as another user; if that fails, the old connection stays.
+   *
+   * @param source the user's database, or null to log out
+   */
+  void logIn(String source, String user, String password, String mechanism) {
+    TapUri uri =
+        uri()
+            .withOption("authMechanism", null)
+            .withOption("authSource", source)
+            .withCredentials(user, password)
+            .withOption("authMechanism", mechanism);
+    TapClient old = client;
+    client = TapClient.connect(uri);
+    old.close();
   }
 
   TapUri uri() {

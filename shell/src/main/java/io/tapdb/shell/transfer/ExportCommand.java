@@ -4,8 +4,10 @@ package io.tapdb.shell.transfer;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapCursor;
+import io.tapdb.shell.cli.Passwords;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +36,8 @@ public final class ExportCommand implements Callable<Integer> {
   private enum Form {
     NDJSON,
     ARRAY,
-    CSV
+    CSV,
+    BSON
   }
 
   @Mixin private TransferTarget target;
@@ -47,9 +50,9 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Option(
       names = "--type",
-      paramLabel = "ndjson|array|csv",
+      paramLabel = "ndjson|array|csv|bson",
       description =
-          "canonical Extended JSON, one document per line or in an array, or a table (default: csv"
+          "canonical Extended JSON, one document per line or in an array, a table, or BSON (default: csv"
               + " if the file's name ends with .csv or .csv.gz, otherwise ndjson)")
   private Form type;
 
@@ -73,7 +76,8 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return target.run(InputFile.STANDARD.equals(file) ? "standard output" : file, this::transfer);
+    return target.run(
+        InputFile.STANDARD.equals(file) ? "standard output" : file, Passwords::ask, this::transfer);
   }
 
   private int transfer(TapClient client) throws IOException {
@@ -117,10 +121,7 @@ public final class ExportCommand implements Callable<Integer> {
       AtomicLong exported,
       Progress progress)
       throws IOException {
-    Writer out =
-        new BufferedWriter(
-            new OutputStreamWriter(output.content(), StandardCharsets.UTF_8), 1 << 16);
-    DocumentSink sink = sink(out, collection, filter);
+    DocumentSink sink = sink(output.content(), collection, filter);
     try (TapCursor<RawBsonDocument> documents = cursor(collection, filter)) {
       while (documents.hasNext()) {
         sink.write(documents.next());
@@ -159,8 +160,13 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   private DocumentSink sink(
-      Writer out, TapCollection<RawBsonDocument> collection, BsonDocument filter)
+      OutputStream content, TapCollection<RawBsonDocument> collection, BsonDocument filter)
       throws IOException {
+    if (type == Form.BSON) {
+      return new BsonSink(content);
+    }
+    Writer out =
+        new BufferedWriter(new OutputStreamWriter(content, StandardCharsets.UTF_8), 1 << 16);
     if (type != Form.CSV) {
       return new JsonSink(out, type == Form.ARRAY);
     }

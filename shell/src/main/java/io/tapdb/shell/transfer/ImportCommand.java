@@ -4,6 +4,7 @@ package io.tapdb.shell.transfer;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.shell.cli.Connection;
+import io.tapdb.shell.cli.Passwords;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +70,9 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return target.run(InputFile.STANDARD.equals(file) ? "standard input" : file, this::transfer);
+    return InputFile.STANDARD.equals(file)
+        ? target.run("standard input", Passwords::askAtTerminal, this::transfer)
+        : target.run(file, Passwords::ask, this::transfer);
   }
 
   private int transfer(TapClient client) throws IOException, InterruptedException {

@@ -4,12 +4,15 @@ package io.tapdb.shell.transfer;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
 import io.tapdb.shell.cli.Connection;
+import io.tapdb.shell.cli.LoginOptions;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.function.Supplier;
 import java.util.zip.ZipException;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,6 +37,8 @@ public final class TransferTarget {
       required = true,
       description = "the collection")
   private String collection;
+
+  @Mixin private LoginOptions login = new LoginOptions();
 
   /** An import or export with an open connection. */
   @FunctionalInterface
@@ -63,9 +68,10 @@ public final class TransferTarget {
    * Connects and runs the transfer; failures are reported in one line.
    *
    * @param file how messages refer to the file
+   * @param prompt asks for a password
    */
-  int run(String file, Transfer transfer) throws InterruptedException {
-    try (TapClient client = Connection.open(uri, "tapdb-transfer")) {
+  int run(String file, Supplier<String> prompt, Transfer transfer) throws InterruptedException {
+    try (TapClient client = Connection.open(login.applyTo(uri, prompt), "tapdb-transfer")) {
       return transferOn(client, file, transfer);
     } catch (TapException | IllegalArgumentException unreachable) {
       System.err.println("tapdb: cannot connect: " + unreachable.getMessage());

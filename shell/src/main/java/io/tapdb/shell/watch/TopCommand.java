@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.watch;
 
+import io.tapdb.shell.cli.Connection;
 import io.tapdb.shell.cli.Terminals;
 import io.tapdb.shell.cli.WindowSize;
 import java.io.IOException;
@@ -28,6 +29,9 @@ public final class TopCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (!watching.prepare()) {
+      return Connection.CANNOT_CONNECT;
+    }
     if (!Terminals.isOutput()) {
       return watching.run(
           TOOL, (set, paces) -> System.out.print(screen(set, paces, MemberTable.full())));

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.watch;
 
+import io.tapdb.driver.TapUri;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,6 +18,7 @@ import org.bson.Document;
 final class WatchedSet implements AutoCloseable {
   private static final int PRIMARY = 1;
 
+  private final TapUri uri;
   private final String tool;
   private final Map<String, WatchedMember> members = new LinkedHashMap<>();
   private Document setStatus = new Document();
@@ -26,13 +29,14 @@ final class WatchedSet implements AutoCloseable {
    *
    * @param tool application name for the connections
    */
-  WatchedSet(List<String> hosts, String tool) {
+  WatchedSet(TapUri uri, String tool) {
+    this.uri = uri;
     this.tool = tool;
-    hosts.forEach(this::add);
+    uri.hosts().forEach(this::add);
   }
 
   private void add(String host) {
-    members.computeIfAbsent(host, name -> new WatchedMember(name, tool));
+    members.computeIfAbsent(host, name -> new WatchedMember(name, uri, tool));
   }
 
   /** Takes a sample of all members. */
@@ -52,8 +56,25 @@ final class WatchedSet implements AutoCloseable {
       members.forEach((host, each) -> looks.put(host, threads.submit(() -> each.sample(seconds))));
     }
     Map<String, MemberActivity> paces = new LinkedHashMap<>();
-    looks.forEach((host, look) -> paces.put(host, look.resultNow()));
+    looks.forEach((host, look) -> paces.put(host, resultOf(look)));
     return paces;
+  }
+
+  private static MemberActivity resultOf(Future<MemberActivity> look) {
+    if (look.state() == Future.State.FAILED && look.exceptionNow() instanceof RuntimeException e) {
+      throw e;
+    }
+    return look.resultNow();
+  }
+
+  /** Why a member has refused the login or its status, if one has. */
+  Optional<String> refusal() {
+    return members.values().stream().flatMap(each -> each.refusal().stream()).findFirst();
+  }
+
+  /** Why TLS failed with a member, if it did. */
+  Optional<String> tlsProblem() {
+    return members.values().stream().flatMap(each -> each.tlsProblem().stream()).findFirst();
   }
 
   /**

@@ -115,7 +115,7 @@
       return this._drain({ listCollections: 1, filter, cursor: {}, ...options });
     }
     getCollectionNames() {
-      return this.getCollectionInfos({}, { nameOnly: true }).map((info) => info.name).sort();
+      return this.getCollectionInfos({}, { nameOnly: true, authorizedCollections: true }).map((info) => info.name).sort();
     }
     aggregate(pipeline = [], options = {}) {
       return new tap.cursors.AggregationCursor(this, null, pipeline, options);

@@ -7,6 +7,7 @@
     shell: [
       'Shell', [
         ['show dbs | collections | tables', 'list databases or collections'],
+        ['show users | roles', 'list users or roles of the database'],
         ['use NAME', 'switch to another database'],
         ['it', 'show the next documents of the last result'],
         ['db.help(), db.COLL.help(), rs.help()', 'help for databases, collections, the replica set'],
@@ -29,6 +30,9 @@
         ['db.aggregate(PIPELINE)', 'aggregation without a collection, such as $currentOp'],
         ['db.watch(PIPELINE, OPTIONS)', 'changes of all collections; db.getMongo().watch() of all databases'],
         ['db.runCommand(COMMAND), db.adminCommand(COMMAND)', 'runs any command'],
+        ['db.auth(USER), db.logout()', 'logs in, asking for the password; logs out'],
+        ['db.createUser({user, pwd: passwordPrompt(), roles})', 'creates a user; also updateUser, dropUser, getUsers, grantRolesToUser …'],
+        ['db.createRole({role, privileges, roles})', 'creates a role; also updateRole, dropRole, getRoles, grantPrivilegesToRole …'],
         ['db.stats(), db.serverStatus(), db.hostInfo()', 'statistics'],
         ['db.hello(), db.version(), db.listCommands()', 'role, version and commands of the server'],
         ['db.currentOp(), db.killOp(ID)', 'running operations, and ending one'],

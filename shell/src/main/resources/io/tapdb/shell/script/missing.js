@@ -5,10 +5,6 @@
 
   /** Functions of mongosh that have no counterpart here, by what is missing. */
   const absent = new Map(Object.entries({
-    'there are no users and roles yet': [
-      'auth', 'logout', 'createUser', 'updateUser', 'changeUserPassword', 'dropUser', 'dropAllUsers', 'getUser', 'getUsers',
-      'grantRolesToUser', 'revokeRolesFromUser', 'createRole', 'updateRole', 'dropRole', 'dropAllRoles', 'getRole', 'getRoles',
-      'grantRolesToRole', 'revokeRolesFromRole', 'grantPrivilegesToRole', 'revokePrivilegesFromRole'],
     'a session has it: db.getMongo().startSession()': [
       'startSession', 'withTransaction', 'startTransaction', 'commitTransaction', 'abortTransaction'],
     'there is no sharding': [
