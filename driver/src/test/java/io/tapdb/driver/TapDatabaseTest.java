@@ -47,6 +47,22 @@ class TapDatabaseTest {
   }
 
   @Test
+  void aViewIsCreatedWithItsPipelineAndOptions() {
+    database
+        .async()
+        .createView(
+            "v",
+            "c",
+            List.of(Document.parse("{$limit: 1}")),
+            Document.parse("{collation: {locale: 'de'}}"))
+        .join();
+    assertThat(server.last("create"))
+        .containsAllEntriesOf(
+            BsonDocument.parse(
+                "{create: 'v', viewOn: 'c', pipeline: [{$limit: 1}], collation: {locale: 'de'}}"));
+  }
+
+  @Test
   void collectionsAreCreatedListedAndDropped() {
     for (String name : List.of("a", "b", "c", "d", "e")) {
       database.createCollection(name);

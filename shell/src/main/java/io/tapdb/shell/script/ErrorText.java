@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.script;
 
+import io.tapdb.shell.cli.Secrets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.graalvm.polyglot.PolyglotException;
@@ -21,6 +22,10 @@ final class ErrorText {
   private ErrorText() {}
 
   static String readable(String message, PolyglotException failure) {
+    if (failure.isSyntaxError() && Secrets.areIn(message)) {
+      // the further lines quote the script
+      return message.lines().findFirst().orElse("");
+    }
     SourceSection place = failure.getSourceLocation();
     String typed = place == null ? "" : place.getCharacters().toString().strip();
     return readable(message, typed);

@@ -62,8 +62,6 @@ class MongoshScriptsTest {
         "db.foo.bar()                | db.foo.bar is not a function",
         "db.getCollectionName()      | db.getCollectionName is not a function: did you mean"
             + " getCollectionNames?",
-        "db.createUser({user: 'a'})  | db.createUser is not a function: there are no users and"
-            + " roles yet",
         "db.startSession()           | db.startSession is not a function: a session has it:"
             + " db.getMongo().startSession()",
         "db.stock.mapReduce()        | db.stock.mapReduce is not a function: there is no"
@@ -77,6 +75,20 @@ class MongoshScriptsTest {
       })
   void aFunctionThatDoesNotExistIsExplainedInOneLine(String script, String message) {
     assertThat(failureOf(script)).isEqualTo(message);
+  }
+
+  @Test
+  void aSyntaxErrorDoesNotQuoteALineWithAPassword() {
+    assertThat(failureOf("db.createUser({user: 'a', pwd: 'geheim',, roles: []})"))
+        .contains("Expected")
+        .doesNotContain("geheim");
+  }
+
+  @Test
+  void aViewIsCreatedAndReadLikeACollection() {
+    value("db.createView('amounts', 'stock', [{$project: {_id: 0, qty: 1}}])");
+    assertThat(value("JSON.stringify(db.amounts.findOne()) + db.amounts.countDocuments()"))
+        .isEqualTo("{\"qty\":5}1");
   }
 
   @Test
