@@ -85,7 +85,7 @@ public final class Listings {
               .put("readOnly", false)
               .put("uuid", each.uuidValue())
               .close()
-              .put("idIndex", each.idIndex().spec())
+              .put("idIndex", each.isClustered() ? Value.MISSING : Value.of(each.idIndex().spec()))
               .build());
     }
     Collection<ViewEntry> views = views(database);
@@ -140,7 +140,7 @@ public final class Listings {
         ? null
         : collection.indexes().stream()
             .filter(index -> !index.building())
-            .map(IndexEntry::spec)
+            .map(collection::shownSpec)
             .toList();
   }
 
@@ -262,11 +262,17 @@ public final class Listings {
   public record Expiring(
       Namespace namespace, String path, String index, long afterSeconds, boolean hidden) {}
 
-  /** All TTL indexes. */
+  /** All TTL indexes, and the indexes on {@code _id} of clustered collections that expire. */
   public List<Expiring> expiring() {
     List<Expiring> found = new ArrayList<>();
     try (ReadView moment = replicated.readView()) {
       for (CollectionEntry collection : moment.catalog().all()) {
+        Value seconds = collection.options().get(CollectionEntry.EXPIRY);
+        if (seconds.isNumber()) {
+          found.add(
+              new Expiring(
+                  collection.namespace(), "_id", IndexEntry.ID_NAME, seconds.int64(), false));
+        }
         for (IndexEntry index : collection.indexes()) {
           if (index.expireAfterSeconds() >= 0 && !index.building()) {
             found.add(

@@ -34,6 +34,12 @@ public record CollectionEntry(
     List<IndexEntry> indexes,
     long version) {
 
+  /** The option of a clustered collection: the specification of its index on {@code _id}. */
+  public static final String CLUSTERED_INDEX = "clusteredIndex";
+
+  /** The option by which documents of a clustered collection expire. */
+  public static final String EXPIRY = "expireAfterSeconds";
+
   public IndexEntry idIndex() {
     return indexes.getFirst();
   }
@@ -45,7 +51,27 @@ public record CollectionEntry(
         return index;
       }
     }
-    return null;
+    return isClustered() && shownSpec(idIndex()).get("name").string().equals(name)
+        ? idIndex()
+        : null;
+  }
+
+  /** Whether its natural order is that of {@code _id}; it is stored like any other collection. */
+  public boolean isClustered() {
+    return options.has(CLUSTERED_INDEX);
+  }
+
+  /** The specification of an index as {@code listIndexes} shows it. */
+  public Doc shownSpec(IndexEntry index) {
+    if (!index.isId() || !isClustered()) {
+      return index.spec();
+    }
+    return new DocWriter()
+        .copyAll(options.get(CLUSTERED_INDEX).doc())
+        .put("collation", index.spec().get("collation"))
+        .put("clustered", true)
+        .put(EXPIRY, options.get(EXPIRY))
+        .build();
   }
 
   /** The indexes on that key pattern, which differ in being unique or sparse. */

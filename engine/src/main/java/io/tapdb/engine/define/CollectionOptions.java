@@ -10,6 +10,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.validation.Validator;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.image.PreImages;
 
 /** Validates the options of {@code create} and normalizes them for storage. */
@@ -45,6 +46,8 @@ final class CollectionOptions {
       switch (field.name()) {
         case "capped", "size", "max", "autoIndexId" -> {}
         case Validator.OPTION, Validator.LEVEL, Validator.ACTION -> {}
+        case CollectionEntry.CLUSTERED_INDEX, CollectionEntry.EXPIRY -> {}
+        case "timeseries" -> throw noTimeSeries();
         case PreImages.OPTION -> {
           if (PreImages.enables(field.value())) {
             kept.put(PreImages.OPTION, field.value());
@@ -58,7 +61,14 @@ final class CollectionOptions {
       }
     }
     ValidationOptions.check(given, kept);
+    ClusteredOptions.check(given, capped, kept);
     return kept.build();
+  }
+
+  private static TapdbException noTimeSeries() {
+    return new TapdbException(
+        ErrorCode.INVALID_OPTIONS,
+        "the option 'timeseries' of create is not supported: documents are stored one by one, not in buckets; use an ordinary collection with an index on the meta and time fields, and a TTL index for expiry");
   }
 
   /** The present options with some of them replaced, to store. */

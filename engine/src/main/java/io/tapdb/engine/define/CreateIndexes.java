@@ -88,7 +88,7 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
 
   private List<Doc> missing(CollectionEntry collection) {
     List<Doc> present = new ArrayList<>();
-    collection.indexes().forEach(index -> present.add(index.spec()));
+    collection.indexes().forEach(index -> present.add(collection.shownSpec(index)));
     List<Doc> missing = new ArrayList<>();
     for (Doc spec : specs) {
       if (!IndexSpecs.exists(present, spec)) {

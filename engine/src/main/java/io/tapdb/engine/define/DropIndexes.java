@@ -80,6 +80,10 @@ public final class DropIndexes implements WriteTask<Integer> {
   }
 
   private static String checked(CollectionEntry collection, String name) {
+    if (collection.isClustered() && collection.index(name) == collection.idIndex()) {
+      throw new TapdbException(
+          ErrorCode.CLUSTERED_INDEX_DROPPED, "It is illegal to drop the clusteredIndex");
+    }
     if (name.equals(IndexEntry.ID_NAME)) {
       throw new TapdbException(ErrorCode.INVALID_OPTIONS, "cannot drop _id index");
     }

@@ -67,7 +67,11 @@ public final class ModifyCollection implements WriteTask<Doc> {
         case ViewEntry.VIEW_ON, ViewEntry.PIPELINE ->
             throw new TapdbException(
                 ErrorCode.INVALID_OPTIONS, "option only supported on a view: " + field.name());
-        case PreImages.OPTION, Validator.OPTION, Validator.LEVEL, Validator.ACTION ->
+        case PreImages.OPTION,
+            CollectionEntry.EXPIRY,
+            Validator.OPTION,
+            Validator.LEVEL,
+            Validator.ACTION ->
             options.copy(field);
         default ->
             throw new TapdbException(

@@ -43,7 +43,9 @@ public final class CollectionScan implements PlanNode {
 
   @Override
   public Stage open(Reader reader) {
-    return new Scan(this, reader);
+    return collection.isClustered()
+        ? new ClusteredScan(this, reader, filter, backward)
+        : new Scan(this, reader);
   }
 
   private static final class Scan extends Stage {

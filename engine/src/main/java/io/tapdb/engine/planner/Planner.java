@@ -297,7 +297,7 @@ public final class Planner {
         hint.isDocument()
             ? collection.indexesOn(hint.doc())
             : collection.indexes().stream()
-                .filter(index -> hint.isString() && hint.string().equals(index.name()))
+                .filter(index -> hint.isString() && index == collection.index(hint.string()))
                 .toList();
     List<IndexEntry> usable =
         hinted.stream().filter(index -> !index.building() && !index.hidden()).toList();

@@ -79,8 +79,13 @@ public final class RecordIds implements AutoCloseable {
     long[] chunk = new long[most];
     int found = 0;
     Row row = new Row();
-    while (found < most && scan.next(row) && row.recordId <= lastRecordId) {
-      chunk[found++] = row.recordId;
+    while (found < most && scan.next(row)) {
+      if (row.recordId <= lastRecordId) {
+        chunk[found++] = row.recordId;
+      } else if (!reader.collection().isClustered()) {
+        // in the order of records, only newer ones follow
+        break;
+      }
     }
     scan.detach();
     reader.detach();

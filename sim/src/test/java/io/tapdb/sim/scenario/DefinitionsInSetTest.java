@@ -58,6 +58,8 @@ class DefinitionsInSetTest {
           .isEqualTo(238);
       assertThat(code(set.primary().run("test", "{create: 'd', validator: {n: 1}" + first(1))))
           .isEqualTo(238);
+      String clustered = "{create: 'd', clusteredIndex: {key: {_id: 1}, unique: true}}";
+      assertThat(code(set.primary().run("test", clustered))).isEqualTo(238);
       set.primary()
           .ok("{create: 'plain', capped: true, size: 9, collation: {locale: 'simple'}" + ALL);
       set.primary().ok("{createIndexes: 'c', indexes: [{key: {n: 1}, sparse: true}]" + ALL);

@@ -129,7 +129,7 @@ public final class CreateCommand extends Command {
           value.isDocument()
               && value.doc().size() == 1
               && value.doc().get("enabled").sameBytes(Value.FALSE);
-      case "temp" -> value.sameBytes(Value.FALSE);
+      case "temp", "clusteredIndex" -> value.sameBytes(Value.FALSE);
       default -> false;
     };
   }
