@@ -99,6 +99,7 @@ public enum ErrorCode implements AnyErrorCode {
   PRIMARY_STEPPED_DOWN(189, "PrimarySteppedDown"),
   VIEW_PIPELINE_MAX_SIZE_EXCEEDED(195, "ViewPipelineMaxSizeExceeded"),
   INVALID_INDEX_SPECIFICATION_OPTION(197, "InvalidIndexSpecificationOption"),
+  CANNOT_BUILD_INDEX_KEYS(201, "CannotBuildIndexKeys"),
   CLUSTER_TIME_FAILS_RATE_LIMITER(205, "ClusterTimeFailsRateLimiter"),
   AUTHENTICATION_RESTRICTION_UNMET(214, "AuthenticationRestrictionUnmet"),
   ELECTION_IN_PROGRESS(216, "ElectionInProgress"),

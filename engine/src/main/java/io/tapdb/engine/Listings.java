@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.query.CollectionDigest;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.query.Validation;
@@ -258,9 +259,15 @@ public final class Listings {
    * A TTL index.
    *
    * @param hidden whether queries must not use it, including those for expired documents
+   * @param partial the filter for the documents that can expire, empty for all
    */
   public record Expiring(
-      Namespace namespace, String path, String index, long afterSeconds, boolean hidden) {}
+      Namespace namespace,
+      String path,
+      String index,
+      long afterSeconds,
+      boolean hidden,
+      Doc partial) {}
 
   /** All TTL indexes, and the indexes on {@code _id} of clustered collections that expire. */
   public List<Expiring> expiring() {
@@ -271,7 +278,12 @@ public final class Listings {
         if (seconds.isNumber()) {
           found.add(
               new Expiring(
-                  collection.namespace(), "_id", IndexEntry.ID_NAME, seconds.int64(), false));
+                  collection.namespace(),
+                  "_id",
+                  IndexEntry.ID_NAME,
+                  seconds.int64(),
+                  false,
+                  Doc.EMPTY));
         }
         for (IndexEntry index : collection.indexes()) {
           if (index.expireAfterSeconds() >= 0 && !index.building()) {
@@ -281,7 +293,8 @@ public final class Listings {
                     index.fields().getFirst().path().text(),
                     index.name(),
                     index.expireAfterSeconds(),
-                    index.hidden()));
+                    index.hidden(),
+                    index.isPartial() ? index.spec().get(PartialFilter.OPTION).doc() : Doc.EMPTY));
           }
         }
       }

@@ -246,6 +246,16 @@ public final class Reads {
         request, counting, verbosity, set.readView(request.options().at()), operation);
   }
 
+  /** Explains {@link #distinct}, with the sections of a query. */
+  public Doc explainDistinct(
+      FindRequest request, String path, Verbosity verbosity, Operation operation) {
+    if (view(request.namespace(), request.options()) != null) {
+      return explain(request, false, verbosity, operation);
+    }
+    ReadView moment = sets.apply(request.namespace()).readView(request.options().at());
+    return queries.explainDistinct(request, path, verbosity, moment, operation);
+  }
+
   /**
    * Explains an aggregation.
    *

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.DeleteResult;
 import io.tapdb.engine.request.FindAndModifyRequest;
 import io.tapdb.engine.request.FindAndModifyResult;
@@ -218,6 +219,11 @@ public final class TestEngine {
         .role()
         .apply(
             entries.stream().map(e -> new ParsedLogEntry(e.opTime(), e.entry())).toList(), applied);
+  }
+
+  /** Applies entries from another engine's log, and waits for that. */
+  public void applyAll(List<Logged> entries) {
+    await((WriteListener<OpTime> l) -> apply(entries, l));
   }
 
   /** Sets whether the log refuses everything from now on. */
@@ -448,6 +454,16 @@ public final class TestEngine {
   /** All results of a query, in order, as JSON. */
   public List<String> find(FindRequest request) {
     return drain(engine.reads().find(request, false, Operation.UNSTOPPABLE));
+  }
+
+  public static AggregateRequest pipeline(String stages, Value hint) {
+    return new AggregateRequest(
+        COLL, Json.parse("{p: " + stages + "}").get("p"), hint, Doc.EMPTY, query("{}").options());
+  }
+
+  /** All results of a pipeline, in order, as JSON. */
+  public List<String> aggregate(String stages, Value hint) {
+    return drain(engine.reads().aggregate(pipeline(stages, hint), Operation.UNSTOPPABLE));
   }
 
   /** Reads a cursor to its end, in small batches, and closes it. */

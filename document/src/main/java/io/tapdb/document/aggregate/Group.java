@@ -8,11 +8,14 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
+import java.util.HashSet;
+import java.util.Set;
 
 /** {@code $group}: one row per distinct key. A missing key counts as null. */
 final class Group implements Stage {
@@ -65,6 +68,29 @@ final class Group implements Stage {
 
   Collation collation() {
     return collation;
+  }
+
+  /**
+   * Which one row of each group gives the same result as all; null unless the key is a field and
+   * the accumulators are all {@code $first} or all {@code $last}.
+   */
+  OnePerValue onePerValue() {
+    Value key = specification.doc().get("_id");
+    if (!key.isString() || !key.string().startsWith("$") || key.string().startsWith("$$")) {
+      return null;
+    }
+    Set<String> operators = new HashSet<>();
+    FieldCursor field = specification.doc().fields();
+    while (field.next()) {
+      if (!field.nameIs("_id")) {
+        operators.add(field.value().doc().firstName());
+      }
+    }
+    FieldPath path = FieldPath.of(key.string().substring(1));
+    if (Set.of("$first").containsAll(operators)) {
+      return new OnePerValue(path, OnePerValue.Pick.FIRST);
+    }
+    return operators.equals(Set.of("$last")) ? new OnePerValue(path, OnePerValue.Pick.LAST) : null;
   }
 
   GroupFields fields() {

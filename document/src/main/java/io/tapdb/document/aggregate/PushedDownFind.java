@@ -42,6 +42,13 @@ public record PushedDownFind(
     return new PushedDownFind(filter, sort, limit, rest.dependencies(), rest);
   }
 
+  /** Which of the documents found are enough for the remaining stages; null if all are needed. */
+  public OnePerValue onePerValue() {
+    return limit == 0 && !rest.stages().isEmpty() && rest.stages().getFirst() instanceof Group group
+        ? group.onePerValue()
+        : null;
+  }
+
   /**
    * Moves a sort by {@code _id} before a projection at the start of the pipeline, since the {@code
    * _id} index provides that order. Other sorts may have to hold their rows in memory, where

@@ -20,6 +20,7 @@ public final class KeyReader {
   private int at;
   private int typeAt;
   private int flip;
+  private boolean skipping;
 
   public KeyReader(byte[] key, byte[] types) {
     this.key = key;
@@ -33,6 +34,28 @@ public final class KeyReader {
 
   public Value next(boolean descending) {
     flip = descending ? 0xff : 0;
+    return value(byteIn());
+  }
+
+  /**
+   * Passes over a value, also in a key that cannot be restored.
+   *
+   * @return the length of the key up to the end of that value
+   */
+  public int skip(boolean descending) {
+    skipping = true;
+    next(descending);
+    skipping = false;
+    return at;
+  }
+
+  private Value skipPointer() {
+    bytesIn(intIn() - Integer.BYTES);
+    return Value.NULL;
+  }
+
+  private Value skipCodeWithScope() {
+    text(BsonTypes.CODE);
     return value(byteIn());
   }
 
@@ -58,6 +81,8 @@ public final class KeyReader {
       case KeyBytes.DATE -> Value.date(longIn() ^ Long.MIN_VALUE);
       case KeyBytes.TIMESTAMP -> Value.timestamp(longIn());
       case KeyBytes.REGEX -> regex();
+      case KeyBytes.DB_POINTER -> skipPointer();
+      case KeyBytes.CODE_WITH_SCOPE -> skipCodeWithScope();
       default -> throw new IllegalStateException("cannot decode type byte " + (lead & 0xff));
     };
   }
@@ -76,6 +101,9 @@ public final class KeyReader {
     for (byte pair = byteIn(); pair != 0; pair = byteIn()) {
       int two = pair - 1;
       digits.append((char) ('0' + two / 10)).append((char) ('0' + two % 10));
+    }
+    if (skipping) {
+      return 0;
     }
     BigDecimal unscaled = new BigDecimal(new BigInteger(digits.toString()));
     return unscaled.scaleByPowerOfTen(exponent - digits.length() + 1).longValueExact();

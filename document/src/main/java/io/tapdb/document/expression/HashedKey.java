@@ -2,7 +2,9 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -16,15 +18,26 @@ import java.security.NoSuchAlgorithmException;
  * {@code $toHashedIndexKey}: the key of a value in MongoDB's hashed indexes. It is the start of an
  * MD5 digest of the value, with ranks for types and int64 for all numbers.
  */
-final class HashedKey {
+public final class HashedKey {
   private static final int SEED = 0;
   private static final int END_OF_FIELDS = 0;
 
   private final MessageDigest digest = md5();
   private final Variables variables;
+  private final boolean truncates;
 
-  private HashedKey(Variables variables) {
+  private HashedKey(Variables variables, boolean truncates) {
     this.variables = variables;
+    this.truncates = truncates;
+  }
+
+  /**
+   * The key of a value in a hashed index. Unlike the operator it truncates decimals as it does
+   * doubles, since a query for one number must find all that are equal to it.
+   */
+  public static Value inIndex(Value value) {
+    Value present = value.isMissing() ? Value.NULL : value;
+    return new HashedKey(new Variables(Operation.UNSTOPPABLE), true).of(present);
   }
 
   static void register(OperatorRegistry registry) {
@@ -33,7 +46,7 @@ final class HashedKey {
         "$toHashedIndexKey",
         (argument, parser) ->
             Call.of(
-                (operands, variables) -> new HashedKey(variables).of(operands[0]),
+                (operands, variables) -> new HashedKey(variables, false).of(operands[0]),
                 new Expression[] {parser.operand(argument)},
                 parser.context()));
   }
@@ -78,12 +91,12 @@ final class HashedKey {
   }
 
   /** As in MongoDB, decimals are rounded, doubles are truncated, and the double 2^63 wraps. */
-  private static long whole(Value number) {
-    if (number.type() == BsonTypes.DECIMAL128) {
+  private long whole(Value number) {
+    if (number.type() == BsonTypes.DECIMAL128 && !truncates) {
       return Numbers.toLong(
           Value.of(Decimals.round(number.decimal128(), 0, RoundingMode.HALF_EVEN)));
     }
-    return number.sameBytes(Value.of(0x1p63)) ? Long.MIN_VALUE : Numbers.toLong(number);
+    return BsonOrder.equal(number, Value.of(0x1p63)) ? Long.MIN_VALUE : Numbers.toLong(number);
   }
 
   private void add(Value payload) {

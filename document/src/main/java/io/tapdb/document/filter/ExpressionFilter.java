@@ -12,6 +12,8 @@ import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Truth;
 import io.tapdb.document.expression.Variables;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -21,6 +23,7 @@ final class ExpressionFilter implements Filter {
   private final Expression expression;
   private final boolean random;
   private final Operation operation;
+  private final ParseContext context;
   private final Function<Doc, RandomGenerator> randomness;
 
   ExpressionFilter(Value text, ParseContext context, Function<Doc, RandomGenerator> randomness) {
@@ -28,7 +31,14 @@ final class ExpressionFilter implements Filter {
     this.expression = ExpressionParser.parse(text, context);
     this.random = ExpressionText.mentions(text, "$rand");
     this.operation = context.operation();
+    this.context = context;
     this.randomness = randomness;
+  }
+
+  List<FieldComparison> comparisons() {
+    List<FieldComparison> found = new ArrayList<>();
+    FieldComparison.collect(text, context, found);
+    return found;
   }
 
   @Override
@@ -54,5 +64,7 @@ final class ExpressionFilter implements Filter {
   @Override
   public void shape(StringBuilder into) {
     into.append("expr");
+    comparisons()
+        .forEach(each -> into.append(each.intervals().arePoints() ? '=' : '~').append(each.path()));
   }
 }

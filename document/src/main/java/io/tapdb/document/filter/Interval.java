@@ -14,7 +14,7 @@ public record Interval(Value low, boolean lowInclusive, Value high, boolean high
     return new Interval(low, true, high, true);
   }
 
-  static Interval point(Value value) {
+  public static Interval point(Value value) {
     return closed(value, value);
   }
 

@@ -14,7 +14,9 @@ import java.util.List;
  */
 public final class Intervals {
   static final Intervals NONE = new Intervals(List.of(), true);
-  static final Intervals ALL = new Intervals(List.of(Interval.ALL), false);
+
+  /** Any value, which proves nothing. */
+  public static final Intervals ALL = new Intervals(List.of(Interval.ALL), false);
 
   private final List<Interval> list;
   private final boolean exact;
@@ -25,7 +27,7 @@ public final class Intervals {
   }
 
   /** Creates them from intervals in any order, which may overlap. */
-  static Intervals of(List<Interval> intervals, boolean exact) {
+  public static Intervals of(List<Interval> intervals, boolean exact) {
     List<Interval> sorted = new ArrayList<>(intervals);
     sorted.removeIf(Interval::isEmpty);
     sorted.sort(Interval::compareLow);
@@ -81,6 +83,37 @@ public final class Intervals {
       }
     }
     return from < list.size() && list.get(from).contains(value);
+  }
+
+  /** Whether each of the intervals is a single value. */
+  public boolean arePoints() {
+    for (Interval interval : list) {
+      if (!interval.isPoint()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether they contain a value that is compared with those of this type. */
+  public boolean overlap(byte type) {
+    Interval bracket = TypeBracket.of(type);
+    return list.stream().anyMatch(interval -> !interval.intersect(bracket).isEmpty());
+  }
+
+  /** Whether they contain every value of the others. */
+  boolean cover(Intervals others) {
+    List<Interval> shared = intersect(others).list;
+    if (shared.size() != others.list.size()) {
+      return false;
+    }
+    for (int i = 0; i < shared.size(); i++) {
+      Interval other = others.list.get(i);
+      if (shared.get(i).compareLow(other) != 0 || shared.get(i).compareHigh(other) != 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   Intervals inexact() {

@@ -16,10 +16,10 @@ import org.bson.BsonValue;
  * A naive reference implementation of filters on documents of the BSON library: it lists all values
  * at a path and checks whether one of them passes.
  */
-final class NaiveFilter {
+public final class NaiveFilter {
   private NaiveFilter() {}
 
-  static boolean matches(BsonDocument filter, BsonDocument document) {
+  public static boolean matches(BsonDocument filter, BsonDocument document) {
     return filter.entrySet().stream()
         .allMatch(entry -> matches(entry.getKey(), entry.getValue(), document));
   }

@@ -3,6 +3,7 @@ package io.tapdb.engine.catalog;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.IndexKind;
@@ -19,6 +20,7 @@ import java.util.List;
  * @param spec as shown by {@code listIndexes}: v, key, name and the given options
  * @param keys computes the keys of a document, whatever the partial filter says
  * @param partial the condition for being in the index, or null if there is none
+ * @param collation orders the strings in its keys and in its partial filter
  * @param unique whether two documents may not share a key
  * @param sparse whether documents without any of the fields are left out
  * @param hidden whether queries must not use it, although it is maintained and enforced
@@ -29,6 +31,7 @@ public record IndexDefinition(
     IndexKind kind,
     KeySource keys,
     PartialFilter partial,
+    Collation collation,
     boolean unique,
     boolean sparse,
     boolean hidden) {
@@ -40,19 +43,33 @@ public record IndexDefinition(
     boolean isId = name.equals(IndexEntry.ID_NAME);
     IndexKind kind = IndexKinds.of(spec.get("key").doc());
     Value partial = spec.get(PartialFilter.OPTION);
+    Collation collation = KeyPatterns.collationOf(spec);
     return new IndexDefinition(
         name,
         spec,
         kind,
-        isId ? new IdKeys() : kind.keys(spec),
-        partial.isMissing() ? null : PartialFilter.of(partial),
+        isId ? new IdKeys(collation) : kind.keys(spec),
+        partial.isMissing() ? null : PartialFilter.of(partial, collation),
+        collation,
         isId || KeyPatterns.isSet(spec, "unique"),
         KeyPatterns.isSet(spec, "sparse"),
         KeyPatterns.isSet(spec, "hidden"));
   }
 
+  IndexDefinition withFields(List<IndexField> fields) {
+    return new IndexDefinition(
+        name, spec, kind, new Renamed(fields, keys), partial, collation, unique, sparse, hidden);
+  }
+
+  private record Renamed(List<IndexField> fields, KeySource source) implements KeySource {
+    @Override
+    public IndexKeys of(Doc document) {
+      return source.of(document);
+    }
+  }
+
   /** The {@code _id} is one key, whatever it contains. */
-  private static final class IdKeys implements KeySource {
+  private record IdKeys(Collation collation) implements KeySource {
     private static final List<IndexField> FIELDS = List.of(IndexField.of("_id", Value.of(1)));
 
     @Override
@@ -62,7 +79,7 @@ public record IndexDefinition(
 
     @Override
     public IndexKeys of(Doc document) {
-      IndexKeys.Builder keys = new IndexKeys.Builder(FIELDS);
+      IndexKeys.Builder keys = new IndexKeys.Builder(FIELDS, collation);
       keys.add(document.get("_id"));
       return keys.build(0);
     }

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.PartialFilter;
@@ -60,6 +61,11 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
     return definition.keys().fields();
   }
 
+  /** The order of the strings in its keys. */
+  public Collation collation() {
+    return definition.collation();
+  }
+
   /** Whether it holds only the documents that match a filter. */
   public boolean isPartial() {
     return definition.partial() != null;
@@ -102,6 +108,16 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
 
   public boolean isMultikey(int field) {
     return (multikey & 1L << field) != 0;
+  }
+
+  /**
+   * The index as one query sees it, such as a wildcard index for one path. Only for reading.
+   *
+   * @param seen the fields of its keys under other names
+   * @param bits the multikey bits of those fields
+   */
+  public IndexEntry seenAs(List<IndexField> seen, long bits) {
+    return new IndexEntry(definition.withFields(seen), table, building, bits);
   }
 
   IndexEntry withMultikey(long bits) {

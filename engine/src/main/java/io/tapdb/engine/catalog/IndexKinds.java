@@ -2,16 +2,19 @@
 package io.tapdb.engine.catalog;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.index.HashedKind;
 import io.tapdb.engine.index.IndexKind;
 import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.index.OrdinaryKind;
+import io.tapdb.engine.index.WildcardKind;
 import java.util.List;
 
 /** The kinds of indexes that exist. */
 public final class IndexKinds {
   private static final IndexKind ORDINARY = new OrdinaryKind();
 
-  private static final List<IndexKind> ALL = List.of(ORDINARY);
+  private static final List<IndexKind> ALL =
+      List.of(ORDINARY, new HashedKind(), new WildcardKind());
 
   private IndexKinds() {}
 

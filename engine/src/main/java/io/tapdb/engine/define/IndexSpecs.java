@@ -10,10 +10,14 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Collations;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.IndexKinds;
 import io.tapdb.engine.index.IndexKind;
+import io.tapdb.engine.index.KeyPatterns;
+import io.tapdb.engine.index.PartialFilter;
+import io.tapdb.engine.index.WildcardKind;
 import java.util.List;
 
 /**
@@ -61,8 +65,18 @@ final class IndexSpecs {
         refuseOption(field.name(), dropsUnknown);
       }
     }
+    checkPartial(given);
     kind.complete(given, spec);
     return spec.build();
+  }
+
+  private static void checkPartial(Doc given) {
+    if (given.has(PartialFilter.OPTION)) {
+      PartialFilter.of(given.get(PartialFilter.OPTION), Collation.SIMPLE);
+      if (KeyPatterns.isSet(given, "sparse")) {
+        throw KeyPatterns.refused("cannot mix \"partialFilterExpression\" and \"sparse\" options");
+      }
+    }
   }
 
   private static void refuseOption(String name, boolean dropsUnknown) {
@@ -89,7 +103,8 @@ final class IndexSpecs {
       case "expireAfterSeconds" -> spec.put("expireAfterSeconds", expiry(value, key));
       // only the simple collation is accepted, which every index has
       case "collation" -> Collations.check(value);
-      case "partialFilterExpression", "storageEngine", "prepareUnique", "clustered" ->
+      case PartialFilter.OPTION -> spec.put(PartialFilter.OPTION, value);
+      case "storageEngine", "prepareUnique", "clustered" ->
           throw new TapdbException(
               ErrorCode.CANNOT_CREATE_INDEX,
               "the index option '" + field.name() + "' is not supported");
@@ -181,7 +196,7 @@ final class IndexSpecs {
     if (!isIdKey(given.get("key"))) {
       return;
     }
-    for (String option : List.of("unique", "sparse", "hidden")) {
+    for (String option : List.of("unique", "sparse", "hidden", PartialFilter.OPTION)) {
       if (given.has(option)) {
         throw new TapdbException(
             ErrorCode.INVALID_INDEX_SPECIFICATION_OPTION,
@@ -294,7 +309,10 @@ final class IndexSpecs {
   private static boolean hasSameSignature(Doc index, Doc spec) {
     return BsonOrder.compare(index.get("key").doc(), spec.get("key").doc()) == 0
         && BsonOrder.equal(index.get("unique"), spec.get("unique"))
-        && BsonOrder.equal(index.get("sparse"), spec.get("sparse"));
+        && BsonOrder.equal(index.get("sparse"), spec.get("sparse"))
+        && PartialFilter.areEquivalent(
+            index.get(PartialFilter.OPTION), spec.get(PartialFilter.OPTION))
+        && BsonOrder.equal(index.get(WildcardKind.PROJECTION), spec.get(WildcardKind.PROJECTION));
   }
 
   /** Whether they agree in the other options; being hidden does not count. */

@@ -42,6 +42,15 @@ public final class FieldValues {
     return values.multikey;
   }
 
+  /** The value at a path, or else the first array on the way to it. */
+  static Value upToArray(FieldPath path, Doc document) {
+    Value value = Value.of(document);
+    for (int i = 0; i < path.size() && !value.isArray(); i++) {
+      value = value.isDocument() ? value.doc().get(path.part(i)) : Value.MISSING;
+    }
+    return value;
+  }
+
   /** Whether a combination has no value at all, so that a sparse index leaves it out. */
   public static boolean areMissing(Value[] values) {
     for (Value value : values) {

@@ -3,6 +3,7 @@ package io.tapdb.engine.index;
 
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,20 +29,36 @@ public record IndexKeys(List<Key> keys, long multikey) {
   /** Collects the keys of one document. */
   public static final class Builder {
     private final List<IndexField> fields;
+    private final Collation collation;
     private final KeyWriter writer = new KeyWriter();
     private final List<Key> keys = new ArrayList<>(1);
+    private long bytes;
 
     public Builder(List<IndexField> fields) {
+      this(fields, Collation.SIMPLE);
+    }
+
+    /** A builder that applies a collation to the fields that hold their values. */
+    public Builder(List<IndexField> fields, Collation collation) {
       this.fields = fields;
+      this.collation = collation;
     }
 
     /** Adds a key, given a value for each field; a missing one is stored as null. */
     public void add(Value... values) {
       writer.reset();
       for (int i = 0; i < values.length; i++) {
-        writer.add(values[i], fields.get(i).descending());
+        IndexField field = fields.get(i);
+        Collation order = field.form() == IndexField.Form.VALUE ? collation : Collation.SIMPLE;
+        order.write(writer, values[i], field.descending());
       }
       keys.add(new Key(writer.end().toByteArray(), writer.types()));
+      bytes += writer.size();
+    }
+
+    /** The size of the keys added so far. */
+    long bytes() {
+      return bytes;
     }
 
     public IndexKeys build(long multikey) {

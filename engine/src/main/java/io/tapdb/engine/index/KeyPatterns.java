@@ -9,6 +9,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.List;
 
 /** The checks of key patterns and options that the kinds of indexes share. */
@@ -28,10 +29,18 @@ public final class KeyPatterns {
 
   /** Whether a flag of a specification is true, or a number other than 0. */
   public static boolean isSet(Doc spec, String flag) {
-    Value value = spec.get(flag);
+    return isSet(spec.get(flag));
+  }
+
+  static boolean isSet(Value value) {
     return value.type() == BsonTypes.BOOLEAN
         ? value.bool()
         : value.isNumber() && Numbers.toDouble(value) != 0;
+  }
+
+  /** The collation of a stored specification. */
+  public static Collation collationOf(Doc spec) {
+    return Collation.of(spec.get("collation"));
   }
 
   /** Refuses a path with an empty part, or with a dollar sign that no DBRef explains. */

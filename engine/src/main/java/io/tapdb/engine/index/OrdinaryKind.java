@@ -3,6 +3,7 @@ package io.tapdb.engine.index;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,13 +37,15 @@ public final class OrdinaryKind implements IndexKind {
     while (field.next()) {
       fields.add(IndexField.of(field.name(), field.value()));
     }
-    return new Keys(List.copyOf(fields), KeyPatterns.isSet(spec, "sparse"));
+    return new Keys(
+        List.copyOf(fields), KeyPatterns.isSet(spec, "sparse"), KeyPatterns.collationOf(spec));
   }
 
-  private record Keys(List<IndexField> fields, boolean sparse) implements KeySource {
+  private record Keys(List<IndexField> fields, boolean sparse, Collation collation)
+      implements KeySource {
     @Override
     public IndexKeys of(Doc document) {
-      IndexKeys.Builder keys = new IndexKeys.Builder(fields);
+      IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation);
       long multikey =
           FieldValues.expand(
               fields,

@@ -8,11 +8,13 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.And;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.Implication;
 import io.tapdb.document.filter.Or;
 import io.tapdb.document.filter.PathFilter;
 import java.util.List;
@@ -46,7 +48,7 @@ public final class PartialFilter {
    *
    * @throws TapdbException when it is no filter, or has an operator that is not allowed here
    */
-  public static PartialFilter of(Value option) {
+  public static PartialFilter of(Value option, Collation collation) {
     if (!option.isDocument()) {
       throw new TapdbException(
           ErrorCode.TYPE_MISMATCH,
@@ -54,7 +56,7 @@ public final class PartialFilter {
     }
     // no allowed operator depends on the time or on chance
     ParseContext context = new ParseContext(Operation.UNSTOPPABLE, 0, new SplittableRandom(0));
-    Filter filter = Filters.parse(option.doc(), context);
+    Filter filter = Filters.parse(option.doc(), context.withCollation(collation));
     check(filter, 0);
     return new PartialFilter(filter);
   }
@@ -75,6 +77,17 @@ public final class PartialFilter {
     return filter instanceof PathFilter leaf
         && !leaf.isNegated()
         && OPERATORS.contains(leaf.operator());
+  }
+
+  /** Whether two options, which may be missing, evidently choose the same documents. */
+  public static boolean areEquivalent(Value one, Value other) {
+    if (one.isMissing() || other.isMissing()) {
+      return one.isMissing() && other.isMissing();
+    }
+    Filter first = of(one, Collation.SIMPLE).filter;
+    Filter second = of(other, Collation.SIMPLE).filter;
+    return Implication.SAME_COLLATION.holds(first, second)
+        && Implication.SAME_COLLATION.holds(second, first);
   }
 
   public Filter filter() {

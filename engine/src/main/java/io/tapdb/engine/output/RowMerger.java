@@ -72,7 +72,10 @@ final class RowMerger {
     }
     if (collection != null) {
       for (IndexEntry index : collection.indexes()) {
-        if (index.unique() && !index.building() && on.equals(pathsOf(index))) {
+        if (index.unique()
+            && !index.isPartial()
+            && !index.building()
+            && on.equals(pathsOf(index))) {
           return;
         }
       }

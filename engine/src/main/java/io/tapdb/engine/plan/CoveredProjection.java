@@ -3,49 +3,70 @@ package io.tapdb.engine.plan;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.KeyReader;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexField;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Builds the documents that a query needs from index keys alone, without reading the records.
  *
- * <p>This requires that the index has every field that is needed, that it is not multikey, and that
- * it covers the whole filter. A key does not distinguish a missing field from null, and cannot
- * restore some rare values; for those the document is read after all.
+ * <p>This requires that the index has the value of every field that is needed or tested, and no
+ * array in any of them. A key does not distinguish a missing field from null, and cannot restore
+ * some rare values; for those the document is read after all.
  */
 public final class CoveredProjection implements PlanNode {
-  private final IndexScan scan;
+  private final PlanNode input;
+  private final IndexEntry index;
+  private final Filter filter;
   private final Dependencies needed;
 
-  private CoveredProjection(IndexScan scan, Dependencies needed) {
-    this.scan = scan;
+  /** The numbers of the needed fields of the index. */
+  private final List<Integer> used;
+
+  private CoveredProjection(
+      PlanNode input, IndexEntry index, Filter filter, Dependencies needed, List<Integer> used) {
+    this.input = input;
+    this.index = index;
+    this.filter = filter;
     this.needed = needed;
+    this.used = used;
   }
 
   /**
    * The step that covers the query, or null if it cannot be covered.
    *
-   * @param left the condition that remains to be tested on documents, or null
+   * @param keys returns keys of the index
+   * @param left the condition that remains to be tested, or null
    */
-  public static CoveredProjection over(IndexScan scan, Filter left, Dependencies needed) {
-    IndexEntry index = scan.index();
-    if (left != null || needed.isWhole() || needed.paths().isEmpty() || index.isMultikey()) {
+  public static CoveredProjection over(
+      PlanNode keys, IndexEntry index, Filter left, Dependencies needed) {
+    if (needed.isWhole()) {
       return null;
     }
-    for (String path : needed.paths()) {
-      boolean indexed =
-          index.fields().stream()
-              .anyMatch(f -> f.path().size() == 1 && f.path().text().equals(path));
-      if (!indexed) {
-        return null;
+    Dependencies all = left == null ? new Dependencies() : Filters.dependencies(left);
+    all.addAll(needed);
+    List<Integer> used = new ArrayList<>();
+    Set<String> missing = new HashSet<>(all.paths());
+    for (int i = 0; i < index.fields().size(); i++) {
+      IndexField field = index.fields().get(i);
+      if (field.form() == IndexField.Form.VALUE
+          && !index.isMultikey(i)
+          && missing.remove(field.path().text())) {
+        used.add(i);
       }
     }
-    return new CoveredProjection(scan, needed);
+    return used.isEmpty() || !missing.isEmpty()
+        ? null
+        : new CoveredProjection(keys, index, left, needed, used);
   }
 
   @Override
@@ -58,26 +79,28 @@ public final class CoveredProjection implements PlanNode {
     into.open("transformBy");
     needed.paths().forEach(path -> into.put(path, 1));
     into.close();
+    if (filter != null) {
+      into.put("filter", Filters.describe(filter));
+    }
   }
 
   @Override
   public List<PlanNode> inputs() {
-    return List.of(scan);
+    return List.of(input);
   }
 
   @Override
   public Stage open(Reader reader) {
-    return new Stage(this, List.of(scan.open(reader))) {
+    return new Stage(this, List.of(input.open(reader))) {
       @Override
       protected boolean advance(Row row) {
         while (input().next(row)) {
-          // the index may have become multikey since planning
-          row.document = reader.isMultikey(scan.index()) ? null : fromKey(row);
+          row.document = reader.hasNewArrays(index) ? null : fromKey(row);
           if (row.document == null) {
             stats.docsExamined++;
             row.document = reader.document(row.recordId);
           }
-          if (row.document != null) {
+          if (row.document != null && (filter == null || filter.matches(row.document))) {
             return true;
           }
         }
@@ -91,17 +114,39 @@ public final class CoveredProjection implements PlanNode {
     if (!KeyReader.canRestore(row.types)) {
       return null;
     }
-    KeyReader values = new KeyReader(row.key, row.types);
-    DocWriter document = new DocWriter(64);
-    for (IndexField field : scan.index().fields()) {
-      Value value = values.next(field.descending());
-      if (value.isNullish()) {
+    KeyReader reader = new KeyReader(row.key, row.types);
+    Value[] values = new Value[used.getLast() + 1];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = reader.next(index.fields().get(i).descending());
+    }
+    for (int field : used) {
+      if (values[field].isNullish()) {
         return null;
       }
-      if (needed.paths().contains(field.path().text())) {
-        document.put(field.path().text(), value);
+    }
+    DocWriter document = new DocWriter(64);
+    write(used, 0, values, document);
+    return document.build();
+  }
+
+  /** Writes fields whose paths agree in the parts before that depth. */
+  private void write(List<Integer> fields, int depth, Value[] values, DocWriter into) {
+    for (int field : fields) {
+      String name = path(field).part(depth);
+      if (depth == path(field).size() - 1) {
+        into.put(name, values[field]);
+        continue;
+      }
+      List<Integer> inside =
+          fields.stream().filter(other -> path(other).part(depth).equals(name)).toList();
+      if (inside.getFirst() == field) {
+        write(inside, depth + 1, values, into.open(name));
+        into.close();
       }
     }
-    return document.build();
+  }
+
+  private FieldPath path(int field) {
+    return index.fields().get(field).path();
   }
 }

@@ -22,6 +22,11 @@ public final class Fetch implements PlanNode {
     this.filter = filter;
   }
 
+  /** The rows before their documents are read, if no condition is tested here; otherwise this. */
+  public PlanNode withoutNeedless() {
+    return filter == null ? input : this;
+  }
+
   @Override
   public String stage() {
     return "FETCH";

@@ -80,7 +80,7 @@ public final class IndexBounds {
       if (!value.next() || !value.nameIs(field.path().text())) {
         throw ofOtherIndex();
       }
-      bound.add(value.value(), field.descending());
+      bound.add(index.collation().comparable(value.value()), field.descending());
     }
     if (value.next()) {
       throw ofOtherIndex();
@@ -104,7 +104,7 @@ public final class IndexBounds {
       if (combinations > MAX_RANGES && i > 0) {
         return i;
       }
-      if (!intervals.list().stream().allMatch(Interval::isPoint)) {
+      if (!intervals.arePoints()) {
         return i + 1;
       }
     }
@@ -113,10 +113,7 @@ public final class IndexBounds {
 
   private void extend(byte[] prefix, int field) {
     if (field == bounded) {
-      ranges.add(
-          new KeyRange(
-              new KeyWriter().raw(prefix).before().toByteArray(),
-              new KeyWriter().raw(prefix).after().toByteArray()));
+      ranges.add(startingWith(prefix));
       return;
     }
     boolean descending = index.fields().get(field).descending();
@@ -129,6 +126,13 @@ public final class IndexBounds {
         ranges.add(range(prefix, interval, descending));
       }
     }
+  }
+
+  /** All keys whose first values have that encoding. */
+  static KeyRange startingWith(byte[] prefix) {
+    return new KeyRange(
+        new KeyWriter().raw(prefix).before().toByteArray(),
+        new KeyWriter().raw(prefix).after().toByteArray());
   }
 
   private static KeyRange range(byte[] prefix, Interval interval, boolean descending) {

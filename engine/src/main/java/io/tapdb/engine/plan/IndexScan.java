@@ -4,7 +4,6 @@ package io.tapdb.engine.plan;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.KeyReader;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.store.EntryCursor;
@@ -18,11 +17,39 @@ public final class IndexScan implements PlanNode {
   private final IndexEntry index;
   private final IndexBounds bounds;
   private final boolean backward;
+  private final String stage;
+  private final Distinct distinct;
+
+  /**
+   * Asks for only the first key with each value of the leading fields.
+   *
+   * @param fields the number of those fields
+   * @param skipsNull false if all keys with null in the last of them are wanted, since they do not
+   *     tell null from a missing field
+   */
+  public record Distinct(int fields, boolean skipsNull) {}
 
   public IndexScan(IndexEntry index, IndexBounds bounds, boolean backward) {
+    this(index, bounds, backward, "IXSCAN", null);
+  }
+
+  private IndexScan(
+      IndexEntry index, IndexBounds bounds, boolean backward, String stage, Distinct distinct) {
     this.index = index;
     this.bounds = bounds;
     this.backward = backward;
+    this.stage = stage;
+    this.distinct = distinct;
+  }
+
+  /** The same scan, shown as one whose keys are only counted. */
+  public IndexScan counted() {
+    return new IndexScan(index, bounds, backward, "COUNT_SCAN", null);
+  }
+
+  /** The scan that jumps from each value to the next. */
+  public IndexScan distinct(Distinct wanted) {
+    return new IndexScan(index, bounds, backward, "DISTINCT_SCAN", wanted);
   }
 
   @Override
@@ -32,58 +59,34 @@ public final class IndexScan implements PlanNode {
 
   @Override
   public String stage() {
-    return "IXSCAN";
+    return stage;
   }
 
   @Override
   public void describe(DocWriter into) {
-    into.put("keyPattern", index.keyPattern())
-        .put("indexName", index.name())
-        .put("isMultiKey", index.isMultikey())
-        .open("multiKeyPaths");
-    for (int i = 0; i < index.fields().size(); i++) {
-      into.openArray(index.fields().get(i).path().text());
-      if (index.isMultikey(i)) {
-        into.add(index.fields().get(i).path().text());
-      }
-      into.close();
-    }
-    into.close()
-        .put("isUnique", index.unique())
-        .put("isSparse", index.sparse())
-        .put("isPartial", false)
-        .put("indexVersion", 2)
-        .put("direction", backward ? "backward" : "forward")
-        .open("indexBounds");
-    if (bounds.given() != null) {
-      into.copyAll(bounds.given()).close();
-      return;
-    }
-    for (int i = 0; i < index.fields().size(); i++) {
-      into.openArray(index.fields().get(i).path().text());
-      describe(bounds.fields().get(i), index.fields().get(i).descending() != backward, into);
-      into.close();
-    }
-    into.close();
-  }
-
-  private static void describe(Intervals intervals, boolean descending, DocWriter into) {
-    List<Interval> list = intervals == null ? List.of(Interval.ALL) : intervals.list();
-    for (Interval each : descending ? list.reversed() : list) {
-      into.add(
-          descending
-              ? (each.highInclusive() ? "[" : "(")
-                  + each.high()
-                  + ", "
-                  + each.low()
-                  + (each.lowInclusive() ? "]" : ")")
-              : each.toString());
-    }
+    IndexText.describe(index, bounds, backward, into);
   }
 
   @Override
   public String summary() {
-    return "IXSCAN " + index.keyPattern();
+    return stage + " " + IndexText.keyPattern(index);
+  }
+
+  /** The start that a key shares with those to skip after it; null if there are none. */
+  private byte[] skippedAfter(byte[] key, byte[] types) {
+    KeyReader values = new KeyReader(key, types);
+    int start = 0;
+    int end = 0;
+    for (int i = 0; i < distinct.fields(); i++) {
+      start = end;
+      end = values.skip(index.fields().get(i).descending());
+    }
+    boolean descending = index.fields().get(distinct.fields() - 1).descending();
+    // null and undefined take one byte
+    boolean nullish =
+        end - start == 1
+            && new KeyReader(new byte[] {key[start]}, new byte[0]).next(descending).isNullish();
+    return nullish && !distinct.skipsNull() ? null : Arrays.copyOf(key, end);
   }
 
   @Override
@@ -126,6 +129,7 @@ public final class IndexScan implements PlanNode {
     private int number;
     private int range;
     private byte[] last;
+    private KeyRange skipped;
 
     Scan(IndexScan node, Reader reader) {
       super(node, List.of());
@@ -153,7 +157,11 @@ public final class IndexScan implements PlanNode {
         }
         last = cursor.key();
         stats.keysExamined++;
-        if (take(row)) {
+        if (skipped != null && skipped.contains(last)) {
+          // the step to the next key was tried first, since a seek costs far more
+          last = node.backward ? skipped.low() : skipped.high();
+          closeCursor();
+        } else if (take(row)) {
           return true;
         }
       }
@@ -169,6 +177,11 @@ public final class IndexScan implements PlanNode {
             node.backward
                 ? new KeyRange(left.low(), last)
                 : new KeyRange(Arrays.copyOf(last, last.length + 1), left.high());
+      }
+      if (last != null && left.isEmpty()) {
+        last = null;
+        range++;
+        return open();
       }
       stats.seeks++;
       number = reader.number();
@@ -198,6 +211,10 @@ public final class IndexScan implements PlanNode {
       if (seen != null && !seen.add(row.recordId)) {
         stats.duplicatesDropped++;
         return false;
+      }
+      if (node.distinct != null) {
+        byte[] start = node.skippedAfter(row.key, row.types);
+        skipped = start == null ? null : IndexBounds.startingWith(start);
       }
       return true;
     }

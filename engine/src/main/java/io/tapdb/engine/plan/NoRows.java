@@ -4,12 +4,12 @@ package io.tapdb.engine.plan;
 import io.tapdb.document.bson.DocWriter;
 import java.util.List;
 
-/** Returns no rows: the plan for a collection that does not exist. */
-public final class NoRows implements PlanNode {
-  @Override
-  public String stage() {
-    return "EOF";
-  }
+/**
+ * Returns no rows: the plan for a query that needs to read nothing.
+ *
+ * @param stage says why
+ */
+public record NoRows(String stage) implements PlanNode {
 
   @Override
   public void describe(DocWriter into) {}

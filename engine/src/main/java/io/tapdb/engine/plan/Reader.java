@@ -30,7 +30,9 @@ public class Reader implements AutoCloseable {
   private ReadView moment;
   private CollectionEntry present;
   private int number;
-  private int rows;
+  private long rows;
+  private long alarmAt;
+  private Runnable alarm;
 
   /**
    * Reads a collection.
@@ -46,6 +48,37 @@ public class Reader implements AutoCloseable {
     this.collection = collection;
     this.present = collection;
     this.pinned = pinned;
+  }
+
+  /** A reader of one snapshot that does not close it, since it belongs to the caller. */
+  public static Reader borrowed(ReadView moment, CollectionEntry collection) {
+    return new Reader(null, moment, collection, true) {
+      @Override
+      public void close() {}
+    };
+  }
+
+  /** Another reader of the current snapshot, to be used only until this one reads on. */
+  public Reader lend() {
+    number();
+    Reader other = borrowed(moment, collection);
+    other.present = present;
+    other.operation = operation;
+    return other;
+  }
+
+  /**
+   * Calls back once, from within the stage that examines the row after so many more. The callback
+   * may throw to end the plan.
+   */
+  public void after(long moreRows, Runnable callback) {
+    alarmAt = rows + moreRows + 1;
+    alarm = callback;
+  }
+
+  /** The number of keys, or documents of a collection scan, that have been examined. */
+  public long examined() {
+    return rows;
   }
 
   /** Sets the operation for which the next rows are read. */
@@ -77,7 +110,10 @@ public class Reader implements AutoCloseable {
 
   /** Must be called for each row that is examined. */
   public void tick() {
-    if (++rows % CHECK_EVERY == 0) {
+    if (++rows == alarmAt) {
+      alarm.run();
+    }
+    if (rows % CHECK_EVERY == 0) {
       operation.checkForInterrupt();
       if (!pinned && moment != null && moment.snapshot().isOutdated()) {
         detach();
@@ -132,16 +168,22 @@ public class Reader implements AutoCloseable {
 
   /** Whether a document in the current snapshot may have several keys in the index. */
   public boolean isMultikey(IndexEntry index) {
+    return index.isMultikey() || hasNewArrays(index);
+  }
+
+  /** Whether more paths of the index have become multikey since planning. */
+  boolean hasNewArrays(IndexEntry index) {
     number();
-    if (index.isMultikey() || present == collection) {
-      return index.isMultikey();
-    }
-    for (IndexEntry each : present.indexes()) {
+    return present != collection && multikey(present, index) != multikey(collection, index);
+  }
+
+  private static long multikey(CollectionEntry in, IndexEntry index) {
+    for (IndexEntry each : in.indexes()) {
       if (each.table() == index.table()) {
-        return each.isMultikey();
+        return each.multikey();
       }
     }
-    return false;
+    return 0;
   }
 
   /** An index dropped since planning would look empty, not missing. */

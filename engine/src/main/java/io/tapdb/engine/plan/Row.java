@@ -23,4 +23,12 @@ public final class Row {
 
   /** The types needed to decode the key's values. */
   public byte[] types;
+
+  void copy(Row other) {
+    recordId = other.recordId;
+    document = other.document;
+    index = other.index;
+    key = other.key;
+    types = other.types;
+  }
 }

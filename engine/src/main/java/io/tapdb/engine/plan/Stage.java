@@ -2,6 +2,7 @@
 package io.tapdb.engine.plan;
 
 import io.tapdb.document.bson.DocWriter;
+import java.time.InstantSource;
 import java.util.List;
 
 /**
@@ -12,6 +13,7 @@ public abstract class Stage implements AutoCloseable {
   private final PlanNode node;
   private final List<Stage> inputs;
   protected final StageStats stats = new StageStats();
+  private InstantSource clock;
 
   public Stage(PlanNode node, List<Stage> inputs) {
     this.node = node;
@@ -21,13 +23,34 @@ public abstract class Stage implements AutoCloseable {
   /** Fills the row with the next result; false at the end. */
   public final boolean next(Row row) {
     stats.works++;
-    boolean found = advance(row);
+    boolean found = clock == null ? advance(row) : timed(row);
     if (found) {
       stats.advanced++;
     } else {
       stats.atEnd = true;
     }
     return found;
+  }
+
+  private boolean timed(Row row) {
+    long start = clock.millis();
+    boolean found = advance(row);
+    stats.millis += clock.millis() - start;
+    return found;
+  }
+
+  /** Makes this stage and those below it measure their time, for {@code explain}. */
+  public final void measure(InstantSource by) {
+    clock = by;
+    inputs.forEach(input -> input.measure(by));
+  }
+
+  /** The number of rows that a step has returned so far; 0 if it is not part of this one. */
+  public final long returnedBy(PlanNode step) {
+    if (step == node) {
+      return stats.advanced;
+    }
+    return inputs.stream().mapToLong(input -> input.returnedBy(step)).sum();
   }
 
   protected abstract boolean advance(Row row);

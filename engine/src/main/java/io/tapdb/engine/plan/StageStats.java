@@ -12,15 +12,17 @@ public final class StageStats {
   public long seeks;
   public long duplicatesDropped;
   public boolean atEnd;
+  long millis;
 
   public void write(DocWriter into, String stage) {
     into.putCount("nReturned", advanced)
+        .putCount("executionTimeMillisEstimate", millis)
         .putCount("works", works)
         .putCount("advanced", advanced)
         .putCount("needTime", Math.max(0, works - advanced - (atEnd ? 1 : 0)))
         .put("isEOF", atEnd ? 1 : 0);
     switch (stage) {
-      case "IXSCAN" ->
+      case "IXSCAN", "DISTINCT_SCAN" ->
           into.putCount("keysExamined", keysExamined)
               .putCount("seeks", seeks)
               .putCount("dupsDropped", duplicatesDropped);
@@ -28,7 +30,7 @@ public final class StageStats {
       case "FETCH", "COLLSCAN" -> into.putCount("docsExamined", docsExamined);
       case "IDHACK" ->
           into.putCount("keysExamined", keysExamined).putCount("docsExamined", docsExamined);
-      case "OR" -> into.putCount("dupsDropped", duplicatesDropped);
+      case "OR", "SORT_MERGE" -> into.putCount("dupsDropped", duplicatesDropped);
       default -> {}
     }
   }

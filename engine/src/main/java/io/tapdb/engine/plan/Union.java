@@ -3,6 +3,7 @@ package io.tapdb.engine.plan;
 
 import io.tapdb.document.bson.DocWriter;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Returns the rows of several steps one after another, each document once: for {@code $or}. */
 public final class Union implements PlanNode {
@@ -54,10 +55,11 @@ public final class Union implements PlanNode {
 
   @Override
   public String summary() {
-    StringBuilder all = new StringBuilder();
-    for (PlanNode input : inputs) {
-      all.append(all.isEmpty() ? "" : ", ").append(input.summary());
-    }
-    return all.toString();
+    return summaryOf(inputs);
+  }
+
+  /** The different summaries of several steps. */
+  static String summaryOf(List<PlanNode> steps) {
+    return steps.stream().map(PlanNode::summary).distinct().collect(Collectors.joining(", "));
   }
 }

@@ -1,75 +1,82 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.FieldPath;
-import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Filter;
-import io.tapdb.document.filter.Intervals;
-import io.tapdb.document.filter.PathFilter;
+import io.tapdb.document.filter.Filters;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.index.HashedKind;
 import io.tapdb.engine.index.IndexField;
+import io.tapdb.engine.index.IndexKind;
+import io.tapdb.engine.index.OrdinaryKind;
+import io.tapdb.engine.index.WildcardKeys;
 import io.tapdb.engine.plan.IndexBounds;
+import io.tapdb.engine.request.KeyRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * What one index can do for one query: which of its keys must be read, which conditions that
  * covers, and whether it provides the sort order.
- *
- * <p>In an array, different elements may meet different conditions, but each element has its own
- * key. So only one condition bounds a multikey field, and only the first multikey field is bounded.
  */
 final class IndexChoice {
+  private final String name;
   private final IndexEntry index;
+  private final FieldBounds fields;
   private final IndexBounds bounds;
-  private final List<Filter> settled = new ArrayList<>();
 
-  IndexChoice(IndexEntry index, Predicates predicates) {
-    this.index = index;
-    List<Intervals> fields = new ArrayList<>();
-    boolean arrayBounded = false;
-    for (int i = 0; i < index.fields().size(); i++) {
-      FieldPath path = index.fields().get(i).path();
-      List<Predicates.Predicate> on = predicates.on(path);
-      if (on.isEmpty() || (index.isMultikey(i) && arrayBounded)) {
-        fields.add(null);
-      } else if (index.isMultikey(i)) {
-        fields.add(tightest(on));
-        arrayBounded = true;
-      } else {
-        fields.add(intersection(on));
-      }
-    }
-    this.bounds = new IndexBounds(index, fields);
+  /**
+   * Creates a choice.
+   *
+   * @param name tells it from the other choices for the query
+   */
+  IndexChoice(String name, IndexEntry index, FieldBounds fields) {
+    this(name, index, fields, new IndexBounds(index, fields.intervals()));
   }
 
-  /** The part of an index between given keys; all conditions remain to be tested. */
-  IndexChoice(IndexEntry index, IndexBounds bounds) {
+  private IndexChoice(String name, IndexEntry index, FieldBounds fields, IndexBounds bounds) {
+    this.name = name;
     this.index = index;
+    this.fields = fields;
     this.bounds = bounds;
   }
 
-  private Intervals intersection(List<Predicates.Predicate> predicates) {
-    Intervals all = null;
-    for (Predicates.Predicate predicate : predicates) {
-      all = all == null ? predicate.intervals() : all.intersect(predicate.intervals());
-      if (predicate.leaf() != null) {
-        settled.add(predicate.leaf());
-      }
+  /** The ways to use an index, bounded or not; none for the kinds that have their own planners. */
+  static List<IndexChoice> of(IndexEntry index, PlanningScope scope) {
+    if (index.definition().keys() instanceof WildcardKeys keys) {
+      return new WildcardChoices(index, keys, scope.predicates(), scope.spec().collation()).all();
     }
-    return all;
+    if (!hasOneKeyPerValue(index)) {
+      return List.of();
+    }
+    FieldBounds fields = new FieldBounds(index, scope.spec().collation());
+    index.fields().forEach(field -> fields.add(scope.predicates().on(field.path())));
+    return List.of(new IndexChoice(index.name(), index, fields));
   }
 
-  private static Intervals tightest(List<Predicates.Predicate> predicates) {
-    Intervals best = null;
-    for (Predicates.Predicate predicate : predicates) {
-      boolean points = predicate.intervals().list().stream().allMatch(i -> i.isPoint());
-      if (best == null || points) {
-        best = predicate.intervals();
-      }
+  private static boolean hasOneKeyPerValue(IndexEntry index) {
+    IndexKind kind = index.definition().kind();
+    return kind instanceof OrdinaryKind || kind instanceof HashedKind;
+  }
+
+  /** The part of an index between given keys; all conditions remain to be tested. */
+  static IndexChoice between(IndexEntry index, KeyRequest keys, Collation collation) {
+    if (!hasOneKeyPerValue(index)) {
+      throw new TapdbException(
+          ErrorCode.KEY_BOUNDS_OF_OTHER_INDEX, "min and max need an ordinary or a hashed index");
     }
-    return best;
+    FieldBounds open = new FieldBounds(index, collation);
+    index.fields().forEach(field -> open.addGiven(null));
+    return new IndexChoice(index.name(), index, open, new IndexBounds(index, keys));
+  }
+
+  String name() {
+    return name;
   }
 
   IndexEntry index() {
@@ -80,9 +87,15 @@ final class IndexChoice {
     return bounds;
   }
 
-  /** Whether the query reads less than the whole index. */
+  /** Whether the query reads less than the whole index, or than the whole collection. */
   boolean isBounded() {
     return bounds.fields().getFirst() != null;
+  }
+
+  /** Whether one of these conjuncts narrows down the keys that are read. */
+  boolean isBoundedBy(List<Filter> conditions) {
+    return IntStream.range(0, bounds.bounded())
+        .anyMatch(i -> fields.of(i).stream().anyMatch(each -> conditions.contains(each.source())));
   }
 
   /** The number of leading fields with a single value. */
@@ -94,71 +107,93 @@ final class IndexChoice {
     return count;
   }
 
+  /** The number of leading fields that are bounded by lists of values. */
+  int listed() {
+    int count = 0;
+    while (count < bounds.bounded() && bounds.fields().get(count).arePoints()) {
+      count++;
+    }
+    return count;
+  }
+
+  /** A guess at how little is read: the lower, the better. */
+  int rank() {
+    boolean wholeKey = index.unique() && constants() == index.fields().size();
+    int rank = wholeKey ? -1000 : 0;
+    for (int i = 0; i < bounds.bounded(); i++) {
+      rank -= fields.of(i).isEmpty() ? 0 : i < constants() ? 15 : 10;
+    }
+    return rank;
+  }
+
   /** Whether the index has a key for every matching document, which a sparse one may not have. */
   boolean hasAllMatches() {
-    if (!index.sparse()) {
-      return true;
-    }
-    for (Intervals intervals : bounds.fields()) {
-      if (intervals != null
-          && !intervals.contains(Value.NULL)
-          && !intervals.contains(Value.UNDEFINED)) {
-        return true;
-      }
-    }
-    return false;
+    return !index.sparse() || !fields.admitMissing();
   }
 
-  /** The conditions that remain to be tested on documents. */
-  List<Filter> residualFilters(List<Filter> conditions) {
-    List<Filter> left = new ArrayList<>();
-    for (Filter condition : conditions) {
-      boolean done = false;
-      for (Filter leaf : settled) {
-        done |= leaf == condition && isCoveredByRanges((PathFilter) leaf);
-      }
-      if (!done) {
-        left.add(condition);
-      }
-    }
-    return left;
-  }
-
-  /** Whether the ranges alone ensure that the condition is met. */
-  private boolean isCoveredByRanges(PathFilter leaf) {
+  /**
+   * The conjunction of the conditions that neither the ranges nor the index prove; null if none.
+   */
+  Filter residual(List<Filter> conditions) {
+    List<Filter> left = new ArrayList<>(conditions);
     for (int i = 0; i < bounds.bounded(); i++) {
-      if (index.fields().get(i).path().text().equals(leaf.path().text())) {
-        return !index.isMultikey(i);
+      for (Predicates.Predicate predicate : fields.of(i)) {
+        if (fields.prove(predicate, i)) {
+          left.remove(predicate.leaf());
+        }
       }
     }
-    return false;
+    left.removeIf(fields::isImplied);
+    return left.isEmpty() ? null : Filters.and(left);
   }
 
   /**
    * Whether the index provides the sort order.
    *
+   * @param sort null for any order
+   * @param split the number of leading fields for each of whose values there is a separate scan
    * @return 1 forward, -1 backward, 0 not at all
    */
-  int orderFor(SortPattern sort) {
-    List<SortPattern.Part> parts = sort.parts();
+  int orderFor(SortPattern sort, int split) {
+    if (sort == null) {
+      return 1;
+    }
     int direction = 0;
-    int at = 0;
-    for (int i = 0; i < index.fields().size() && at < parts.size(); i++) {
-      IndexField field = index.fields().get(i);
-      boolean same = field.path().text().equals(parts.get(at).path().text());
-      if (same && !index.isMultikey(i)) {
-        int here = field.descending() == parts.get(at).descending() ? 1 : -1;
-        if (!bounds.isConstant(i)) {
-          if (direction != 0 && direction != here) {
-            return 0;
-          }
-          direction = here;
-        }
+    int at = split;
+    for (SortPattern.Part part : sort.parts()) {
+      int field = sortable(part.path());
+      if (field >= 0 && bounds.isConstant(field)) {
+        continue;
+      }
+      while (at < field && bounds.isConstant(at)) {
         at++;
-      } else if (!bounds.isConstant(i) || index.isMultikey(i)) {
+      }
+      if (field != at++) {
         return 0;
       }
+      int here = index.fields().get(field).descending() == part.descending() ? 1 : -1;
+      if (direction == -here) {
+        return 0;
+      }
+      direction = here;
     }
-    return at < parts.size() ? 0 : direction == 0 ? 1 : direction;
+    return direction == 0 ? 1 : direction;
+  }
+
+  /** The field whose keys are the sort keys of that path, or -1. */
+  int sortable(FieldPath path) {
+    int field = fieldOf(path);
+    return field >= 0 && index.isMultikey(field) ? -1 : field;
+  }
+
+  /** The field that holds the values at that path, and compares them as the query does; or -1. */
+  int fieldOf(FieldPath path) {
+    for (int i = 0; i < index.fields().size(); i++) {
+      IndexField field = index.fields().get(i);
+      if (field.form() == IndexField.Form.VALUE && field.path().text().equals(path.text())) {
+        return fields.compareAlike(i) ? i : -1;
+      }
+    }
+    return -1;
   }
 }

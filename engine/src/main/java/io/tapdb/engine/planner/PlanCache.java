@@ -3,13 +3,15 @@ package io.tapdb.engine.planner;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Which index won the trial for each query shape, so that the next query of that shape needs no
+ * Which plan won the trial for each query shape, so that the next query of that shape needs no
  * trial. An entry is valid until the definition of the collection changes or the plan performs
  * badly. Thread-safe.
  */
@@ -22,30 +24,42 @@ public final class PlanCache {
 
   private record Key(UUID collection, long version, String shape) {}
 
-  private final Cache<Key, String> choices =
+  /**
+   * The result of a trial.
+   *
+   * @param name of the winner
+   * @param rivals the names of all candidates
+   * @param works the keys that the winner examined for its first results
+   * @param outline the winner as shown by {@code $planCacheStats}
+   */
+  public record Entry(String name, List<String> rivals, long works, Doc outline) {
+    private int bytes() {
+      return outline.length() + rivals.stream().mapToInt(each -> 48 + each.length()).sum();
+    }
+  }
+
+  private final Cache<Key, Entry> choices =
       Caffeine.newBuilder()
           .maximumWeight(MAX_BYTES)
-          .weigher((Key key, String name) -> ENTRY_BYTES + 2 * key.shape().length())
+          .weigher((Key key, Entry entry) -> ENTRY_BYTES + entry.bytes() + 2 * key.shape().length())
           .executor(Runnable::run)
           .build();
 
-  /** The name of the winning candidate, or null. */
-  public String get(CollectionEntry collection, String shape) {
+  /** The entry for a shape, or null. */
+  public Entry get(CollectionEntry collection, String shape) {
     return choices.getIfPresent(new Key(collection.uuid(), collection.version(), shape));
   }
 
-  /**
-   * The entries for the current definition of a collection: shapes with the names of the winners.
-   */
-  public Map<String, String> all(CollectionEntry collection) {
-    Map<String, String> all = new TreeMap<>();
+  /** The entries for the current definition of a collection: by their shapes. */
+  public Map<String, Entry> all(CollectionEntry collection) {
+    Map<String, Entry> all = new TreeMap<>();
     choices
         .asMap()
         .forEach(
-            (key, name) -> {
+            (key, entry) -> {
               if (key.collection().equals(collection.uuid())
                   && key.version() == collection.version()) {
-                all.put(key.shape(), name);
+                all.put(key.shape(), entry);
               }
             });
     return all;
@@ -53,16 +67,14 @@ public final class PlanCache {
 
   /** Removes the entry for a shape, or all of the collection if it is null. */
   public void forget(CollectionEntry collection, String shape) {
-    choices
-        .asMap()
-        .keySet()
-        .removeIf(
-            key ->
-                key.collection().equals(collection.uuid())
-                    && (shape == null || key.shape().equals(shape)));
+    if (shape == null) {
+      choices.asMap().keySet().removeIf(key -> key.collection().equals(collection.uuid()));
+    } else {
+      choices.invalidate(new Key(collection.uuid(), collection.version(), shape));
+    }
   }
 
-  public void put(CollectionEntry collection, String shape, String name) {
-    choices.put(new Key(collection.uuid(), collection.version(), shape), name);
+  public void put(CollectionEntry collection, String shape, Entry entry) {
+    choices.put(new Key(collection.uuid(), collection.version(), shape), entry);
   }
 }

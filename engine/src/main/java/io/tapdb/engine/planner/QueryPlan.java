@@ -3,18 +3,27 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.engine.plan.NoRows;
 import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Stage;
 import java.util.List;
 
 /**
- * The winning plan of a query, and the rejected ones.
+ * The winning plan of a query, and what {@code explain} shows of the others.
  *
  * @param root the steps
  * @param rejected the roots of other plans
- * @param cached whether the choice came from the plan cache
+ * @param trials all plans as their trial left them; empty if there was none
+ * @param cached whether the plan cache has this choice
  */
-public record QueryPlan(PlanNode root, List<PlanNode> rejected, boolean cached) {
+public record QueryPlan(
+    PlanNode root, List<PlanNode> rejected, List<Stage> trials, boolean cached) {
   /** The plan for a query on a collection that does not exist. */
-  public static final QueryPlan NOTHING = new QueryPlan(new NoRows(), List.of(), false);
+  public static final QueryPlan NOTHING =
+      new QueryPlan(new NoRows("EOF"), List.of(), List.of(), false);
+
+  /** A plan without rivals. */
+  public static QueryPlan of(Candidate only) {
+    return new QueryPlan(only.root(), List.of(), List.of(), false);
+  }
 
   /** The plan summary. */
   @Override

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.sort.SortPattern;
@@ -15,9 +17,31 @@ import io.tapdb.document.sort.SortPattern;
  * @param limit maximum number of documents, 0 for all
  * @param hint the index to use, {@code {$natural: …}}, or a missing value
  * @param needed the fields of a document that are used afterwards
+ * @param collation by which the filter and the sort compare strings
+ * @param onePerValue which documents may be left out, or null if all are needed
  */
 public record QuerySpec(
-    Filter filter, SortPattern sort, long skip, long limit, Value hint, Dependencies needed) {
+    Filter filter,
+    SortPattern sort,
+    long skip,
+    long limit,
+    Value hint,
+    Dependencies needed,
+    Collation collation,
+    OnePerValue onePerValue) {
+
+  /** The query for one branch of the filter, which returns whole documents. */
+  QuerySpec branch(Filter part, SortPattern order) {
+    Dependencies whole = new Dependencies();
+    whole.addAll(needed);
+    whole.addWhole();
+    return new QuerySpec(part, order, 0, 0, hint, whole, collation, null);
+  }
+
+  /** Whether the documents are only counted. */
+  boolean needsNoFields() {
+    return !needed.isWhole() && needed.paths().isEmpty();
+  }
 
   /** The number of rows to find, including skipped ones, 0 for all. */
   public long wanted() {

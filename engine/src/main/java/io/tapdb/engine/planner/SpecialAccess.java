@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.document.filter.Filter;
 import java.util.List;
 
 /**
@@ -16,6 +17,11 @@ public interface SpecialAccess {
    */
   default List<Access> required(PlanningScope scope) {
     return List.of();
+  }
+
+  /** Whether a filter has such an operator at any depth. */
+  default boolean isRequiredBy(Filter filter) {
+    return false;
   }
 
   /** Ways that compete with those through ordinary indexes. */

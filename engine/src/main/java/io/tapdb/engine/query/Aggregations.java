@@ -185,12 +185,12 @@ public final class Aggregations {
     Pipeline pipeline = parse(request, passed);
     try (PipelineSources sources = sources(request, new BatchViews(moments), passed)) {
       PipelineExplanation explanation = new PipelineExplanation(queries, sources.context(), clock);
-      boolean run = verbosity == Verbosity.EXECUTION_STATS;
+
       if (pipeline.hasSource()) {
-        return explanation.ofSource(pipeline, run);
+        return explanation.ofSource(pipeline, verbosity.runs());
       }
       try (ReadView moment = moments.get()) {
-        return explanation.ofCollection(find(request), pipeline.findPart(), moment, run);
+        return explanation.ofCollection(find(request), pipeline.findPart(), moment, verbosity);
       }
     }
   }

@@ -3,12 +3,16 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
 import io.tapdb.engine.planner.QueryPlan;
+import io.tapdb.engine.request.Verbosity;
 import java.time.InstantSource;
 
 /** Explains a plan and, if it was executed, its statistics: the sections of {@code explain}. */
@@ -16,6 +20,7 @@ final class Explanation {
   private final ParsedQuery query;
   private final QueryPlan plan;
   private final PlanNode shown;
+  private final Verbosity verbosity;
   private Doc execution;
 
   /**
@@ -23,55 +28,88 @@ final class Explanation {
    *
    * @param shown the plan including the steps applied to its rows afterwards
    */
-  Explanation(ParsedQuery query, QueryPlan plan, PlanNode shown) {
+  Explanation(ParsedQuery query, QueryPlan plan, PlanNode shown, Verbosity verbosity) {
     this.query = query;
     this.plan = plan;
     this.shown = shown;
+    this.verbosity = verbosity;
   }
 
-  /** Executes the plan to the end and keeps the statistics. */
-  void run(Reader reader, InstantSource clock) {
-    long start = clock.millis();
-    try (Stage stage = shown.open(reader)) {
-      Row row = new Row();
-      long rows = 0;
-      while (stage.next(row)) {
-        rows++;
+  /** The fields that identify a query shape, and its entry in the plan cache of a collection. */
+  static Doc hashes(String shape, CollectionEntry collection) {
+    return new DocWriter(128)
+        .put("queryHash", ParsedQuery.hash(shape))
+        .put("planCacheShapeHash", ParsedQuery.hash(shape))
+        .put(
+            "planCacheKey",
+            ParsedQuery.hash((collection == null ? 0 : collection.version()) + shape))
+        .build();
+  }
+
+  /** The sections, after executing the plan to the end if the verbosity asks for that. */
+  Doc of(Reader reader, InstantSource clock) {
+    if (verbosity.runs()) {
+      long start = clock.millis();
+      try (Stage stage = shown.open(reader)) {
+        stage.measure(clock);
+        Row row = new Row();
+        while (stage.next(row)) {
+          // counted by the stage
+        }
+        ran(stage, clock.millis() - start);
       }
-      ran(stage, rows, clock.millis() - start);
     }
+    return toDoc(reader.collection(), false);
   }
 
   /** Keeps the statistics of an executed plan. */
-  void ran(Stage stage, long rows, long millis) {
-    DocWriter writer =
-        new DocWriter()
-            .put("executionSuccess", true)
-            .putCount("nReturned", rows)
-            .putCount("executionTimeMillis", millis)
-            .putCount("totalKeysExamined", stage.keysExamined())
-            .putCount("totalDocsExamined", stage.docsExamined())
-            .open("executionStages");
-    stage.describe(writer);
-    execution = writer.close().build();
+  void ran(Stage stage, long millis) {
+    DocWriter writer = new DocWriter().put("executionSuccess", true);
+    statistics(stage, writer.putCount("executionTimeMillis", millis));
+    if (verbosity == Verbosity.ALL_PLANS_EXECUTION) {
+      writer.openArray("allPlansExecution");
+      for (Stage trial : plan.trials()) {
+        statistics(trial, writer.addOpen());
+        writer.close();
+      }
+      writer.close();
+    }
+    execution = writer.build();
   }
 
-  Doc toDoc() {
-    DocWriter winning = new DocWriter().put("isCached", plan.cached());
-    shown.explain(winning);
+  private static void statistics(Stage stage, DocWriter into) {
+    into.putCount("nReturned", stage.stats().advanced)
+        .putCount("totalKeysExamined", stage.keysExamined())
+        .putCount("totalDocsExamined", stage.docsExamined())
+        .open("executionStages");
+    stage.describe(into);
+    into.close();
+  }
+
+  /**
+   * The sections.
+   *
+   * @param collection null if it does not exist
+   * @param wholePipeline whether the plan stands for all stages of an aggregation
+   */
+  Doc toDoc(CollectionEntry collection, boolean wholePipeline) {
+    Collation collation = query.spec().collation();
     DocWriter writer =
         new DocWriter()
             .put("explainVersion", "1")
             .open("queryPlanner")
             .put("namespace", query.request().namespace().toString())
             .put("parsedQuery", Filters.describe(query.filter()))
+            .put("collation", collation.isSimple() ? Value.MISSING : Value.of(collation.spec()))
             .put("indexFilterSet", false)
-            .put("queryHash", ParsedQuery.hash(query.shape()))
-            .put("winningPlan", winning.build())
-            .openArray("rejectedPlans");
+            .copyAll(hashes(query.shape(), collection))
+            .put("optimizedPipeline", wholePipeline ? Value.TRUE : Value.MISSING)
+            .open("winningPlan")
+            .put("isCached", plan.cached());
+    shown.explain(writer);
+    writer.close().openArray("rejectedPlans");
     for (PlanNode rejected : plan.rejected()) {
-      writer.addOpen();
-      rejected.explain(writer);
+      rejected.explain(writer.addOpen().put("isCached", false));
       writer.close();
     }
     writer.close().close();

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filter;
@@ -59,7 +62,15 @@ public final class ParsedQuery {
     // showing record ids or index keys requires documents to write them into
     Projection least = request.options().keys().isShown() ? null : projection;
     QuerySpec spec =
-        new QuerySpec(filter, sort, request.skip(), request.limit(), hint, needed(least, sort));
+        new QuerySpec(
+            filter,
+            sort,
+            request.skip(),
+            request.limit(),
+            hint,
+            needed(least, sort),
+            context.collation(),
+            null);
     return new ParsedQuery(request, filter, sort, projection, spec);
   }
 
@@ -69,7 +80,15 @@ public final class ParsedQuery {
     needed.addAll(part.needed());
     addSort(needed, part.sort());
     QuerySpec spec =
-        new QuerySpec(part.filter(), part.sort(), 0, part.limit(), request.hint(), needed);
+        new QuerySpec(
+            part.filter(),
+            part.sort(),
+            0,
+            part.limit(),
+            request.hint(),
+            needed,
+            Collation.SIMPLE,
+            part.onePerValue());
     return new ParsedQuery(request, part.filter(), part.sort(), null, spec);
   }
 
@@ -93,8 +112,29 @@ public final class ParsedQuery {
   /** The same query if only the number of documents is needed. */
   ParsedQuery countingOnly() {
     QuerySpec counting =
-        new QuerySpec(filter, null, spec.skip(), spec.limit(), spec.hint(), new Dependencies());
+        new QuerySpec(
+            filter,
+            null,
+            spec.skip(),
+            spec.limit(),
+            spec.hint(),
+            new Dependencies(),
+            spec.collation(),
+            null);
     return new ParsedQuery(request, filter, null, null, counting);
+  }
+
+  /** The same query if only the different values at a path are needed. */
+  ParsedQuery distinctOnly(FieldPath path) {
+    Dependencies needed = new Dependencies();
+    needed.add(path.text());
+    OnePerValue one = new OnePerValue(path, OnePerValue.Pick.EACH_ELEMENT);
+    return new ParsedQuery(
+        request,
+        filter,
+        null,
+        null,
+        new QuerySpec(filter, null, 0, 0, spec.hint(), needed, spec.collation(), one));
   }
 
   /** The plan with the projection on top, as it is explained. */
@@ -127,7 +167,9 @@ public final class ParsedQuery {
         + "|"
         + (spec.needed().isWhole() ? "" : spec.needed().paths())
         + "|"
-        + (spec.limit() > 0);
+        + (spec.limit() > 0)
+        + (spec.hint().isMissing() ? "" : spec.hint())
+        + (spec.collation().isSimple() ? "" : spec.collation());
   }
 
   /** The hash of a query shape, as shown to users. */

@@ -8,11 +8,11 @@ import io.tapdb.document.aggregate.Stage;
 import io.tapdb.document.aggregate.StageContext;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.request.Verbosity;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,38 +34,36 @@ final class PipelineExplanation {
     return stages(null, run(PipelineSources.NONE, pipeline.stages(), run), run);
   }
 
-  /**
-   * Explains a pipeline that begins with a collection.
-   *
-   * @param run whether the pipeline is also executed to the end, for its statistics
-   */
-  Doc ofCollection(FindRequest request, PushedDownFind part, ReadView moment, boolean run) {
-    CollectionEntry collection = moment.find(request.namespace());
+  /** Explains a pipeline that begins with a collection. */
+  Doc ofCollection(FindRequest request, PushedDownFind part, ReadView moment, Verbosity verbosity) {
     ParsedQuery query = ParsedQuery.of(request, part);
-    QueryPlan plan =
-        collection == null ? QueryPlan.NOTHING : queries.plan(query, collection, moment);
-    Explanation beginning = new Explanation(query, plan, plan.root());
+    Reader reader = Queries.borrowed(request, moment, context.operation());
+    QueryPlan plan = queries.planToExplain(query, reader);
+    Explanation beginning = new Explanation(query, plan, plan.root(), verbosity);
     List<Stage> rest = part.rest().stages();
-    List<CountedRows> ran;
-    if (run) {
-      Reader reader = Queries.borrowed(moment, collection);
-      reader.operation(context.operation());
+    List<CountedRows> ran = new ArrayList<>();
+    if (verbosity.runs()) {
       PlanRows found = new PlanRows(reader, plan.root().open(reader));
+      found.stage().measure(clock);
       CountedRows documents = new CountedRows(null, found);
       long start = clock.millis();
-      ran = run(documents, rest, true);
-      beginning.ran(found.stage(), documents.count, clock.millis() - start);
+      ran.add(documents);
+      ran.addAll(run(documents, rest, true));
+      beginning.ran(found.stage(), clock.millis() - start);
     } else {
-      ran = run(PipelineSources.NONE, rest, false);
+      ran.add(new CountedRows(null, PipelineSources.NONE));
+      ran.addAll(run(PipelineSources.NONE, rest, false));
     }
-    return rest.isEmpty() ? beginning.toDoc() : stages(beginning.toDoc(), ran, run);
+    Doc cursor = beginning.toDoc(reader.collection(), rest.isEmpty());
+    return rest.isEmpty() ? cursor : stages(cursor, ran, verbosity.runs());
   }
 
-  /** Counts the rows of a stage. */
-  private static final class CountedRows implements Rows {
+  /** Counts the rows of a stage, or of the plan, and the time taken by it and those before it. */
+  private final class CountedRows implements Rows {
     private final Stage stage;
     private final Rows rows;
     private long count;
+    private long millis;
 
     CountedRows(Stage stage, Rows rows) {
       this.stage = stage;
@@ -74,7 +72,9 @@ final class PipelineExplanation {
 
     @Override
     public Doc next() {
+      long start = clock.millis();
       Doc next = rows.next();
+      millis += clock.millis() - start;
       if (next != null) {
         count++;
       }
@@ -107,13 +107,16 @@ final class PipelineExplanation {
 
   private static Doc stages(Doc beginning, List<CountedRows> rest, boolean ran) {
     DocWriter writer = new DocWriter().put("explainVersion", "1").openArray("stages");
-    if (beginning != null) {
-      writer.addOpen().put("$cursor", beginning).close();
-    }
     for (CountedRows stage : rest) {
-      writer.addOpen().copyAll(stage.stage.describe());
+      if (stage.stage == null) {
+        writer.addOpen().put("$cursor", beginning);
+      } else {
+        writer.addOpen().copyAll(stage.stage.describe());
+      }
       if (ran) {
-        writer.putCount("nReturned", stage.count);
+        writer
+            .putCount("nReturned", stage.count)
+            .putCount("executionTimeMillisEstimate", stage.millis);
       }
       writer.close();
     }

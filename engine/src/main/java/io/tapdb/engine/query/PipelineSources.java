@@ -11,6 +11,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.join.JoinTables;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.request.FindRequest;
@@ -38,6 +39,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   private final Queries queries;
   private final PipelineViews views;
   private final JoinedViews joined;
+  private final JoinTables tables;
   private final FindRequest.Options options;
   private final CurrentOperation operation;
   private final StageContext context;
@@ -61,6 +63,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
         new JoinedViews(first.namespace().database(), views, () -> queries.parsing(operation));
     this.options = first.options();
     this.operation = operation;
+    this.tables = new JoinTables(options.sortBytes());
     this.context =
         new StageContext(
             operation, options.sortBytes(), resources.spill(), resources.random(), this);
@@ -88,11 +91,15 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     }
     PushedDownFind part = whole.findPart();
     FindRequest request = FindRequest.of(source.collection(), Doc.EMPTY, options);
-    return part.rest().run(documents(request, part), context);
+    return part.rest().run(documents(request, part, tables), context);
   }
 
   /** The documents found by the plan for the beginning of a pipeline. */
   Rows documents(FindRequest request, PushedDownFind part) {
+    return documents(request, part, null);
+  }
+
+  private Rows documents(FindRequest request, PushedDownFind part, JoinTables joins) {
     ReadView moment = views.open();
     try {
       CollectionEntry collection = moment.find(request.namespace());
@@ -101,9 +108,10 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
         return NONE;
       }
       ParsedQuery query = ParsedQuery.of(request, part);
-      QueryPlan plan = queries.planToRun(query, collection, moment);
+
       Reader reader = views.reader(moment, collection);
       reader.operation(operation);
+      QueryPlan plan = queries.planToRun(query, reader, joins);
       return register(new PlanRows(reader, plan.root().open(reader)));
     } catch (RuntimeException failed) {
       views.close(moment);
@@ -135,6 +143,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
   void detach() {
     open.forEach(PlanRows::detach);
+    tables.clear();
     views.detach();
   }
 

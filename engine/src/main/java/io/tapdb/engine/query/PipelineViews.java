@@ -33,7 +33,7 @@ interface PipelineViews {
 
       @Override
       public Reader reader(ReadView moment, CollectionEntry collection) {
-        return Queries.borrowed(moment, collection);
+        return Reader.borrowed(moment, collection);
       }
     };
   }

@@ -11,14 +11,18 @@ import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.join.JoinTables;
 import io.tapdb.engine.plan.CountRows;
+import io.tapdb.engine.plan.NoRows;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.planner.Access;
+import io.tapdb.engine.planner.Candidate;
 import io.tapdb.engine.planner.PlanCache;
-import io.tapdb.engine.planner.PlanTrial;
+import io.tapdb.engine.planner.PlanSelection;
 import io.tapdb.engine.planner.Planner;
 import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.planner.SpecialAccess;
@@ -80,9 +84,9 @@ public final class Queries {
         first.close();
         return new EmptyCursor();
       }
-      QueryPlan plan = planToRun(query, collection, first);
       Reader reader = new Reader(moments, first, collection, false);
       reader.operation(operation);
+      QueryPlan plan = planToRun(query, reader);
       return new FindCursor(query, reader, plan, plan.root().open(reader));
     } catch (RuntimeException failed) {
       first.close();
@@ -91,9 +95,25 @@ public final class Queries {
   }
 
   /** The plan for a query that is executed, not only explained: its indexes count as used. */
-  QueryPlan planToRun(ParsedQuery query, CollectionEntry collection, ReadView moment) {
-    QueryPlan plan = plan(query, collection, moment);
-    uses.add(collection, plan.root());
+  QueryPlan planToRun(ParsedQuery query, Reader reader) {
+    return planToRun(query, reader, null);
+  }
+
+  /**
+   * The same for a query that is repeated with other values.
+   *
+   * @param joins can replace a collection scan; null if the query is no part of a join
+   */
+  QueryPlan planToRun(ParsedQuery query, Reader reader, JoinTables joins) {
+    Planner planner = planner(query, reader);
+    List<Candidate> candidates = planner.candidates();
+    Candidate first = candidates.getFirst();
+    Access hashed = joins != null && first.isScan() ? joins.access(planner.scope(), reader) : null;
+    QueryPlan plan =
+        candidates.size() > 1
+            ? selection(query, reader, candidates).toRun(reader)
+            : QueryPlan.of(hashed == null ? first : planner.candidate(hashed));
+    uses.add(reader.collection(), plan.root());
     return plan;
   }
 
@@ -130,16 +150,14 @@ public final class Queries {
     cache
         .all(collection)
         .forEach(
-            (shape, index) ->
+            (shape, entry) ->
                 shown.add(
                     new DocWriter(256)
-                        .put("queryHash", ParsedQuery.hash(shape))
-                        .put("planCacheKey", ParsedQuery.hash(collection.version() + shape))
+                        .put("version", "1")
+                        .copyAll(Explanation.hashes(shape, collection))
                         .put("isActive", true)
-                        .open("cachedPlan")
-                        .put("stage", "IXSCAN")
-                        .put("indexName", index)
-                        .close()
+                        .put("works", entry.works())
+                        .put("cachedPlan", entry.outline())
                         .put("indexFilterSet", false)
                         .put("host", host)
                         .build()));
@@ -155,46 +173,33 @@ public final class Queries {
     cache.forget(collection, like == null ? null : parse(like, operation).shape());
   }
 
-  QueryPlan plan(ParsedQuery query, CollectionEntry collection, ReadView moment) {
-    SortMemory memory = memory(query.request());
-    Planner planner = new Planner(collection, query.spec(), memory, SPECIAL);
-    List<Planner.Candidate> candidates = planner.candidates(query.request().options());
-    if (candidates.size() == 1) {
-      return new QueryPlan(candidates.getFirst().root(), List.of(), false);
+  /**
+   * The plan for a query with its rivals; the reader may be of a collection that does not exist.
+   */
+  QueryPlan planToExplain(ParsedQuery query, Reader reader) {
+    if (reader.collection() == null) {
+      return QueryPlan.NOTHING;
     }
-    String shape = query.shape();
-    String known = cache.get(collection, shape);
-    for (Planner.Candidate candidate : candidates) {
-      if (candidate.name().equals(known)) {
-        return chosen(candidates, candidates.indexOf(candidate), true);
-      }
-    }
-    int best =
-        PlanTrial.best(candidates, query.spec().wanted(), () -> borrowed(moment, collection));
-    cache.put(collection, shape, candidates.get(best).name());
-    return chosen(candidates, best, false);
+    List<Candidate> candidates = planner(query, reader).candidates();
+    return candidates.size() == 1
+        ? QueryPlan.of(candidates.getFirst())
+        : selection(query, reader, candidates).toExplain(reader);
+  }
+
+  private Planner planner(ParsedQuery query, Reader reader) {
+    FindRequest request = query.request();
+    return new Planner(
+        reader.collection(), query.spec(), memory(request), request.options(), SPECIAL);
+  }
+
+  private PlanSelection selection(ParsedQuery query, Reader reader, List<Candidate> candidates) {
+    return new PlanSelection(
+        cache, reader.collection(), query.shape(), candidates, query.spec().wanted());
   }
 
   private SortMemory memory(FindRequest request) {
     return new SortMemory(
         request.options().sortBytes(), request.options().allowDiskUse() ? spills.get() : null);
-  }
-
-  private static QueryPlan chosen(List<Planner.Candidate> candidates, int best, boolean cached) {
-    List<PlanNode> rejected =
-        candidates.stream()
-            .filter(candidate -> candidate != candidates.get(best))
-            .map(Planner.Candidate::root)
-            .toList();
-    return new QueryPlan(candidates.get(best).root(), rejected, cached);
-  }
-
-  /** A reader that does not close the snapshot, which belongs to its caller. */
-  static Reader borrowed(ReadView moment, CollectionEntry collection) {
-    return new Reader(null, moment, collection, true) {
-      @Override
-      public void close() {}
-    };
   }
 
   /** Parses a request, to be executed any number of times. */
@@ -214,9 +219,9 @@ public final class Queries {
       moment.catalog().refuseView(query.request().namespace());
       return null;
     }
-    Reader reader = borrowed(moment, collection);
+    Reader reader = Reader.borrowed(moment, collection);
     reader.operation(operation);
-    QueryPlan plan = planToRun(query, collection, moment);
+    QueryPlan plan = planToRun(query, reader);
     try (Stage stage = plan.root().open(reader)) {
       Row row = new Row();
       boolean found = stage.next(row);
@@ -246,7 +251,7 @@ public final class Queries {
     reader.operation(operation);
     try {
       long last = first.snapshot().lastRecordId(collection.recordTable());
-      return RecordIds.of(planToRun(query, collection, first).root(), query.filter(), reader, last);
+      return RecordIds.of(planToRun(query, reader).root(), query.filter(), reader, last);
     } catch (RuntimeException failed) {
       reader.close();
       throw failed;
@@ -263,8 +268,7 @@ public final class Queries {
       parse(request, operation);
       return 0;
     }
-    boolean newest = request.options().at().isNewest();
-    if (newest && request.filter().isEmpty() && request.hint().isMissing()) {
+    if (isCountedAlready(request)) {
       long all = first.snapshot().totals(collection.recordTable()).records();
       first.close();
       return window(request, all);
@@ -272,7 +276,7 @@ public final class Queries {
     try (Reader reader = new Reader(moments, first, collection, false)) {
       reader.operation(operation);
       ParsedQuery query = parse(request, operation).countingOnly();
-      QueryPlan plan = planToRun(query, collection, first);
+      QueryPlan plan = planToRun(query, reader);
       try (Stage stage = plan.root().open(reader)) {
         Row row = new Row();
         long count = 0;
@@ -283,6 +287,12 @@ public final class Queries {
         return count;
       }
     }
+  }
+
+  private static boolean isCountedAlready(FindRequest request) {
+    return request.options().at().isNewest()
+        && request.filter().isEmpty()
+        && request.hint().isMissing();
   }
 
   private static void reportProgress(Operation operation, QueryPlan plan, Stage stage) {
@@ -309,8 +319,8 @@ public final class Queries {
     FieldPath at = FieldPath.of(path);
     try (Reader reader = new Reader(moments, first, collection, false)) {
       reader.operation(operation);
-      ParsedQuery query = parse(request, operation);
-      QueryPlan plan = planToRun(query, collection, first);
+      ParsedQuery query = parse(request, operation).distinctOnly(at);
+      QueryPlan plan = planToRun(query, reader);
       try (Stage stage = plan.root().open(reader)) {
         Row row = new Row();
         while (stage.next(row)) {
@@ -336,17 +346,32 @@ public final class Queries {
     try (moment) {
       ParsedQuery parsed = parse(request, operation);
       ParsedQuery query = counting ? parsed.countingOnly() : parsed;
-      CollectionEntry collection = moment.find(request.namespace());
-      QueryPlan plan = collection == null ? QueryPlan.NOTHING : plan(query, collection, moment);
+      Reader reader = borrowed(request, moment, operation);
+      QueryPlan plan = planToExplain(query, reader);
       PlanNode shown = counting ? new CountRows(plan.root()) : query.shown(plan.root());
-      Explanation explanation = new Explanation(query, plan, shown);
-      if (verbosity == Verbosity.EXECUTION_STATS) {
-        Reader reader = borrowed(moment, collection);
-        reader.operation(operation);
-        explanation.run(reader, clock);
+      if (counting && reader.collection() != null && isCountedAlready(request)) {
+        shown = new NoRows("RECORD_STORE_FAST_COUNT");
       }
-      return explanation.toDoc();
+      return new Explanation(query, plan, shown, verbosity).of(reader, clock);
     }
+  }
+
+  /** Explains {@link #distinct}, and closes the snapshot. */
+  public Doc explainDistinct(
+      FindRequest request, String path, Verbosity verbosity, ReadView moment, Operation operation) {
+    try (moment) {
+      ParsedQuery query = parse(request, operation).distinctOnly(FieldPath.of(path));
+      Reader reader = borrowed(request, moment, operation);
+      QueryPlan plan = planToExplain(query, reader);
+      return new Explanation(query, plan, plan.root(), verbosity).of(reader, clock);
+    }
+  }
+
+  /** A reader of the collection of a request, which does not close the snapshot. */
+  static Reader borrowed(FindRequest request, ReadView moment, Operation operation) {
+    Reader reader = Reader.borrowed(moment, moment.find(request.namespace()));
+    reader.operation(operation);
+    return reader;
   }
 
   /** A sort returns documents only; their ids lead back to the records. */

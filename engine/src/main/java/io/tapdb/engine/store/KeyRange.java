@@ -33,7 +33,12 @@ public record KeyRange(byte[] low, byte[] high) {
     return next;
   }
 
-  boolean contains(byte[] key) {
+  /** Whether the bounds leave no room for a key. */
+  public boolean isEmpty() {
+    return low != null && high != null && Arrays.compareUnsigned(low, high) >= 0;
+  }
+
+  public boolean contains(byte[] key) {
     return (low == null || Arrays.compareUnsigned(key, low) >= 0)
         && (high == null || Arrays.compareUnsigned(key, high) < 0);
   }

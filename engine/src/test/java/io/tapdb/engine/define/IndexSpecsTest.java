@@ -57,15 +57,12 @@ class IndexSpecsTest {
             {key: {a: 1, b: {}}} | 67 | must be numbers other than 0, but 'b' is {}
             {key: {a: "text"}} | 67 | Unknown index plugin 'text' in field 'a'
             {key: {a: "2dsphere"}} | 67 | Unknown index plugin '2dsphere' in field 'a'
-            {key: {a: "hashed"}} | 67 | Unknown index plugin 'hashed' in field 'a'
             {key: {a: ""}} | 67 | Unknown index plugin '' in field 'a'
             {key: {"": 1}} | 67 | Index keys cannot contain an empty field: ''
             {key: {"a.": 1}} | 67 | Index keys cannot contain an empty field: 'a.'
             {key: {"a..b": 1}} | 67 | Index keys cannot contain an empty field: 'a..b'
             {key: {"$a": 1}} | 67 | Index key contains an illegal field name: '$a'
             {key: {"a.$b": 1}} | 67 | Index key contains an illegal field name: 'a.$b'
-            {key: {"$**": 1}} | 67 | Index key contains an illegal field name
-            {key: {"a.$**": 1}} | 67 | Index key contains an illegal field name
             {key: {a: 1}, name: ""} | 67 | must be a string that is not empty
             {key: {a: 1}, name: 1} | 14 | must be a string that is not empty
             {key: {a: 1}, name: null} | 14 | must be a string that is not empty
@@ -81,7 +78,6 @@ class IndexSpecsTest {
             {key: {a: 1, b: 1}, expireAfterSeconds: 1} | 67 | TTL indexes are single-field indexes
             {key: {_id: 1}, expireAfterSeconds: 1} | 67 | TTL indexes are single-field indexes
             {key: {a: 1}, collation: {locale: "de"}} | 2 | collation
-            {key: {a: 1}, partialFilterExpression: {}} | 67 | the index option 'partialFilterExpression' is not supported
             {key: {a: 1}, foo: 1} | 197 | The field 'foo' is not valid for an index specification
             {key: {a: 1}, Unique: true} | 197 | The field 'Unique' is not valid for an index specification
             """)) {

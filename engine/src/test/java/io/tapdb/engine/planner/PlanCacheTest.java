@@ -15,6 +15,10 @@ class PlanCacheTest {
   private static final CollectionEntry COLLECTION =
       new CollectionEntry(new Namespace("test", "c"), new UUID(1, 2), 80, Doc.EMPTY, List.of(), 1);
 
+  private static PlanCache.Entry entry(String winner) {
+    return new PlanCache.Entry(winner, List.of(winner, "b_1"), 10, Doc.EMPTY);
+  }
+
   @Test
   void longQueriesTakeNoMoreMemoryThanShortOnes() {
     long held =
@@ -22,7 +26,7 @@ class PlanCacheTest {
             () -> {
               PlanCache cache = new PlanCache();
               for (int i = 0; i < 3000; i++) {
-                cache.put(COLLECTION, "and(eq(a))".repeat(1000) + i, "a_1");
+                cache.put(COLLECTION, "and(eq(a))".repeat(1000) + i, entry("a_1"));
               }
               return cache;
             });
@@ -34,10 +38,10 @@ class PlanCacheTest {
   void aChoiceIsKeptForItsShape() {
     PlanCache cache = new PlanCache();
     for (int i = 0; i < 5000; i++) {
-      cache.put(COLLECTION, "eq(a" + i + ")", "a_" + i);
+      cache.put(COLLECTION, "eq(a" + i + ")", entry("a_" + i));
     }
 
-    assertThat(cache.get(COLLECTION, "eq(a4999)")).isEqualTo("a_4999");
+    assertThat(cache.get(COLLECTION, "eq(a4999)").name()).isEqualTo("a_4999");
     assertThat(cache.get(COLLECTION, "eq(b)")).isNull();
   }
 }

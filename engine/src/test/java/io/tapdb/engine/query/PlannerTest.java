@@ -84,8 +84,7 @@ class PlannerTest {
     assertThat(engine.plan(sorted("{a: 5}", "{b: 1}"))).isEqualTo("FETCH < IXSCAN a_1_b_-1");
     assertThat(engine.plan(sorted("{}", "{a: 1, b: 1}"))).isEqualTo("SORT < COLLSCAN");
     assertThat(engine.plan(sorted("{}", "{b: 1}"))).isEqualTo("SORT < COLLSCAN");
-    assertThat(engine.plan(sorted("{a: {$in: [1, 2]}}", "{b: 1}")))
-        .isEqualTo("SORT < FETCH < IXSCAN a_1_b_-1");
+    assertThat(engine.plan(sorted("{a: {$in: [1, 2]}}", "{b: 1}"))).isEqualTo("FETCH < SORT_MERGE");
   }
 
   @Test
@@ -161,7 +160,7 @@ class PlannerTest {
   void branchesOfAnOrUseAnIndexEach() {
     engine.createIndex("{key: {a: 1}}");
     engine.createIndex("{key: {b: 1}}");
-    assertThat(engine.plan(query("{$or: [{a: 3}, {b: 5}]}"))).startsWith("OR");
+    assertThat(engine.plan(query("{$or: [{a: 3}, {b: 5}]}"))).isEqualTo("FETCH < OR");
     assertThat(engine.find("{$or: [{a: 3}, {b: 5}]}"))
         .containsExactlyInAnyOrderElementsOf(natural("{$or: [{a: 3}, {b: 5}]}"));
     assertThat(engine.plan(query("{$or: [{a: 3}, {c: 'c1'}]}"))).isEqualTo("COLLSCAN");

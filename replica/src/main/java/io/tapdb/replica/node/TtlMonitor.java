@@ -80,6 +80,9 @@ public final class TtlMonitor {
             .open(index.path())
             .put("$lte", Value.date(node.clock().millis() - index.afterSeconds() * 1000))
             .close()
+            .openArray("$and")
+            .add(index.partial())
+            .close()
             .build();
     Value hint = index.hidden() ? Value.MISSING : Value.of(index.index());
     FindRequest expired = FindRequest.of(index.namespace(), filter, options).withHint(hint);

@@ -62,6 +62,11 @@ public final class DocumentReads {
     return data.engine().reads().explain(request, counting, verbosity, operation);
   }
 
+  Doc explainDistinct(
+      FindRequest request, String path, Verbosity verbosity, RunningOperation operation) {
+    return data.engine().reads().explainDistinct(request, path, verbosity, operation);
+  }
+
   /** What a cursor at the end of a capped collection waits for. */
   Signal signal(Namespace namespace, ReadAt at) {
     return VirtualCollections.isLog(namespace)

@@ -106,7 +106,8 @@ public final class ExplainCommand extends Command {
   private static Verbosity verbosity(String name) {
     return switch (name) {
       case "queryPlanner" -> Verbosity.QUERY_PLANNER;
-      case "executionStats", "allPlansExecution" -> Verbosity.EXECUTION_STATS;
+      case "executionStats" -> Verbosity.EXECUTION_STATS;
+      case "allPlansExecution" -> Verbosity.ALL_PLANS_EXECUTION;
       default ->
           throw new TapdbException(
               ErrorCode.BAD_VALUE,
@@ -175,8 +176,11 @@ public final class ExplainCommand extends Command {
   }
 
   private Doc distinct(Asked asked) {
-    return plan(
-        asked, DistinctCommand.request(options, asked.namespace(), asked.arguments()), false);
+    return reads.explainDistinct(
+        DistinctCommand.request(options, asked.namespace(), asked.arguments()),
+        asked.arguments().requiredString("key"),
+        asked.verbosity(),
+        asked.invocation().operation());
   }
 
   private Doc aggregate(Doc explained, Verbosity verbosity, Invocation invocation) {

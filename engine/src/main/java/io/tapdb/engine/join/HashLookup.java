@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.join;
+
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.Stage;
+import java.util.List;
+
+/** Returns the records that a {@link JoinTable} has found, without their documents. */
+final class HashLookup implements PlanNode {
+  private final long[] recordIds;
+
+  HashLookup(long[] recordIds) {
+    this.recordIds = recordIds;
+  }
+
+  @Override
+  public String stage() {
+    return "HASH_LOOKUP";
+  }
+
+  @Override
+  public void describe(DocWriter into) {}
+
+  @Override
+  public Stage open(Reader reader) {
+    return new Stage(this, List.of()) {
+      private int at;
+
+      @Override
+      protected boolean advance(Row row) {
+        if (at == recordIds.length) {
+          return false;
+        }
+        reader.tick();
+        row.recordId = recordIds[at++];
+        row.document = null;
+        return true;
+      }
+
+      @Override
+      public long heldBytes() {
+        return (long) recordIds.length * Long.BYTES;
+      }
+    };
+  }
+}

@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Joins with collections that have no suitable index. {@link io.tapdb.engine.join.JoinTables}
+ * notices that a pipeline scans a collection again and again for equal values, and hashes it once
+ * instead.
+ */
+package io.tapdb.engine.join;

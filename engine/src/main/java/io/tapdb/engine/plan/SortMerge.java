@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.KeyReader;
+import io.tapdb.document.sort.SortPattern;
+import io.tapdb.engine.index.IndexField;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.Function;
+
+/**
+ * Merges steps whose rows are sorted already, so that a query with a limit reads only the first few
+ * of each. It returns each document once.
+ */
+public final class SortMerge implements PlanNode {
+  private final List<PlanNode> inputs;
+  private final SortPattern pattern;
+  private final Function<Row, byte[]> keys;
+  private final boolean backward;
+
+  private SortMerge(
+      List<PlanNode> inputs, SortPattern pattern, Function<Row, byte[]> keys, boolean backward) {
+    this.inputs = inputs;
+    this.pattern = pattern;
+    this.keys = keys;
+    this.backward = backward;
+  }
+
+  /** Merges steps that return documents. */
+  public static SortMerge ofDocuments(List<PlanNode> inputs, SortPattern pattern) {
+    return new SortMerge(inputs, pattern, row -> pattern.keyOf(row.document), false);
+  }
+
+  /**
+   * Merges scans of one index by their keys, without reading documents.
+   *
+   * @param constants the leading fields, each of which has a single value in each scan
+   * @param backward the direction of all scans
+   */
+  public static SortMerge ofScans(
+      List<PlanNode> scans, SortPattern pattern, List<IndexField> constants, boolean backward) {
+    return new SortMerge(scans, pattern, row -> after(constants, row), backward);
+  }
+
+  private static byte[] after(List<IndexField> constants, Row row) {
+    KeyReader values = new KeyReader(row.key, row.types);
+    int start = 0;
+    for (IndexField field : constants) {
+      start = values.skip(field.descending());
+    }
+    return Arrays.copyOfRange(row.key, start, row.key.length);
+  }
+
+  @Override
+  public String stage() {
+    return "SORT_MERGE";
+  }
+
+  @Override
+  public void describe(DocWriter into) {
+    into.put("sortPattern", pattern.describe());
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return inputs;
+  }
+
+  @Override
+  public String summary() {
+    return Union.summaryOf(inputs);
+  }
+
+  @Override
+  public Stage open(Reader reader) {
+    return new Merge(this, reader);
+  }
+
+  /** The next row of one input. */
+  private static final class Head {
+    private final Stage input;
+    private final Row row = new Row();
+    private byte[] key;
+    private int snapshot;
+
+    Head(Stage input) {
+      this.input = input;
+    }
+  }
+
+  private static final class Merge extends Stage {
+    private final SortMerge node;
+    private final Reader reader;
+    private final PriorityQueue<Head> heads;
+    private final List<Head> taken = new ArrayList<>();
+    private final RecordIdSet seen = new RecordIdSet();
+
+    Merge(SortMerge node, Reader reader) {
+      super(node, node.inputs.stream().map(input -> input.open(reader)).toList());
+      this.node = node;
+      this.reader = reader;
+      Comparator<Head> order = (a, b) -> Arrays.compareUnsigned(a.key, b.key);
+      this.heads = new PriorityQueue<>(node.backward ? order.reversed() : order);
+      inputs().forEach(input -> taken.add(new Head(input)));
+    }
+
+    @Override
+    protected boolean advance(Row row) {
+      while (true) {
+        taken.forEach(this::refill);
+        taken.clear();
+        Head head = heads.poll();
+        if (head == null) {
+          return false;
+        }
+        taken.add(head);
+        if (!isCurrent(head)) {
+          continue;
+        }
+        if (seen.add(head.row.recordId)) {
+          row.copy(head.row);
+          return true;
+        }
+        stats.duplicatesDropped++;
+      }
+    }
+
+    private void refill(Head head) {
+      if (head.input.next(head.row)) {
+        head.key = node.keys.apply(head.row);
+        head.snapshot = reader.number();
+        heads.add(head);
+      }
+    }
+
+    /** A key from an earlier snapshot says nothing about its document unless it is still there. */
+    private boolean isCurrent(Head head) {
+      Row row = head.row;
+      return row.document != null
+          || head.snapshot == reader.number()
+          || reader.get(row.index.table(), row.key) != null;
+    }
+
+    @Override
+    public long heldBytes() {
+      long bytes = super.heldBytes() + seen.heldBytes();
+      for (Head head : heads) {
+        bytes += head.key.length + (head.row.document == null ? 0 : head.row.document.length());
+      }
+      return bytes;
+    }
+  }
+}

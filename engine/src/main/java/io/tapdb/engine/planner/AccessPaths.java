@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.Implication;
+import io.tapdb.document.filter.Interval;
+import io.tapdb.document.sort.SortPattern;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.plan.IdLookup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Finds the ways through indexes to the documents of a query, or of one branch of its filter. */
+final class AccessPaths {
+  private static final FieldPath ID = FieldPath.of("_id");
+
+  private final PlanningScope scope;
+  private final List<IndexEntry> indexes;
+  private final List<SpecialAccess> special;
+
+  /**
+   * Creates the finder.
+   *
+   * @param indexes those that may be used, whatever the filter
+   */
+  AccessPaths(
+      CollectionEntry collection,
+      QuerySpec spec,
+      Predicates predicates,
+      List<IndexEntry> indexes,
+      List<SpecialAccess> special) {
+    List<IndexEntry> implied = new ArrayList<>(indexes);
+    implied.removeIf(
+        index ->
+            index.isPartial()
+                && !Implication.between(spec.collation(), index.collation())
+                    .holds(spec.filter(), index.definition().partial().filter()));
+    this.scope = new PlanningScope(collection, spec, predicates, implied);
+    this.indexes = indexes;
+    this.special = special;
+  }
+
+  PlanningScope scope() {
+    return scope;
+  }
+
+  /** The finder for one branch of an {@code $or}, together with the conditions beside that. */
+  AccessPaths branch(Filter or, Predicates branch, SortPattern sort) {
+    Predicates both = new Predicates(branch, scope.predicates(), or);
+    QuerySpec spec = scope.spec().branch(Filters.and(both.conditions()), sort);
+    return new AccessPaths(scope.collection(), spec, both, indexes, special);
+  }
+
+  /** The only ways if an operator works only through its own index; otherwise none. */
+  List<Access> required() {
+    List<Access> found = new ArrayList<>();
+    special.forEach(each -> found.addAll(each.required(scope)));
+    return found;
+  }
+
+  /** Whether a filter has, at any depth, an operator that works only through its own index. */
+  boolean needsOwnIndex(Filter filter) {
+    return special.stream().anyMatch(each -> each.isRequiredBy(filter));
+  }
+
+  /** The ways through special indexes that compete with the others. */
+  List<Access> optional() {
+    List<Access> found = new ArrayList<>();
+    special.forEach(each -> found.addAll(each.optional(scope)));
+    return found;
+  }
+
+  /** The lookup of a list of ids, or null if the query is no such thing. */
+  Access byId() {
+    List<Predicates.Predicate> on = scope.predicates().on(ID);
+    IndexEntry index = scope.collection().idIndex();
+    if (on.size() != 1 || !on.getFirst().intervals().arePoints() || !indexes.contains(index)) {
+      return null;
+    }
+    if (!index.collation().equals(scope.spec().collation())
+        && on.getFirst().intervals().dependsOnCollation()) {
+      return null;
+    }
+    List<Value> ids = on.getFirst().intervals().list().stream().map(Interval::low).toList();
+    if (scope.spec().sort() != null && ids.size() > 1) {
+      return null;
+    }
+    List<Filter> left = new ArrayList<>(scope.conditions());
+    left.remove(on.getFirst().leaf());
+    Filter filter = left.isEmpty() ? null : Filters.and(left);
+    return new Access(IndexEntry.ID_NAME, new IdLookup(index, ids, filter), true);
+  }
+
+  /** The uses of indexes that find all matching documents, the most promising first. */
+  List<IndexAccess> complete() {
+    List<IndexAccess> found = new ArrayList<>();
+    for (IndexEntry index : scope.indexes()) {
+      for (IndexChoice choice : IndexChoice.of(index, scope)) {
+        if (choice.hasAllMatches()) {
+          found.add(new IndexAccess(choice, scope));
+        }
+      }
+    }
+    found.sort(Comparator.comparingInt(each -> each.choice().rank() - (each.isOrdered() ? 3 : 0)));
+    return found;
+  }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Interval;
+import io.tapdb.document.filter.Intervals;
+import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.plan.CoveredProjection;
+import io.tapdb.engine.plan.Fetch;
+import io.tapdb.engine.plan.IndexBounds;
+import io.tapdb.engine.plan.IndexScan;
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.SortMerge;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Builds the steps that read one index for a query. */
+record IndexAccess(IndexChoice choice, PlanningScope scope) {
+  /** A merge keeps a cursor open for each scan. */
+  private static final int MAX_SCANS = 200;
+
+  /** Whether the rows can be had in the order of the query without a sort. */
+  boolean isOrdered() {
+    return choice.orderFor(scope.spec().sort(), 0) != 0 || split() > 0;
+  }
+
+  Access access() {
+    int order = choice.orderFor(scope.spec().sort(), 0);
+    int split = order == 0 ? split() : 0;
+    PlanNode keys =
+        split > 0 ? merged(split) : new IndexScan(choice.index(), choice.bounds(), order < 0);
+    return new Access(choice.name(), rows(keys), order != 0 || split > 0);
+  }
+
+  /** The rows with as much of their documents as the query needs, tested by what is left. */
+  PlanNode rows(PlanNode keys) {
+    Filter left = choice.residual(scope.conditions());
+    Dependencies needed = scope.spec().needed();
+    if (left == null && scope.spec().needsNoFields()) {
+      boolean oneRange = choice.bounds().ranges().size() == 1 && scope.spec().sort() == null;
+      return oneRange && keys instanceof IndexScan scan ? scan.counted() : keys;
+    }
+    PlanNode covered = CoveredProjection.over(keys, choice.index(), left, needed);
+    return covered == null ? new Fetch(keys, left) : covered;
+  }
+
+  /** The number of leading fields whose values, scanned one by one, each give the order; or 0. */
+  private int split() {
+    long scans = 1;
+    for (int fields = 1; fields <= choice.listed(); fields++) {
+      scans *= choice.bounds().fields().get(fields - 1).list().size();
+      if (scans == 0 || scans > MAX_SCANS) {
+        return 0;
+      }
+      if (choice.orderFor(scope.spec().sort(), fields) != 0) {
+        return fields;
+      }
+    }
+    return 0;
+  }
+
+  private PlanNode merged(int split) {
+    IndexEntry index = choice.index();
+    boolean backward = choice.orderFor(scope.spec().sort(), split) < 0;
+    List<List<Intervals>> combinations = List.of(choice.bounds().fields());
+    for (int field = 0; field < split; field++) {
+      combinations = byValue(combinations, field);
+    }
+    List<PlanNode> scans = new ArrayList<>();
+    combinations.forEach(
+        each -> scans.add(new IndexScan(index, new IndexBounds(index, each), backward)));
+    return SortMerge.ofScans(
+        scans, scope.spec().sort(), index.fields().subList(0, split), backward);
+  }
+
+  private static List<List<Intervals>> byValue(List<List<Intervals>> combinations, int field) {
+    List<List<Intervals>> split = new ArrayList<>();
+    for (List<Intervals> combination : combinations) {
+      for (Interval value : combination.get(field).list()) {
+        List<Intervals> one = new ArrayList<>(combination);
+        one.set(field, Intervals.of(List.of(value), false));
+        split.add(one);
+      }
+    }
+    return split;
+  }
+}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Reader;
+import java.util.List;
+
+/** Chooses among the candidate plans of one query: by the cache, or by a trial. */
+public final class PlanSelection {
+  /** A cached plan has turned bad when it needs this many times the work of its trial. */
+  private static final int TOLERANCE = 10;
+
+  /** Less work than this is not worth a new trial. */
+  private static final int NEGLIGIBLE = 500;
+
+  private final PlanCache cache;
+  private final CollectionEntry collection;
+  private final String shape;
+  private final List<Candidate> candidates;
+  private final PlanTrial trial;
+
+  /**
+   * Prepares the choice.
+   *
+   * @param shape the same for all queries that can share a plan
+   * @param wanted the number of results that the query needs, 0 for all
+   */
+  public PlanSelection(
+      PlanCache cache,
+      CollectionEntry collection,
+      String shape,
+      List<Candidate> candidates,
+      long wanted) {
+    this.cache = cache;
+    this.collection = collection;
+    this.shape = shape;
+    this.candidates = candidates;
+    this.trial = new PlanTrial(candidates, wanted);
+  }
+
+  /**
+   * The plan to run once. One from the cache is watched, and replaced if it turns out badly.
+   *
+   * @param reader lends its snapshot for a trial
+   */
+  public QueryPlan toRun(Reader reader) {
+    PlanCache.Entry known = known();
+    if (known == null) {
+      return QueryPlan.of(tryAll(reader).getFirst().candidate());
+    }
+    Candidate cached =
+        candidates.stream()
+            .filter(each -> each.name().equals(known.name()))
+            .findFirst()
+            .orElseThrow();
+    long budget = Math.max(NEGLIGIBLE, TOLERANCE * known.works());
+    return new QueryPlan(
+        new CachedPlan(cached, budget, trial.enough(cached), this), List.of(), List.of(), true);
+  }
+
+  /** The winner of a new trial, with its rivals and what each did. */
+  public QueryPlan toExplain(Reader reader) {
+    PlanCache.Entry known = known();
+    List<PlanTrial.Outcome> outcomes = tryAll(reader);
+    Candidate winner = outcomes.getFirst().candidate();
+    return new QueryPlan(
+        winner.root(),
+        outcomes.stream().skip(1).map(each -> each.candidate().root()).toList(),
+        outcomes.stream().map(PlanTrial.Outcome::stage).toList(),
+        known != null && known.name().equals(winner.name()));
+  }
+
+  /** Other constants may admit other indexes, partial ones for example: that takes a new trial. */
+  private PlanCache.Entry known() {
+    PlanCache.Entry known = cache.get(collection, shape);
+    return known != null && known.rivals().equals(names()) ? known : null;
+  }
+
+  private List<String> names() {
+    return candidates.stream().map(Candidate::name).toList();
+  }
+
+  /** Tries the candidates, and remembers the winner if it has shown its worth. */
+  List<PlanTrial.Outcome> tryAll(Reader reader) {
+    List<PlanTrial.Outcome> outcomes = trial.run(reader);
+    PlanTrial.Outcome best = outcomes.getFirst();
+    if (best.progress() != PlanTrial.Progress.NONE) {
+      Candidate winner = best.candidate();
+      cache.put(
+          collection,
+          shape,
+          new PlanCache.Entry(winner.name(), names(), best.examined(), outline(winner.rows())));
+    }
+    return outcomes;
+  }
+
+  /** The step at which a plan begins or branches, without the constants of the query. */
+  private static Doc outline(PlanNode node) {
+    if (node.inputs().size() == 1) {
+      return outline(node.inputs().getFirst());
+    }
+    DocWriter shown = new DocWriter(64).put("stage", node.stage());
+    return (node.index() == null ? shown : shown.put("indexName", node.index().name())).build();
+  }
+
+  void forget() {
+    cache.forget(collection, shape);
+  }
+}
