@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ProcessFacts;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +19,7 @@ public final class TestProcess implements ProcessFacts, NodeLog {
   private volatile Integer exitCode;
   private final List<Doc> audited = new CopyOnWriteArrayList<>();
   private AuditTrail trail;
+  private volatile boolean isAuditDiskFull;
   private String publicAddresses;
 
   void listenOn(String addresses) {
@@ -38,7 +40,10 @@ public final class TestProcess implements ProcessFacts, NodeLog {
           }
 
           @Override
-          public void append(Doc event) {
+          public void append(Doc event) throws IOException {
+            if (isAuditDiskFull) {
+              throw new IOException("No space left on device");
+            }
             audited.add(event);
           }
 
@@ -52,6 +57,11 @@ public final class TestProcess implements ProcessFacts, NodeLog {
   @Override
   public Optional<AuditTrail> auditTrail() {
     return Optional.ofNullable(trail);
+  }
+
+  /** Makes writes to the audit log fail, or work again. */
+  public void fillAuditDisk(boolean isFull) {
+    isAuditDiskFull = isFull;
   }
 
   /** The events in the audit log since it was last rotated. */

@@ -74,6 +74,22 @@ class StartCommandTest {
   }
 
   @Test
+  void theOptionsOfTheAuditLogAreChecked() throws IOException {
+    String kind = "--auditDestination";
+    assertThat(refused("--dbpath", dbpath(), "--auditPath", "a")).contains("without " + kind);
+    assertThat(refused("--dbpath", dbpath(), kind, "syslog")).contains("file or console");
+    assertThat(refused("--dbpath", dbpath(), kind, "file")).contains("needs --auditPath");
+    assertThat(refused("--dbpath", dbpath(), kind, "file", "--auditPath", folder.toString()))
+        .contains("the audit log " + folder + " cannot be written");
+    for (String filter : new String[] {"{atype: ", "{atype: {$nope: 1}}"}) {
+      assertThat(refused("--dbpath", dbpath(), kind, "console", "--auditFilter", filter))
+          .contains("--auditFilter is not a query");
+    }
+    String yaml = "auditLog:\n  destination: console\n  format: BSON\n  filter: {atype: logout}\n";
+    assertThat(refused("--dbpath", dbpath(), "--config", config(yaml))).contains("only be JSON");
+  }
+
+  @Test
   void theNameOfASetIsChecked() {
     assertThat(refused("--dbpath", dbpath(), "--replSet", "")).contains("--replSet takes");
     assertThat(refused("--dbpath", dbpath(), "--replSet", "a/b")).contains("not 'a/b'");

@@ -56,7 +56,7 @@ public final class ClusterTimeWaitStep implements Step {
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     Value concern = invocation.command().get("readConcern");
     long timestamp = concern.isDocument() ? timestamp(concern.doc()) : ANY_TIME;
-    if (timestamp == ANY_TIME) {
+    if (timestamp == ANY_TIME || invocation.clearance() == Clearance.ANONYMOUS) {
       return true;
     }
     boolean exact = concern.doc().has("atClusterTime");

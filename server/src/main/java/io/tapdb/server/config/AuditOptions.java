@@ -4,6 +4,7 @@ package io.tapdb.server.config;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.MalformedJson;
 import io.tapdb.replica.audit.Audit;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Spec;
 
 /** The options of {@code tapdb start} for the audit log, and for what the log leaves out. */
 public final class AuditOptions {
+  private static final int MOST_FILTER_BYTES = 1 << 20;
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
@@ -83,10 +86,10 @@ public final class AuditOptions {
 
   private Doc parse(String query) {
     try {
-      Doc parsed = query == null ? Doc.EMPTY : Json.parse(query);
+      Doc parsed = query == null ? Doc.EMPTY : Json.parse(query, MOST_FILTER_BYTES);
       var unused = Audit.parseFilter(parsed, new Random(0));
       return parsed;
-    } catch (TapdbException invalid) {
+    } catch (MalformedJson | TapdbException invalid) {
       throw new ParameterException(
           spec.commandLine(), "--auditFilter is not a query: " + invalid.getMessage(), invalid);
     }

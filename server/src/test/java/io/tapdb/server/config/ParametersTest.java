@@ -57,6 +57,8 @@ class ParametersTest {
   private static final String TABLE =
       """
       enableTestCommands | START | true | true | 'maybe'
+      auditAuthorizationSuccess | ALWAYS | false | true | 'maybe'
+      redactClientLogData | ALWAYS | false | true | 'maybe'
       enableLocalhostAuthBypass | START | true | false | 'maybe'
       allowMultipleArbiters | START | false | true | 'maybe'
       changeSyncSourceThresholdMillis | ALWAYS | 5 | 7 | -1

@@ -77,6 +77,17 @@ class AuditTest {
   }
 
   @Test
+  void aLogThatCannotBeWrittenEndsTheNode() {
+    try (TestNode node = TestNode.with().audit("{}").start()) {
+      node.process().fillAuditDisk(true);
+      node.run("test", "{create: 'a'}");
+      assertThat(node.faults()).singleElement().asString().contains("audit log", "No space left");
+      node.process().fillAuditDisk(false);
+      node.faults().clear();
+    }
+  }
+
+  @Test
   void aMessageNeedsAnAuditLog() {
     try (TestNode node = TestNode.start()) {
       assertThat(node.fails(20, "{logApplicationMessage: 'x'}")).contains("--auditDestination");

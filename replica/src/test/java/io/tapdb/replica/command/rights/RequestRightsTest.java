@@ -185,7 +185,8 @@ class RequestRightsTest {
     assertThat(with(List.of("insert shop.a")).refused("admin", bulk + ", " + generic + "}"))
         .doesNotContain("private");
     Caller.nobody(node).refused("shop", "{find: 'a', comment: 'spam', " + generic + "}");
-    Caller.nobody(node).ok("admin", "{ping: 1, " + generic + "}");
+    String after = "readConcern: {afterClusterTime: {$timestamp: {t: " + later + ", i: 1}}}, ";
+    Caller.nobody(node).ok("admin", "{ping: 1, " + after + generic + "}");
 
     Doc sessions =
         node.ok(

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AuditFileTest {
+  @TempDir Path folder;
+
+  private List<String> names() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.map(each -> each.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  @Test
+  void appendsLinesThatOnlyItsOwnerReads() throws IOException {
+    Path path = folder.resolve("logs/audit.json");
+    AuditFile.open(path, Doc.EMPTY).append(Json.parse("{msg: 'one\\ntwo'}"));
+    AuditFile.open(path, Doc.EMPTY).append(Json.parse("{n: 2}"));
+    assertThat(Files.readAllLines(path)).containsExactly("{\"msg\": \"one\\ntwo\"}", "{\"n\": 2}");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+        .isEqualTo("rw-------");
+  }
+
+  @Test
+  void rotatesAlsoAfterAnotherProgramHasMovedTheFile() throws IOException {
+    Path path = folder.resolve("audit.json");
+    AuditFile audit = AuditFile.open(path, Doc.EMPTY);
+    audit.append(Json.parse("{n: 1}"));
+    audit.rotate();
+    audit.append(Json.parse("{n: 2}"));
+    Files.move(path, folder.resolve("moved"));
+    audit.rotate();
+    audit.append(Json.parse("{n: 3}"));
+    audit.sync();
+    List<String> contents = new ArrayList<>();
+    for (String name : names()) {
+      contents.add(Files.readString(folder.resolve(name)).strip());
+    }
+    assertThat(contents).containsExactly("{\"n\": 3}", "{\"n\": 1}", "{\"n\": 2}");
+  }
+}
