@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -260,6 +261,7 @@ public final class Listings {
    *
    * @param hidden whether queries must not use it, including those for expired documents
    * @param partial the filter for the documents that can expire, empty for all
+   * @param collation by which that filter compares strings
    */
   public record Expiring(
       Namespace namespace,
@@ -267,7 +269,8 @@ public final class Listings {
       String index,
       long afterSeconds,
       boolean hidden,
-      Doc partial) {}
+      Doc partial,
+      Collation collation) {}
 
   /** All TTL indexes, and the indexes on {@code _id} of clustered collections that expire. */
   public List<Expiring> expiring() {
@@ -283,7 +286,8 @@ public final class Listings {
                   IndexEntry.ID_NAME,
                   seconds.int64(),
                   false,
-                  Doc.EMPTY));
+                  Doc.EMPTY,
+                  collection.collation()));
         }
         for (IndexEntry index : collection.indexes()) {
           if (index.expireAfterSeconds() >= 0 && !index.building()) {
@@ -294,7 +298,8 @@ public final class Listings {
                     index.name(),
                     index.expireAfterSeconds(),
                     index.hidden(),
-                    index.isPartial() ? index.spec().get(PartialFilter.OPTION).doc() : Doc.EMPTY));
+                    index.isPartial() ? index.spec().get(PartialFilter.OPTION).doc() : Doc.EMPTY,
+                    index.collation()));
           }
         }
       }

@@ -4,13 +4,13 @@ package io.tapdb.engine;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.filter.Collations;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.Aggregations;
@@ -60,51 +60,44 @@ public final class Reads {
     if (memoryOnly) {
       first.snapshot().memoryOnly();
     }
-    return queries.find(request, moments, first, operation);
+    return queries.find(request.inheriting(first.catalog()), moments, first, operation);
   }
 
-  /** The view of that name in the state that a request reads, or null. */
-  private ResolvedView view(Namespace namespace, FindRequest.Options options) {
+  /** The catalog in the state that a request reads. */
+  private Catalog catalog(Namespace namespace, FindRequest.Options options) {
     try (ReadView moment = sets.apply(namespace).readView(options.at())) {
-      return ResolvedView.of(moment.catalog(), namespace);
+      return moment.catalog();
     }
   }
 
-  /** The request on the collection if it is for a view, otherwise the request itself. */
+  /** The request on the collection, with the stages of a view and the collation that applies. */
   AggregateRequest resolve(AggregateRequest request) {
-    ResolvedView view = view(request.namespace(), request.options());
-    return view == null ? request : view.aggregate(request);
-  }
-
-  /**
-   * Checks that a collation is supported; only {@code {locale: "simple"}} is.
-   *
-   * @param collation the collation, or a missing value for none
-   * @throws TapdbException when it is malformed or not supported
-   */
-  public static void checkCollation(Value collation) {
-    Collations.check(collation);
+    Catalog catalog = catalog(request.namespace(), request.options());
+    ResolvedView view = ResolvedView.of(catalog, request.namespace());
+    return view == null ? request.inheriting(catalog) : view.aggregate(request);
   }
 
   /** A filter for documents that are not in a collection, such as a list of collections. */
   public Predicate<Doc> filter(Doc condition, Operation operation) {
-    return parseFilter(condition, operation)::matches;
+    return parseFilter(condition, Collation.SIMPLE, operation)::matches;
   }
 
   /** The same as a filter that says which paths it reads. */
-  public Filter parseFilter(Doc condition, Operation operation) {
-    return Filters.parse(condition, queries.parsing(operation));
+  public Filter parseFilter(Doc condition, Collation collation, Operation operation) {
+    return Filters.parse(condition, queries.parsing(operation).withCollation(collation));
   }
 
   /** The number of matching documents. */
   public long count(FindRequest request, Operation operation) {
-    ResolvedView view = view(request.namespace(), request.options());
+    Catalog catalog = catalog(request.namespace(), request.options());
+    ResolvedView view = ResolvedView.of(catalog, request.namespace());
     if (view != null) {
       return ViewResults.count(run(view.count(request), operation), operation);
     }
 
     DataSet set = sets.apply(request.namespace());
-    return queries.count(request, set.readViews(request.options().at()), operation);
+    return queries.count(
+        request.inheriting(catalog), set.readViews(request.options().at()), operation);
   }
 
   /**
@@ -113,13 +106,16 @@ public final class Reads {
    * @return an array value
    */
   public Value distinct(FindRequest request, String path, Operation operation) {
-    ResolvedView view = view(request.namespace(), request.options());
+    Catalog catalog = catalog(request.namespace(), request.options());
+    ResolvedView view = ResolvedView.of(catalog, request.namespace());
     if (view != null) {
-      return ViewResults.distinct(run(view.find(request), operation), path, operation);
+      return ViewResults.distinct(
+          run(view.find(request), operation), path, view.collation(), operation);
     }
 
     DataSet set = sets.apply(request.namespace());
-    return queries.distinct(request, path, set.readViews(request.options().at()), operation);
+    return queries.distinct(
+        request.inheriting(catalog), path, set.readViews(request.options().at()), operation);
   }
 
   /** Begins an aggregation. */
@@ -222,7 +218,8 @@ public final class Reads {
       CollectionEntry collection = moment.find(namespace);
       moment.catalog().refuseView(namespace);
       if (collection != null) {
-        queries.clearPlanCache(collection, like, operation);
+        queries.clearPlanCache(
+            collection, like == null ? null : like.inheriting(moment.catalog()), operation);
       }
     }
   }
@@ -235,7 +232,8 @@ public final class Reads {
    */
   public Doc explain(
       FindRequest request, boolean counting, Verbosity verbosity, Operation operation) {
-    ResolvedView view = view(request.namespace(), request.options());
+    Catalog catalog = catalog(request.namespace(), request.options());
+    ResolvedView view = ResolvedView.of(catalog, request.namespace());
     if (view != null) {
       return explainResolved(
           counting ? view.count(request) : view.find(request), verbosity, operation);
@@ -243,17 +241,22 @@ public final class Reads {
 
     DataSet set = sets.apply(request.namespace());
     return queries.explain(
-        request, counting, verbosity, set.readView(request.options().at()), operation);
+        request.inheriting(catalog),
+        counting,
+        verbosity,
+        set.readView(request.options().at()),
+        operation);
   }
 
   /** Explains {@link #distinct}, with the sections of a query. */
   public Doc explainDistinct(
       FindRequest request, String path, Verbosity verbosity, Operation operation) {
-    if (view(request.namespace(), request.options()) != null) {
+    Catalog catalog = catalog(request.namespace(), request.options());
+    if (ResolvedView.of(catalog, request.namespace()) != null) {
       return explain(request, false, verbosity, operation);
     }
     ReadView moment = sets.apply(request.namespace()).readView(request.options().at());
-    return queries.explainDistinct(request, path, verbosity, moment, operation);
+    return queries.explainDistinct(request.inheriting(catalog), path, verbosity, moment, operation);
   }
 
   /**

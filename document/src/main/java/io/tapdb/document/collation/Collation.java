@@ -32,6 +32,9 @@ public final class Collation implements Comparator<Value> {
    */
   public static final String VERSION = "79.1";
 
+  /** The name of the field with a collation in requests, options and index specifications. */
+  public static final String FIELD = "collation";
+
   private static final int MAX_CACHED = 256;
   private static final int MAX_COMPARABLE_BYTES = 48 << 20;
   private static final Map<CollationOptions, Collation> CACHE = new ConcurrentHashMap<>();
@@ -42,6 +45,11 @@ public final class Collation implements Comparator<Value> {
   private Collation(Doc spec, IcuOrder strings) {
     this.spec = spec;
     this.strings = strings;
+  }
+
+  /** The collation in stored options or a stored index specification. */
+  public static Collation in(Doc definition) {
+    return of(definition.get(FIELD));
   }
 
   /** The collation with this specification; the simple one if it is missing or empty. */
@@ -81,6 +89,11 @@ public final class Collation implements Comparator<Value> {
   /** The specification with every option and the version, as it is stored and shown. */
   public Doc spec() {
     return spec;
+  }
+
+  /** The value of its field in a stored definition: missing for the simple one. */
+  public Value stored() {
+    return isSimple() ? Value.MISSING : Value.of(spec);
   }
 
   @Override

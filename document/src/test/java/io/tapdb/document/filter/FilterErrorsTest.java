@@ -138,18 +138,4 @@ class FilterErrorsTest {
         "deep recursion",
         () -> filter.matches(new DocWriter().put("a", Value.of(text)).build()));
   }
-
-  @Test
-  void onlyTheSimpleCollationIsKnown() {
-    Collations.check(Value.MISSING);
-    Collations.check(doc("{c: {locale: 'simple'}}").get("c"));
-    Collations.check(doc("{c: {}}").get("c"));
-    assertThat(failsWith(2, "en", () -> Collations.check(doc("{c: {locale: 'en'}}").get("c"))))
-        .contains("collation is not supported");
-    failsWith(
-        2,
-        "strength",
-        () -> Collations.check(doc("{c: {locale: 'simple', strength: 1}}").get("c")));
-    failsWith(14, "text", () -> Collations.check(Value.of("en")));
-  }
 }

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.store.Tables;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,7 @@ public final class CatalogUpdate {
             uuid,
             Tables.id(next, Tables.RECORDS),
             optionsAfter("create"),
-            List.of(IndexEntry.of(ID_INDEX, Tables.id(next + 1, Tables.POINT), false)),
+            List.of(IndexEntry.of(idIndex(), Tables.id(next + 1, Tables.POINT), false)),
             timestamp);
     return changed(created, 2);
   }
@@ -111,6 +112,13 @@ public final class CatalogUpdate {
     }
     return new Outcome(
         before.without(gone, timestamp), List.of(new Row(gone.key(), null)), List.of());
+  }
+
+  private Doc idIndex() {
+    return new DocWriter()
+        .copyAll(ID_INDEX)
+        .put(Collation.FIELD, command.get(Collation.FIELD))
+        .build();
   }
 
   private Doc optionsAfter(String name) {

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,6 +45,11 @@ public record CollectionEntry(
     return indexes.getFirst();
   }
 
+  /** The default collation of its operations and indexes, which is that of the one on _id. */
+  public Collation collation() {
+    return idIndex().collation();
+  }
+
   /** The index of that name, or null. */
   public IndexEntry index(String name) {
     for (IndexEntry index : indexes) {
@@ -74,7 +80,7 @@ public record CollectionEntry(
         .build();
   }
 
-  /** The indexes on that key pattern, which differ in being unique or sparse. */
+  /** The indexes on that key pattern, which differ in their options. */
   public List<IndexEntry> indexesOn(Doc keyPattern) {
     return indexes.stream()
         .filter(index -> BsonOrder.compare(index.keyPattern(), keyPattern) == 0)

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.image.PreImages;
@@ -44,7 +45,7 @@ final class CollectionOptions {
     FieldCursor field = given.fields();
     while (field.next()) {
       switch (field.name()) {
-        case "capped", "size", "max", "autoIndexId" -> {}
+        case "capped", "size", "max", "autoIndexId", Collation.FIELD -> {}
         case Validator.OPTION, Validator.LEVEL, Validator.ACTION -> {}
         case CollectionEntry.CLUSTERED_INDEX, CollectionEntry.EXPIRY -> {}
         case "timeseries" -> throw noTimeSeries();
@@ -53,7 +54,10 @@ final class CollectionOptions {
             kept.put(PreImages.OPTION, field.value());
           }
         }
-        case "idIndex" -> IndexSpecs.checkIdIndex(field.value());
+        case "idIndex" -> {
+          IndexSpecs.checkIdIndex(field.value());
+          IndexCollations.checkIdIndex(field.value().doc(), Collation.in(given));
+        }
         default ->
             throw new TapdbException(
                 ErrorCode.INVALID_OPTIONS,
@@ -62,7 +66,7 @@ final class CollectionOptions {
     }
     ValidationOptions.check(given, kept);
     ClusteredOptions.check(given, capped, kept);
-    return kept.build();
+    return kept.put(Collation.FIELD, Collation.in(given).stored()).build();
   }
 
   private static TapdbException noTimeSeries() {

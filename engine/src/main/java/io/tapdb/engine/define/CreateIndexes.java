@@ -90,7 +90,8 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     List<Doc> present = new ArrayList<>();
     collection.indexes().forEach(index -> present.add(collection.shownSpec(index)));
     List<Doc> missing = new ArrayList<>();
-    for (Doc spec : specs) {
+    for (Doc given : specs) {
+      Doc spec = IndexCollations.inherit(given, collection.collation());
       if (!IndexSpecs.exists(present, spec)) {
         missing.add(spec);
         present.add(spec);

@@ -11,7 +11,6 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
-import io.tapdb.document.filter.Collations;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.IndexKinds;
 import io.tapdb.engine.index.IndexKind;
@@ -101,8 +100,7 @@ final class IndexSpecs {
       case "v" -> checkVersion(value);
       case "unique", "sparse", "hidden" -> flag(field.name(), value, spec);
       case "expireAfterSeconds" -> spec.put("expireAfterSeconds", expiry(value, key));
-      // only the simple collation is accepted, which every index has
-      case "collation" -> Collations.check(value);
+      case "collation" -> IndexCollations.copy(value, spec);
       case PartialFilter.OPTION -> spec.put(PartialFilter.OPTION, value);
       case "storageEngine", "prepareUnique", "clustered" ->
           throw new TapdbException(
@@ -308,6 +306,7 @@ final class IndexSpecs {
   /** Whether they agree in everything that distinguishes indexes of one collection. */
   private static boolean hasSameSignature(Doc index, Doc spec) {
     return BsonOrder.compare(index.get("key").doc(), spec.get("key").doc()) == 0
+        && BsonOrder.equal(index.get("collation"), spec.get("collation"))
         && BsonOrder.equal(index.get("unique"), spec.get("unique"))
         && BsonOrder.equal(index.get("sparse"), spec.get("sparse"))
         && PartialFilter.areEquivalent(

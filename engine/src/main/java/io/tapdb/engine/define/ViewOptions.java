@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.ViewEntry;
 import java.util.Set;
 
@@ -42,13 +43,13 @@ final class ViewOptions {
     FieldCursor field = given.fields();
     while (field.next()) {
       switch (field.name()) {
-        case ViewEntry.VIEW_ON, ViewEntry.PIPELINE -> {}
+        case ViewEntry.VIEW_ON, ViewEntry.PIPELINE, Collation.FIELD -> {}
         default ->
             throw new TapdbException(
                 ErrorCode.INVALID_OPTIONS, "option not supported on a view: " + field.name());
       }
     }
-    return kept.build();
+    return kept.put(Collation.FIELD, Collation.in(given).stored()).build();
   }
 
   private static String source(Namespace view, Value name) {

@@ -46,6 +46,11 @@ public interface IndexKind {
    */
   default void checkBeside(Doc spec, Doc other) {}
 
+  /** Whether an index of this kind can have another collation than the simple one. */
+  default boolean supportsCollation() {
+    return true;
+  }
+
   /** Parses a stored specification. */
   KeySource keys(Doc spec);
 }

@@ -38,7 +38,8 @@ public final class DeleteOne implements WriteTask<DeleteResult> {
       }
       return new Planned<>(plan.build(), new DeleteResult(1, true));
     }
-    Queries.Found found = context.queries().findOne(query, moment, context.operation());
+    Queries.Found found =
+        context.queries().findOne(context.queryIn(query, moment), moment, context.operation());
     if (found != null) {
       plan.mark(session == null ? null : session.mark(0, StatementMark.Image.NONE));
       plan.delete(moment.find(query.request().namespace()), found.recordId(), found.document());

@@ -4,7 +4,6 @@ package io.tapdb.engine.modify;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.projection.Projection;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -36,13 +35,12 @@ public final class FindAndModify implements WriteTask<FindAndModifyResult> {
                 .queries()
                 .parse(request.statement().target().withWindow(0, 1), context.operation())
             : change.query();
-    Doc let = request.statement().target().let();
-    ParseContext plain = context.queries().parsing(context.operation());
+
     this.projection =
         request.projection().isEmpty()
             ? null
             : Projection.find(
-                request.projection(), query.filter(), let.isEmpty() ? plain : plain.withLet(let));
+                request.projection(), query.filter(), context.parsing(query.request()));
   }
 
   @Override
@@ -52,7 +50,14 @@ public final class FindAndModify implements WriteTask<FindAndModifyResult> {
 
   @Override
   public Planned<FindAndModifyResult> plan(ReadView moment) {
-    UpdateStatement statement = request.statement();
+    UpdateStatement statement = request.statement().inheriting(moment.catalog());
+    if (statement != request.statement()) {
+      // parsed again with the default collation of the collection
+      return new FindAndModify(
+              new FindAndModifyRequest(statement, request.projection(), request.returnNew()),
+              context)
+          .plan(moment);
+    }
     PlanBuilder plan = new PlanBuilder(moment);
     SessionState session = context.session(moment, plan);
     SessionState.Done done = session == null ? null : session.findExecuted(0);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.modify;
 
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.query.RecordIds;
@@ -27,7 +28,13 @@ public final class MultiDocumentWrite {
    * @param moments opens the newest snapshot, or that of the transaction
    * @param workers where chunks are planned
    */
-  public record Environment(Writer lane, Supplier<ReadView> moments, Executor workers) {}
+  public record Environment(Writer lane, Supplier<ReadView> moments, Executor workers) {
+    Catalog catalog() {
+      try (ReadView moment = moments.get()) {
+        return moment.catalog();
+      }
+    }
+  }
 
   private final Environment environment;
   private final WriteContext context;
@@ -58,7 +65,7 @@ public final class MultiDocumentWrite {
       WriteContext context,
       UpdateStatement statement,
       WriteListener<UpdateResult> listener) {
-    ParsedUpdate change = new ParsedUpdate(statement, context);
+    ParsedUpdate change = new ParsedUpdate(statement.inheriting(environment.catalog()), context);
     new MultiDocumentWrite(environment, context, change.query(), change, listener).start();
   }
 
@@ -68,7 +75,8 @@ public final class MultiDocumentWrite {
       WriteContext context,
       FindRequest target,
       WriteListener<UpdateResult> listener) {
-    ParsedQuery query = context.queries().parse(target, context.operation());
+    ParsedQuery query =
+        context.queries().parse(target.inheriting(environment.catalog()), context.operation());
     new MultiDocumentWrite(environment, context, query, null, listener).start();
   }
 

@@ -3,7 +3,6 @@ package io.tapdb.engine.modify;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.ArrayPosition;
@@ -33,6 +32,12 @@ final class ParsedUpdate {
   private final UUID newCollection;
 
   ParsedUpdate(UpdateStatement statement, WriteContext context) {
+    // chosen once, however often the request is planned
+    this(statement, context, context.ids().get(), context.uuids().get());
+  }
+
+  private ParsedUpdate(
+      UpdateStatement statement, WriteContext context, ObjectId freshId, UUID newCollection) {
     this.statement = statement;
     this.context = context;
     this.query =
@@ -41,11 +46,11 @@ final class ParsedUpdate {
             .parse(
                 statement.multi() ? statement.target() : statement.target().withWindow(0, 1),
                 context.operation());
-    Doc let = statement.target().let();
+
     UpdateOptions options =
         new UpdateOptions(
-            context.language(let),
-            BsonOrder.COMPARATOR,
+            context.language(context.parsing(statement.target())),
+            query.collation(),
             statement.arrayFilters(),
             statement.multi());
     this.update = Update.parse(statement.update(), options);
@@ -56,9 +61,16 @@ final class ParsedUpdate {
     if (statement.upsert()) {
       WriteContext.checkNoExpression(statement.target().filter());
     }
-    // chosen once, however often the request is planned
-    this.freshId = context.ids().get();
-    this.newCollection = context.uuids().get();
+    this.freshId = freshId;
+    this.newCollection = newCollection;
+  }
+
+  /** The update for its collection in a snapshot: parsed again if it inherits a collation there. */
+  ParsedUpdate in(ReadView moment) {
+    UpdateStatement inherited = statement.inheriting(moment.catalog());
+    return inherited == statement
+        ? this
+        : new ParsedUpdate(inherited, context, freshId, newCollection);
   }
 
   UpdateStatement statement() {

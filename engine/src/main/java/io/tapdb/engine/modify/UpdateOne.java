@@ -15,11 +15,11 @@ import io.tapdb.engine.write.WriteTask;
 
 /** Updates the first document that matches, or upserts one. */
 public final class UpdateOne implements WriteTask<UpdateResult> {
-  private final ParsedUpdate change;
+  private final ParsedUpdate asked;
   private final WriteContext context;
 
   public UpdateOne(UpdateStatement statement, WriteContext context) {
-    this.change = new ParsedUpdate(statement, context);
+    this.asked = new ParsedUpdate(statement, context);
     this.context = context;
   }
 
@@ -30,6 +30,7 @@ public final class UpdateOne implements WriteTask<UpdateResult> {
 
   @Override
   public Planned<UpdateResult> plan(ReadView moment) {
+    ParsedUpdate change = asked.in(moment);
     UpdateStatement statement = change.statement();
     PlanBuilder plan = new PlanBuilder(moment);
     SessionState session = context.session(moment, plan);

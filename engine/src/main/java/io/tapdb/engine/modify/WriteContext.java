@@ -15,7 +15,9 @@ import io.tapdb.document.update.UpdateContext;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.query.Queries;
+import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.ValidationRequest;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionState;
@@ -54,10 +56,21 @@ public record WriteContext(
 
   public static final DocumentLimits LIMITS = DocumentLimits.DEFAULT;
 
-  /** The query language for conditions inside updates, with the variables of the command. */
-  public QueryLanguage language(Doc let) {
-    ParseContext plain = queries.parsing(operation);
-    ParseContext parsing = let.isEmpty() ? plain : plain.withLet(let);
+  /** The context of the expressions in a statement: its collation and its variables. */
+  ParseContext parsing(FindRequest target) {
+    ParseContext plain =
+        queries.parsing(operation).withCollation(target.options().effectiveCollation());
+    return target.let().isEmpty() ? plain : plain.withLet(target.let());
+  }
+
+  /** The query for its collection in a snapshot: parsed again if it inherits a collation there. */
+  ParsedQuery queryIn(ParsedQuery query, ReadView moment) {
+    FindRequest inherited = query.request().inheriting(moment.catalog());
+    return inherited == query.request() ? query : queries.parse(inherited, operation);
+  }
+
+  /** The query language for conditions inside updates. */
+  public QueryLanguage language(ParseContext parsing) {
     return new QueryLanguage() {
       @Override
       public Predicate<Doc> filter(Doc condition) {

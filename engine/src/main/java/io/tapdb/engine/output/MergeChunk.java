@@ -6,11 +6,13 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.Merge.WhenMatched;
 import io.tapdb.document.aggregate.Merge.WhenNotMatched;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.update.DocDiff;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.modify.InsertTarget;
 import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
@@ -76,7 +78,7 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
       while (taken < most && !full && !plan.isFull()) {
         MergeRow row = rows.get(taken);
         try {
-          if (!keys.add(row.key()) || !merge(row)) {
+          if (!keys.add(row.key(merger.matching(collection))) || !merge(row)) {
             break;
           }
         } catch (TapdbException refused) {
@@ -94,7 +96,7 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
       Queries.Found found =
           row.query() == null
               ? null
-              : context.queries().findOne(row.query(), moment, context.operation());
+              : context.queries().findOne(query(row), moment, context.operation());
       if (found == null) {
         insert(row);
         return true;
@@ -113,6 +115,15 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
         full = !row.identifies(after);
       }
       return true;
+    }
+
+    private ParsedQuery query(MergeRow row) {
+      Collation collation = merger.matching(collection);
+      return collation.equals(row.query().collation())
+          ? row.query()
+          : context
+              .queries()
+              .parse(row.query().request().withCollation(collation), context.operation());
     }
 
     private void insert(MergeRow row) {

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.update.Update;
 import io.tapdb.document.update.Upsert;
 import io.tapdb.engine.query.ParsedQuery;
@@ -25,9 +26,9 @@ record MergeRow(
     Doc document, List<Upsert.Equality> on, ParsedQuery query, Update update, ObjectId freshId) {
 
   /** The identifying values as bytes, which are the same for equal values. */
-  ByteBuffer key() {
+  ByteBuffer key(Collation collation) {
     KeyWriter key = new KeyWriter();
-    on.forEach(equality -> key.add(equality.value(), false));
+    on.forEach(equality -> collation.write(key, equality.value(), false));
     return ByteBuffer.wrap(key.end().toByteArray());
   }
 
@@ -41,6 +42,6 @@ record MergeRow(
       }
       key.add(value, false);
     }
-    return key().equals(ByteBuffer.wrap(key.end().toByteArray()));
+    return key(Collation.SIMPLE).equals(ByteBuffer.wrap(key.end().toByteArray()));
   }
 }

@@ -11,6 +11,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.update.DocumentRules;
 import io.tapdb.document.update.Update;
@@ -45,7 +46,12 @@ final class RowMerger {
     this.target = stage.target(request.namespace().database());
     this.options = request.options().withAt(ReadAt.NEWEST);
     this.context = context;
-    this.parsing = context.queries().parsing(context.operation()).withLet(request.let());
+    this.parsing =
+        context
+            .queries()
+            .parsing(context.operation())
+            .withCollation(options.effectiveCollation())
+            .withLet(request.let());
     stage.on().forEach(path -> on.add(path.text()));
     if (stage.whenMatched() == WhenMatched.PIPELINE) {
       // reports an invalid pipeline at once, not with the first row
@@ -67,7 +73,7 @@ final class RowMerger {
    * @param collection the target, or null if it does not exist
    */
   void checkUnique(CollectionEntry collection) {
-    if (on.size() == 1 && on.contains(ID)) {
+    if (isOnId()) {
       return;
     }
     if (collection != null) {
@@ -75,7 +81,8 @@ final class RowMerger {
         if (index.unique()
             && !index.isPartial()
             && !index.building()
-            && on.equals(pathsOf(index))) {
+            && on.equals(pathsOf(index))
+            && index.collation().equals(parsing.collation())) {
           return;
         }
       }
@@ -85,7 +92,19 @@ final class RowMerger {
         "Cannot find index to verify that join fields will be unique: "
             + target
             + " has no unique index on exactly the fields "
-            + stage.on());
+            + stage.on()
+            + (parsing.collation().isSimple()
+                ? " without a collation"
+                : " with the collation " + parsing.collation()));
+  }
+
+  private boolean isOnId() {
+    return on.size() == 1 && on.contains(ID);
+  }
+
+  /** How rows are matched in the target, which may be null: as its unique index compares them. */
+  Collation matching(CollectionEntry collection) {
+    return isOnId() && collection != null ? collection.collation() : parsing.collation();
   }
 
   private static Set<String> pathsOf(IndexEntry index) {
@@ -148,7 +167,7 @@ final class RowMerger {
 
   private Update operator(String name, Doc fields) {
     Doc update = new DocWriter(fields.length() + 32).put(name, fields).build();
-    return Update.parse(Value.of(update), UpdateOptions.of(context.language(Doc.EMPTY)));
+    return Update.parse(Value.of(update), UpdateOptions.of(context.language(parsing)));
   }
 
   private Update transformation(Map<String, Value> variables) {

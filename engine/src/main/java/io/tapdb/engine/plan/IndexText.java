@@ -10,6 +10,7 @@ import io.tapdb.document.filter.Intervals;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.WildcardKind;
+import java.util.HexFormat;
 import java.util.List;
 
 /** Describes an index and its bounds for {@code explain}, in the form that tools parse. */
@@ -57,24 +58,37 @@ final class IndexText {
       IndexField field = index.fields().get(i);
       Intervals intervals = bounds.fields().get(i);
       List<Interval> list = intervals == null ? List.of(Interval.ALL) : intervals.list();
+      boolean collated = !index.collation().isSimple() && field.form() == IndexField.Form.VALUE;
       boolean down = field.descending() != backward;
       shown.openArray(field.path().text());
       for (Interval each : down ? list.reversed() : list) {
         shown.add(
             down
-                ? text(each.highInclusive(), each.high(), each.low(), each.lowInclusive())
-                : text(each.lowInclusive(), each.low(), each.high(), each.highInclusive()));
+                ? text(each.highInclusive(), each.high(), each.low(), each.lowInclusive(), collated)
+                : text(
+                    each.lowInclusive(), each.low(), each.high(), each.highInclusive(), collated));
       }
       shown.close();
     }
     return shown.build();
   }
 
-  private static String text(boolean withFirst, Value first, Value last, boolean withLast) {
-    return (withFirst ? "[" : "(") + text(first) + ", " + text(last) + (withLast ? "]" : ")");
+  private static String text(
+      boolean withFirst, Value first, Value last, boolean withLast, boolean collated) {
+    return (withFirst ? "[" : "(")
+        + text(first, collated)
+        + ", "
+        + text(last, collated)
+        + (withLast ? "]" : ")");
   }
 
-  private static String text(Value value) {
+  private static String text(Value value, boolean collated) {
+    if (collated && value.isString() && value.length() > 5) {
+      int end = value.offset() + value.length() - 1;
+      return "CollationKey(0x"
+          + HexFormat.of().formatHex(value.bytes(), value.offset() + 4, end)
+          + ")";
+    }
     return switch (value.type()) {
       case BsonTypes.MIN_KEY -> "MinKey";
       case BsonTypes.MAX_KEY -> "MaxKey";

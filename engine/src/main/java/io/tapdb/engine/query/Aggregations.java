@@ -140,7 +140,8 @@ public final class Aggregations {
   }
 
   private Pipeline parse(AggregateRequest request, Operation operation) {
-    ParseContext plain = queries.parsing(operation);
+    ParseContext plain =
+        queries.parsing(operation).withCollation(request.options().effectiveCollation());
     ParseContext parsing = request.let().isEmpty() ? plain : plain.withLet(request.let());
     Pipeline pipeline =
         Pipeline.parse(

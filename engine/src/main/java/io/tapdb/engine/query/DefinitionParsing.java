@@ -3,6 +3,7 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.ViewEntry;
@@ -13,7 +14,9 @@ public record DefinitionParsing(Queries queries) implements DefinitionParser {
   @Override
   public void checkView(Doc options) {
     var unused =
-        ResolvedView.parse(options.get(ViewEntry.PIPELINE), queries.parsing(Operation.UNSTOPPABLE));
+        ResolvedView.parse(
+            options.get(ViewEntry.PIPELINE),
+            queries.parsing(Operation.UNSTOPPABLE).withCollation(Collation.in(options)));
   }
 
   @Override
@@ -25,6 +28,6 @@ public record DefinitionParsing(Queries queries) implements DefinitionParser {
 
   /** The validator in the options of a collection. */
   public static Validator validator(Doc options, ParseContext parsing) {
-    return new Validator(options, parsing);
+    return new Validator(options, parsing.withCollation(Collation.in(options)));
   }
 }

@@ -40,7 +40,8 @@ public final class ParsedQuery {
     this.spec = spec;
   }
 
-  static ParsedQuery of(FindRequest request, ParseContext parsing) {
+  static ParsedQuery of(FindRequest request, ParseContext plain) {
+    ParseContext parsing = plain.withCollation(request.options().effectiveCollation());
     ParseContext context = request.let().isEmpty() ? parsing : parsing.withLet(request.let());
     Filter filter = Filters.parseForStored(request.filter(), context);
     Value hint = request.hint();
@@ -49,7 +50,7 @@ public final class ParsedQuery {
       if ("$natural".equals(request.sort().firstName()) && request.sort().size() == 1) {
         hint = hint.isMissing() ? Value.of(request.sort()) : hint;
       } else {
-        sort = SortPattern.parse(request.sort());
+        sort = SortPattern.parse(request.sort(), context.collation());
       }
     }
     Projection projection =
@@ -87,7 +88,7 @@ public final class ParsedQuery {
             part.limit(),
             request.hint(),
             needed,
-            Collation.SIMPLE,
+            request.options().effectiveCollation(),
             part.onePerValue());
     return new ParsedQuery(request, part.filter(), part.sort(), null, spec);
   }
@@ -147,6 +148,11 @@ public final class ParsedQuery {
   /** The original request. */
   public FindRequest request() {
     return request;
+  }
+
+  /** How it compares strings. */
+  public Collation collation() {
+    return spec.collation();
   }
 
   /** The condition. */

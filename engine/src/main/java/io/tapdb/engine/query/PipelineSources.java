@@ -60,7 +60,10 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     this.queries = queries;
     this.views = views;
     this.joined =
-        new JoinedViews(first.namespace().database(), views, () -> queries.parsing(operation));
+        new JoinedViews(
+            first.namespace().database(),
+            views,
+            () -> queries.parsing(operation).withCollation(first.options().effectiveCollation()));
     this.options = first.options();
     this.operation = operation;
     this.tables = new JoinTables(options.sortBytes());

@@ -308,7 +308,7 @@ public final class Queries {
   /** The distinct values at a path of the matching documents, as an array value. */
   public Value distinct(
       FindRequest request, String path, Supplier<ReadView> moments, Operation operation) {
-    DistinctValues values = new DistinctValues();
+    DistinctValues values = new DistinctValues(request.options().effectiveCollation());
     ReadView first = moments.get();
     CollectionEntry collection = first.find(request.namespace());
     if (collection == null) {
@@ -376,7 +376,7 @@ public final class Queries {
 
   /** A sort returns documents only; their ids lead back to the records. */
   private static long recordId(Doc document, CollectionEntry collection, Reader reader) {
-    byte[] key = io.tapdb.document.bson.KeyWriter.keyOf(document.get("_id"));
+    byte[] key = collection.collation().keyOf(document.get("_id"));
     return Tables.recordId(reader.get(collection.idIndex().table(), key), 0);
   }
 }

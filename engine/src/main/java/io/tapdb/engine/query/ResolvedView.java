@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ViewEntry;
@@ -25,8 +26,9 @@ import java.util.Map;
  *
  * @param collection where the documents are stored
  * @param stages those of the lowest view first
+ * @param collation that of all the views, whatever the default of the collection is
  */
-public record ResolvedView(Namespace collection, List<Value> stages) {
+public record ResolvedView(Namespace collection, List<Value> stages, Collation collation) {
   private static final String NATURAL = "$natural";
 
   /** The view of that name, or null. {@code system.views} is a view of the catalog. */
@@ -45,7 +47,8 @@ public record ResolvedView(Namespace collection, List<Value> stages) {
       stages.addFirst(definitions(catalog, source.database()));
       source = new Namespace(source.database(), AggregateRequest.NO_COLLECTION);
     }
-    return new ResolvedView(source, List.copyOf(stages));
+    return new ResolvedView(
+        source, List.copyOf(stages), top == null ? Collation.SIMPLE : Collation.in(top.options()));
   }
 
   private static List<Value> elements(Value array) {
@@ -68,8 +71,24 @@ public record ResolvedView(Namespace collection, List<Value> stages) {
         stages, new PipelineContext(parsing, Map.of(DocumentsStage.NAME, DocumentsStage::parse)));
   }
 
-  /** Its stages, parsed. */
+  private FindRequest.Options options(FindRequest.Options given) {
+    if (given.collation() != null) {
+      check(given.collation());
+    }
+    return given.withCollation(collation);
+  }
+
+  private void check(Collation ofRequest) {
+    if (!ofRequest.equals(collation)) {
+      throw new TapdbException(
+          ErrorCode.OPTION_NOT_SUPPORTED_ON_VIEW,
+          "Cannot override a view's default collation, which is " + collation);
+    }
+  }
+
+  /** Its stages, parsed for an aggregation that joins it. */
   Pipeline pipeline(ParseContext parsing) {
+    check(parsing.collation());
     return parse(begin().buildArray(), parsing);
   }
 
@@ -84,7 +103,11 @@ public record ResolvedView(Namespace collection, List<Value> stages) {
     DocWriter pipeline = begin();
     elements(request.pipeline()).forEach(pipeline::add);
     return new AggregateRequest(
-        collection, pipeline.buildArray(), request.hint(), request.let(), request.options());
+        collection,
+        pipeline.buildArray(),
+        request.hint(),
+        request.let(),
+        options(request.options()));
   }
 
   /** The aggregation that returns the documents of a query. */
@@ -132,6 +155,6 @@ public record ResolvedView(Namespace collection, List<Value> stages) {
   private AggregateRequest request(FindRequest request, DocWriter pipeline) {
     Value hint = isNatural(request.sort()) ? Value.of(request.sort()) : request.hint();
     return new AggregateRequest(
-        collection, pipeline.buildArray(), hint, request.let(), request.options());
+        collection, pipeline.buildArray(), hint, request.let(), options(request.options()));
   }
 }

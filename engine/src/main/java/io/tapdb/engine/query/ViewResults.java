@@ -8,6 +8,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.request.QueryCursor;
 import java.util.function.Consumer;
 
@@ -25,8 +26,9 @@ public final class ViewResults {
   }
 
   /** The distinct values at a path of the results, as an array; closes the cursor. */
-  public static Value distinct(QueryCursor results, String path, Operation operation) {
-    DistinctValues values = new DistinctValues();
+  public static Value distinct(
+      QueryCursor results, String path, Collation collation, Operation operation) {
+    DistinctValues values = new DistinctValues(collation);
     FieldPath at = FieldPath.of(path);
     drain(results, operation, row -> PathValues.each(row, at, values::add));
     return values.toArray();

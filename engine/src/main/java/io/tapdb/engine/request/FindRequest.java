@@ -4,6 +4,9 @@ package io.tapdb.engine.request;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.CollectionEntry;
 
 /**
  * A query requested by a client.
@@ -38,6 +41,7 @@ public record FindRequest(
    * @param sortBytes memory limit of a sort
    * @param at the state of the data to read
    * @param keys options about index keys and record ids
+   * @param collation how strings are compared; null for the default of the collection
    */
   public record Options(
       boolean allowDiskUse,
@@ -45,18 +49,40 @@ public record FindRequest(
       boolean allowScan,
       long sortBytes,
       ReadAt at,
-      KeyRequest keys) {
+      KeyRequest keys,
+      Collation collation) {
     /** Options for a read of the newest state. */
     public Options(boolean allowDiskUse, boolean tailable, boolean allowScan, long sortBytes) {
-      this(allowDiskUse, tailable, allowScan, sortBytes, ReadAt.NEWEST, KeyRequest.NONE);
+      this(allowDiskUse, tailable, allowScan, sortBytes, ReadAt.NEWEST, KeyRequest.NONE, null);
     }
 
     public Options withAt(ReadAt other) {
-      return new Options(allowDiskUse, tailable, allowScan, sortBytes, other, keys);
+      return new Options(allowDiskUse, tailable, allowScan, sortBytes, other, keys, collation);
     }
 
     public Options withKeys(KeyRequest other) {
-      return new Options(allowDiskUse, tailable, allowScan, sortBytes, at, other);
+      return new Options(allowDiskUse, tailable, allowScan, sortBytes, at, other, collation);
+    }
+
+    public Options withCollation(Collation other) {
+      return new Options(allowDiskUse, tailable, allowScan, sortBytes, at, keys, other);
+    }
+
+    /**
+     * These options with the default collation of a collection, unless they have their own.
+     *
+     * @param collection null if it does not exist
+     * @return the same object if that changes nothing
+     */
+    public Options inheriting(CollectionEntry collection) {
+      return collation != null || collection == null || collection.collation().isSimple()
+          ? this
+          : withCollation(collection.collation());
+    }
+
+    /** The collation that applies once the default has been inherited. */
+    public Collation effectiveCollation() {
+      return collation == null ? Collation.SIMPLE : collation;
     }
   }
 
@@ -67,8 +93,23 @@ public record FindRequest(
   }
 
   public FindRequest withAt(ReadAt other) {
-    return new FindRequest(
-        namespace, filter, sort, projection, hint, skip, limit, let, options.withAt(other));
+    return withOptions(options.withAt(other));
+  }
+
+  /** The request with a collation, or with null for the default of the collection. */
+  public FindRequest withCollation(Collation other) {
+    return withOptions(options.withCollation(other));
+  }
+
+  /** The request with the default collation of its collection; see {@link Options#inheriting}. */
+  public FindRequest inheriting(Catalog catalog) {
+    return withOptions(options.inheriting(catalog.find(namespace)));
+  }
+
+  private FindRequest withOptions(Options other) {
+    return other == options
+        ? this
+        : new FindRequest(namespace, filter, sort, projection, hint, skip, limit, let, other);
   }
 
   public FindRequest withSort(Doc other) {

@@ -3,6 +3,7 @@ package io.tapdb.engine.request;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.Catalog;
 import java.util.List;
 
 /**
@@ -15,4 +16,13 @@ import java.util.List;
  * @param upsert whether to insert a document if none matches
  */
 public record UpdateStatement(
-    FindRequest target, Value update, List<Doc> arrayFilters, boolean multi, boolean upsert) {}
+    FindRequest target, Value update, List<Doc> arrayFilters, boolean multi, boolean upsert) {
+
+  /**
+   * The statement with the default collation of its collection; the same object if none applies.
+   */
+  public UpdateStatement inheriting(Catalog catalog) {
+    FindRequest query = target.inheriting(catalog);
+    return query == target ? this : new UpdateStatement(query, update, arrayFilters, multi, upsert);
+  }
+}

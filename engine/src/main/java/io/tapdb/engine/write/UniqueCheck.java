@@ -125,11 +125,13 @@ final class UniqueCheck {
             + collection.namespace()
             + " index: "
             + index.name()
+            + (index.collation().isSimple() ? "" : " collation: " + index.collation())
             + " dup key: "
             + text.append(" }"),
         new DocWriter()
             .put("keyPattern", index.keyPattern())
             .put("keyValue", values.build())
+            .put("collation", index.collation().stored())
             .build());
   }
 

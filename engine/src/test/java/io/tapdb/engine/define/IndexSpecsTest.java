@@ -32,7 +32,6 @@ class IndexSpecsTest {
             {key: {a: 1}, expireAfterSeconds: 0} | {v: 2, key: {a: 1}, name: "a_1", expireAfterSeconds: 0}
             {key: {a: 1}, expireAfterSeconds: 60.7} | {v: 2, key: {a: 1}, name: "a_1", expireAfterSeconds: 60}
             {key: {a: 1}, expireAfterSeconds: NumberLong(2147483647)} | {v: 2, key: {a: 1}, name: "a_1", expireAfterSeconds: 2147483647}
-            {key: {a: 1}, collation: {locale: "simple"}} | {v: 2, key: {a: 1}, name: "a_1"}
             {key: {"0": 1, "a.0.b": 1}} | {v: 2, key: {"0": 1, "a.0.b": 1}, name: "0_1_a.0.b_1"}
             """)) {
       assertThat(IndexSpecs.check(Json.parse(row[0])).toString())
@@ -77,7 +76,7 @@ class IndexSpecsTest {
             {key: {a: 1}, expireAfterSeconds: NumberLong(2147483648)} | 67 | must be within 0 and 2147483647
             {key: {a: 1, b: 1}, expireAfterSeconds: 1} | 67 | TTL indexes are single-field indexes
             {key: {_id: 1}, expireAfterSeconds: 1} | 67 | TTL indexes are single-field indexes
-            {key: {a: 1}, collation: {locale: "de"}} | 2 | collation
+            {key: {a: 1}, collation: {locale: "xx"}} | 2 | collation
             {key: {a: 1}, foo: 1} | 197 | The field 'foo' is not valid for an index specification
             {key: {a: 1}, Unique: true} | 197 | The field 'Unique' is not valid for an index specification
             """)) {

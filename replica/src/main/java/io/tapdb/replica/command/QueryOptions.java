@@ -6,6 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.concern.ReadConcern;
 import io.tapdb.replica.parameter.Parameters;
@@ -29,9 +30,16 @@ public final class QueryOptions {
     return new FindRequest.Options(allowDiskUse, tailable, !parameters.notablescan.get(), memory);
   }
 
-  /** The options of a query that sees what the read concern of its request asks for. */
+  /** The options of a query that has the read concern and the collation of its request. */
   public FindRequest.Options reading(Arguments request, boolean allowDiskUse, boolean tailable) {
-    return newest(allowDiskUse, tailable).withAt(concern.at(request.document()));
+    return newest(allowDiskUse, tailable)
+        .withAt(concern.at(request.document()))
+        .withCollation(collation(request));
+  }
+
+  /** The collation of a request or statement; null if it has none. */
+  public static Collation collation(Arguments request) {
+    return Collation.parse(request.value(Collation.FIELD), null);
   }
 
   /** The documents that a write statement is for: a filter and perhaps a hint. */

@@ -85,7 +85,10 @@ public final class TtlMonitor {
             .close()
             .build();
     Value hint = index.hidden() ? Value.MISSING : Value.of(index.index());
-    FindRequest expired = FindRequest.of(index.namespace(), filter, options).withHint(hint);
+    FindRequest expired =
+        FindRequest.of(index.namespace(), filter, options)
+            .withHint(hint)
+            .withCollation(index.collation());
     try {
       node.engine()
           .writes()

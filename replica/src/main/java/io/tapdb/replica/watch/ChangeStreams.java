@@ -63,7 +63,13 @@ public final class ChangeStreams {
 
   private static FindRequest.Options tailable(FindRequest.Options given) {
     return new FindRequest.Options(
-        false, true, given.allowScan(), given.sortBytes(), ReadAt.NEWEST, given.keys());
+        false,
+        true,
+        given.allowScan(),
+        given.sortBytes(),
+        ReadAt.NEWEST,
+        given.keys(),
+        given.collation());
   }
 
   /**
@@ -126,7 +132,12 @@ public final class ChangeStreams {
               .reads()
               .aggregateOver(
                   current -> {
-                    filter[0] = new LeadingFilter(request, data.engine().reads(), current);
+                    filter[0] =
+                        new LeadingFilter(
+                            request,
+                            data.engine().reads(),
+                            asked.options().effectiveCollation(),
+                            current);
                     rows[0] = rows(request, reader, filter[0], current);
                     return rows[0];
                   },

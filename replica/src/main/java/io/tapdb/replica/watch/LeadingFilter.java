@@ -6,6 +6,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.engine.Reads;
@@ -39,18 +40,20 @@ final class LeadingFilter {
    *
    * @param operation the request that reads
    */
-  LeadingFilter(StreamRequest request, Reads reads, Operation operation) {
+  LeadingFilter(StreamRequest request, Reads reads, Collation collation, Operation operation) {
     this.request = request;
     Value first = request.stages().doc().get("0");
     Value match = first.isDocument() ? first.doc().get("$match") : Value.MISSING;
     boolean isPlain = match.isDocument() && !has(match.doc(), LeadingFilter::isOtherOperator);
     isQuick =
         isPlain
+            && collation.isSimple()
             && match.length() <= MOST_QUICK_BYTES
             && !has(match.doc(), LeadingFilter::isPattern);
     Dependencies read = new Dependencies();
     if (isQuick || (isPlain && request.looksUp())) {
-      filter = reads.parseFilter(match.doc(), isQuick ? Operation.UNSTOPPABLE : operation);
+      filter =
+          reads.parseFilter(match.doc(), collation, isQuick ? Operation.UNSTOPPABLE : operation);
       filter.addDependencies(read);
     } else {
       filter = null;

@@ -90,7 +90,7 @@ class CountAndDistinctTest {
     assertThat(node.fails(14, "{count: 'c', limit: 'x'}"))
         .isEqualTo("BSON field 'count.limit' is the wrong type 'string', expected type 'long'");
     node.fails(2, "{count: 'c', query: {$foo: 1}}");
-    node.fails(2, "{count: 'c', collation: {locale: 'de'}}");
+    node.fails(2, "{count: 'c', collation: {locale: 'xx'}}");
     node.fails(9, "{count: 'c', hint: 5}");
     node.fill("c", 1, 1, "");
     node.fails(2, "{count: 'c', query: {a: 1}, hint: 'z'}");
@@ -172,7 +172,7 @@ class CountAndDistinctTest {
         .isEqualTo(
             "BSON field 'distinct.query' is the wrong type 'string', expected type 'object'");
     node.fails(2, "{distinct: 'c', key: ''}");
-    node.fails(2, "{distinct: 'c', key: 'a', collation: {locale: 'de'}}");
+    node.fails(2, "{distinct: 'c', key: 'a', collation: {locale: 'xx'}}");
     node.fill("c", 1, 1, "");
     node.fails(2, "{distinct: 'c', key: 'a', hint: 'z'}");
     node.fails(2, "{distinct: 'c', key: 'a', query: {$foo: 1}}");

@@ -279,7 +279,7 @@ class CursorCommandsTest {
     assertThat(node.fails(9, "{find: 'c', awaitData: true}"))
         .isEqualTo("Cannot set 'awaitData' without also setting 'tailable'");
     node.fails(2, "{find: 'c', tailable: true}");
-    node.fails(2, "{find: 'c', collation: {locale: 'en'}}");
+    node.fails(2, "{find: 'c', collation: {locale: 'xx'}}");
     node.fails(14, "{find: 'c', collation: 'en'}");
     node.ok("{find: 'c', collation: {locale: 'simple'}}");
     node.fails(14, "{find: 'c', filter: 5}");

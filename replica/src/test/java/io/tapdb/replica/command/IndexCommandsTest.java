@@ -106,7 +106,7 @@ class IndexCommandsTest {
       {"67", "[{key: {a: 1, b: 1}, name: 'x', expireAfterSeconds: 1}]"},
       {"67", "[{key: {_id: 1, b: 1}, name: 'x', expireAfterSeconds: 1}]"},
       {"67", "[{key: {a: 1}, name: 'x', partialFilterExpression: {b: 1}}]"},
-      {"2", "[{key: {a: 1}, name: 'x', collation: {locale: 'de'}}]"},
+      {"2", "[{key: {a: 1}, name: 'x', collation: {locale: 'xx'}}]"},
       {"67", "[{key: {a: 1}, name: 'x', v: 0}]"},
       {"197", "[{key: {a: 1}, name: 'x', foo: 1}]"},
       {"2", "[{key: {a: 1}, name: '_id_'}]"},

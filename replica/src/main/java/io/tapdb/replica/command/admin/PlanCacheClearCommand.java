@@ -6,7 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.engine.Reads;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -42,12 +42,13 @@ public final class PlanCacheClearCommand extends Command {
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     Namespace namespace = Targets.collection(invocation, arguments);
-    Reads.checkCollation(arguments.value("collation"));
+    Collation collation = QueryOptions.collation(arguments);
     FindRequest like = null;
     if (arguments.has("query")) {
       like =
           FindRequest.of(
                   namespace, arguments.document("query", Doc.EMPTY), options.newest(true, false))
+              .withCollation(collation)
               .withSort(arguments.document("sort", Doc.EMPTY))
               .withProjection(arguments.document("projection", Doc.EMPTY));
     } else if (arguments.has("sort") || arguments.has("projection")) {

@@ -8,7 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Reads;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -79,7 +79,7 @@ public final class CreateCommand extends Command {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE, "Invalid system namespace: " + namespace);
     }
-    Reads.checkCollation(arguments.value("collation"));
+
     if (!arguments.flag("autoIndexId", true)) {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "a collection cannot be created without its index on _id");
@@ -122,8 +122,8 @@ public final class CreateCommand extends Command {
 
   private static boolean asksForNothing(String name, Value value) {
     return switch (name) {
-      // checked above: only the simple collation is supported
-      case "collation", "autoIndexId" -> true;
+      case "autoIndexId" -> true;
+      case "collation" -> Collation.of(value).isSimple();
       case "storageEngine", "indexOptionDefaults" -> value.isDocument() && value.doc().isEmpty();
       case "changeStreamPreAndPostImages" ->
           value.isDocument()

@@ -9,7 +9,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Reads;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
@@ -173,7 +172,7 @@ public final class AggregateCommand extends Command {
 
   /** Parses the request. */
   static AggregateRequest request(QueryOptions options, Namespace namespace, Arguments arguments) {
-    Reads.checkCollation(arguments.value("collation"));
+
     return new AggregateRequest(
         namespace,
         Value.array(arguments.array("pipeline")),

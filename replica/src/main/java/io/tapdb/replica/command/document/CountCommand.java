@@ -6,7 +6,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.engine.Reads;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -50,7 +49,7 @@ public final class CountCommand extends Command {
 
   /** Parses the query. A negative limit means its absolute value. */
   static FindRequest request(QueryOptions options, Namespace namespace, Arguments arguments) {
-    Reads.checkCollation(arguments.value("collation"));
+
     long limit = arguments.number("limit", 0);
     if (limit == Long.MIN_VALUE) {
       throw new TapdbException(

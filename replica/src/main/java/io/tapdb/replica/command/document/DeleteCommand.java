@@ -8,7 +8,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Reads;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.DeleteResult;
 import io.tapdb.engine.request.FindRequest;
@@ -68,9 +67,10 @@ public final class DeleteCommand extends StatementCommand<DeleteCommand.Statemen
   /** Parses the query of a statement, whose filter is in the field with that name. */
   static FindRequest target(
       QueryOptions options, Namespace namespace, Arguments statement, String filter, Doc let) {
-    Reads.checkCollation(statement.value("collation"));
+
     return options
         .target(namespace, statement.requiredDocument(filter), Targets.hint(statement))
+        .withCollation(QueryOptions.collation(statement))
         .withLet(let);
   }
 

@@ -6,7 +6,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.engine.Reads;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -65,7 +64,7 @@ public final class DistinctCommand extends Command {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "the 'key' of distinct must be a field name that is not empty");
     }
-    Reads.checkCollation(arguments.value("collation"));
+
     return FindRequest.of(
             namespace,
             arguments.document("query", Doc.EMPTY),

@@ -7,7 +7,6 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Reads;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.FindAndModifyRequest;
 import io.tapdb.engine.request.FindAndModifyResult;
@@ -115,10 +114,11 @@ public final class FindAndModifyCommand extends Command {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE, "Cannot specify arrayFilters and remove=true");
     }
-    Reads.checkCollation(arguments.value("collation"));
+
     FindRequest target =
         options
             .target(namespace, arguments.document("query", Doc.EMPTY), Targets.hint(arguments))
+            .withCollation(QueryOptions.collation(arguments))
             .withSort(arguments.document("sort", Doc.EMPTY))
             .withLet(arguments.document("let", Doc.EMPTY));
     List<Doc> filters =

@@ -8,7 +8,6 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Reads;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.KeyRequest;
 import io.tapdb.engine.request.QueryCursor;
@@ -119,7 +118,7 @@ public final class FindCommand extends Command {
   /** Parses the query. */
   static FindRequest request(
       DocumentReads reads, QueryOptions options, Namespace namespace, Arguments arguments) {
-    Reads.checkCollation(arguments.value("collation"));
+
     boolean tailable = arguments.flag("tailable", false);
     if (arguments.flag("awaitData", false) && !tailable) {
       throw new TapdbException(

@@ -9,7 +9,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Reads;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.UpdateResult;
@@ -85,7 +84,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
           "Update argument must be either an object or an array, not "
               + BsonTypes.name(update.type()));
     }
-    Reads.checkCollation(statement.value("collation"));
+
     boolean multi = statement.flag("multi", false);
     if (multi && statement.has("sort")) {
       throw new TapdbException(ErrorCode.FAILED_TO_PARSE, "Cannot specify sort with multi=true");
@@ -93,6 +92,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
     FindRequest target =
         options
             .target(namespace, statement.requiredDocument(names.filter()), Targets.hint(statement))
+            .withCollation(QueryOptions.collation(statement))
             .withSort(statement.document("sort", Doc.EMPTY))
             .withLet(variables(statement, names.constants(), update, let));
     List<Doc> filters =

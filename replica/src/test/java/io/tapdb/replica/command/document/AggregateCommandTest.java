@@ -94,7 +94,7 @@ class AggregateCommandTest {
   @Test
   void optionsAreChecked() {
     node.fill("c", 1, 3, "n: #");
-    node.fails(2, "{aggregate: 'c', pipeline: [], cursor: {}, collation: {locale: 'de'}}");
+    node.fails(2, "{aggregate: 'c', pipeline: [], cursor: {}, collation: {locale: 'xx'}}");
     node.fails(14, "{aggregate: 'c', pipeline: [], cursor: {}, let: 5}");
     node.fails(9, "{aggregate: 'c', pipeline: [], cursor: {}, hint: 5}");
     node.fails(2, "{aggregate: 'c', pipeline: [], cursor: {}, hint: 'z'}");

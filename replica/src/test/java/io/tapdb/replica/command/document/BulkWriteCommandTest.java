@@ -157,7 +157,7 @@ class BulkWriteCommandTest {
       {"40414", "{update: 0, updateMods: {}}"},
       {"40415", "{update: 0, q: {}, updateMods: {}}"},
       {"9", "{update: 0, filter: {}, updateMods: {$set: {a: 1}}, multi: true, sort: {a: 1}}"},
-      {"2", "{update: 0, filter: {}, updateMods: {}, collation: {locale: 'de'}}"},
+      {"2", "{update: 0, filter: {}, updateMods: {}, collation: {locale: 'xx'}}"},
       {"40414", "{delete: 0}"},
       {"40415", "{delete: 0, filter: {}, limit: 1}"},
     };

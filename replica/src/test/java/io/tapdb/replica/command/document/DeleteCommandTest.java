@@ -92,7 +92,7 @@ class DeleteCommandTest {
     assertThat(node.fails(14, "{delete: 'c', deletes: ['x']}"))
         .isEqualTo(
             "BSON field 'delete.deletes.0' is the wrong type 'string', expected type 'object'");
-    node.fails(2, "{delete: 'c', deletes: [{q: {}, limit: 1, collation: {locale: 'fr'}}]}");
+    node.fails(2, "{delete: 'c', deletes: [{q: {}, limit: 1, collation: {locale: 'xx'}}]}");
     node.fails(9, "{delete: 'c', deletes: [{q: {}, limit: 1, hint: 5}]}");
     node.fails(14, "{delete: 'c', deletes: [{q: {}, limit: 1}], let: 5}");
   }

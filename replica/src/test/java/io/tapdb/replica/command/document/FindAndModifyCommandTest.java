@@ -204,7 +204,7 @@ class FindAndModifyCommandTest {
                   + "' is the wrong type 'string', expected type 'bool'");
     }
     refused(9, "remove: true, hint: 5");
-    refused(2, "remove: true, collation: {locale: 'en'}");
+    refused(2, "remove: true, collation: {locale: 'xx'}");
     refused(2, "remove: true, query: {$foo: 1}");
   }
 

@@ -194,8 +194,8 @@ class UpdateCommandTest {
     fails(9, "q: {}, u: {}, hint: 5", "Hint must be a string or an object, not 5");
     fails(
         2,
-        "q: {}, u: {}, collation: {locale: 'de'}",
-        "collation is not supported: only {locale: \"simple\"} is, not {\"locale\": \"de\"}");
+        "q: {}, u: {}, collation: {locale: 'xx'}",
+        "Field 'locale' is invalid: there is no collation for \"xx\"");
   }
 
   @Test
