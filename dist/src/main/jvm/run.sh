@@ -57,6 +57,7 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
   stat      prints the activity of a set's members, one line per second
   top       a full-screen view of a set: roles, lag, flow control, slow operations
   inspect   shows what the data folder of a stopped node holds, and where it is damaged
+  user      resets the password of a user in the data folder of a stopped node
   demo      starts a replica set, kills its primary under load, and checks that no data is lost
   sim       runs a node or a whole set with simulated time, network and disk
 TEXT
@@ -196,13 +197,13 @@ run_command() {
     shell | import | export | demo | cluster | stat | top)
       become_tool "$command" "$@"
       ;;
-    inspect)
+    inspect | user)
       prepare
       class_path "$current" tools
       tool_flags
       with_natives "$current"
       with_archive tools
-      become_node -cp "$class_path" io.tapdb.server.inspect.Main "$@"
+      become_node -cp "$class_path" "io.tapdb.server.$command.Main" "$@"
       ;;
     sim)
       prepare

@@ -57,6 +57,7 @@ public final class Engine implements AutoCloseable {
   private final CatalogChanges catalogChanges;
   private final Listings listings;
   private final SessionRecords sessions;
+  private final SystemCollections system;
   private final ReplicationRole role;
   private final ReplicatedIndexBuilds replicatedBuilds;
 
@@ -76,6 +77,7 @@ public final class Engine implements AutoCloseable {
     this.catalogChanges = new CatalogChanges(sets, new DefinitionParsing(queries), ports);
     this.listings = new Listings(replicated, local, queries);
     this.sessions = new SessionRecords(replicated);
+    this.system = new SystemCollections(replicated, writes);
     this.role =
         new ReplicationRole(replicated, database -> catalogChanges.dropProfile(database, () -> {}));
     this.replicatedBuilds =
@@ -229,6 +231,11 @@ public final class Engine implements AutoCloseable {
   /** The records of retryable writes. */
   public SessionRecords sessions() {
     return sessions;
+  }
+
+  /** The collections in which the node keeps its users and roles. */
+  public SystemCollections system() {
+    return system;
   }
 
   public Listings listings() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.command.user.UserCommands;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
@@ -11,7 +12,6 @@ import io.tapdb.replica.command.WriteParts;
 import io.tapdb.replica.command.admin.BuildInfoCommand;
 import io.tapdb.replica.command.admin.ConfigureFailPointCommand;
 import io.tapdb.replica.command.admin.ConnPoolStatsCommand;
-import io.tapdb.replica.command.admin.ConnectionStatusCommand;
 import io.tapdb.replica.command.admin.CurrentOpCommand;
 import io.tapdb.replica.command.admin.FsyncCommand;
 import io.tapdb.replica.command.admin.FsyncUnlockCommand;
@@ -26,7 +26,6 @@ import io.tapdb.replica.command.admin.KillOpCommand;
 import io.tapdb.replica.command.admin.ListCommandsCommand;
 import io.tapdb.replica.command.admin.LogApplicationMessageCommand;
 import io.tapdb.replica.command.admin.LogRotateCommand;
-import io.tapdb.replica.command.admin.LoginCommand;
 import io.tapdb.replica.command.admin.MetricsStatus;
 import io.tapdb.replica.command.admin.OperationRows;
 import io.tapdb.replica.command.admin.PingCommand;
@@ -49,7 +48,6 @@ import io.tapdb.replica.command.admin.StoreStatus;
 import io.tapdb.replica.command.admin.StoredSettings;
 import io.tapdb.replica.command.admin.TopCommand;
 import io.tapdb.replica.command.admin.TransactionStatus;
-import io.tapdb.replica.command.admin.UserListCommand;
 import io.tapdb.replica.command.admin.WhatsMyUriCommand;
 import io.tapdb.replica.command.definition.CollModCommand;
 import io.tapdb.replica.command.definition.CollStatsCommand;
@@ -175,8 +173,7 @@ public final class Commands {
     commands.addAll(all.settings());
     commands.add(new ReplSetCheckpointCommand(checkpoints));
     commands.addAll(SearchIndexCommand.all());
-    commands.addAll(UserListCommand.all());
-    commands.addAll(LoginCommand.all());
+    commands.addAll(UserCommands.of(node, all.acknowledgement));
     CommandTable table = new CommandTable(commands);
     table.add(new MirroredReadCommand(node.requestHooks().mirror(), node.clock(), table));
     table.add(new ListCommandsCommand(table));
@@ -263,11 +260,11 @@ public final class Commands {
                 node.limits(),
                 node.parameters(),
                 node.clock(),
-                node.workers()),
+                node.workers(),
+                node.access()),
             facts),
         new BuildInfoCommand(node.limits(), node.process()),
         new HostInfoCommand(node.process()),
-        new ConnectionStatusCommand(),
         new WhatsMyUriCommand(),
         new ConnPoolStatsCommand(),
         new GetCmdLineOptsCommand(node.process()),

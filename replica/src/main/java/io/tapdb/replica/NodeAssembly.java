@@ -118,7 +118,7 @@ final class NodeAssembly {
             concerns,
             new FeatureLevels(
                 data, member, concerns.waiters(), ports.workers(), ports.log(), ports.peers()),
-            new AccessControl(settings.access(), parameters),
+            new AccessControl(settings.access(), parameters, data, member, ports),
             new ShutdownState(),
             settings.limits(),
             parameters,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.node.RequestedUsers;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -43,6 +44,7 @@ public final class ReplicaNode implements AutoCloseable {
   private static final long STOPPED_SWEEP_MILLIS = 100;
   private static final long CURSOR_SWEEP_MILLIS = 4000;
   private static final long IMAGE_SWEEP_MILLIS = 10_000;
+  private static final long USERS_MILLIS = 100;
   private static final long DEFAULTS_MILLIS = 1000;
 
   private final NodePorts ports;
@@ -109,6 +111,7 @@ public final class ReplicaNode implements AutoCloseable {
     sessions.start();
     context.concerns().waiters().start();
     repeat(STOPPED_SWEEP_MILLIS, this::endStopped);
+    repeat(USERS_MILLIS, context.access().directory()::refresh);
     if (context.member().isInSet()) {
       repeat(DEFAULTS_MILLIS, () -> context.concerns().defaults().refresh());
       repeat(DEFAULTS_MILLIS, () -> context.requestHooks().compatibility().refresh());
@@ -122,6 +125,7 @@ public final class ReplicaNode implements AutoCloseable {
     repeat(CURSOR_SWEEP_MILLIS, this::sweepCursors);
     repeat(IMAGE_SWEEP_MILLIS, this::expireImages);
     sealLater();
+    new RequestedUsers(context, ports.stores().userRequests()).start();
   }
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.define;
 
+import java.util.Set;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
@@ -16,8 +17,12 @@ import java.util.UUID;
 
 /** Creates a collection; returns false if it already existed. */
 public final class CreateCollection implements WriteTask<Boolean> {
-  /** The only replicated system collection; only the node writes to it. */
-  private static final Namespace VERSIONS = new Namespace("admin", "system.version");
+  /** The replicated system collections. */
+  private static final Set<Namespace> SYSTEM =
+      Set.of(
+          new Namespace("admin", "system.version"),
+          new Namespace("admin", "system.users"),
+          new Namespace("admin", "system.roles"));
 
   private static final int MAX_TABLES = Integer.MAX_VALUE / 8;
 
@@ -64,7 +69,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
   /** Adds the step that creates a collection, and returns the collection as later steps see it. */
   public static CollectionEntry create(
       PlanBuilder plan, Namespace namespace, Doc options, UUID uuid) {
-    if (namespace.isSystem() && !namespace.isLocal() && !namespace.equals(VERSIONS)) {
+    if (namespace.isSystem() && !namespace.isLocal() && !SYSTEM.contains(namespace)) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE,
           "cannot create '" + namespace + "': names that begin with system. are reserved");

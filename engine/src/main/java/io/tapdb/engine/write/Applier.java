@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CatalogUpdate;
@@ -30,11 +31,18 @@ final class Applier {
   /** The session of the log entries applied last, while its rows are not up to date. */
   private SessionHead session;
 
+  /** The timestamp of the last write to {@code admin.system.*}; read by any thread. */
+  private volatile long lastSystemWrite;
+
   Applier(VersionStore store, CatalogHistory catalogs, TransactionRules rules) {
     this.rules = rules;
     this.store = store;
     this.catalogs = catalogs;
     this.images = new PreImages(store);
+  }
+
+  long lastSystemWrite() {
+    return lastSystemWrite;
   }
 
   /** Puts the versions of one document write, whose record id has been assigned. */
@@ -55,6 +63,10 @@ final class Applier {
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());
     for (KeyChange key : write.keys()) {
       store.put(key.table(), key.key(), opTime, key.value());
+    }
+    Namespace namespace = write.collection().namespace();
+    if (namespace.isSystem() && namespace.database().equals("admin")) {
+      lastSystemWrite = opTime.timestamp();
     }
     UUID uuid = write.collection().uuid();
     for (int index = 0; index < write.collection().indexes().size(); index++) {

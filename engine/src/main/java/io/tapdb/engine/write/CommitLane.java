@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 public final class CommitLane implements Writer {
   private final VersionStore store;
   private final CatalogHistory catalogs;
+  private final Applier applier;
   private final PlanCommitter planCommitter;
   private final WriteProcessor writeProcessor;
   private final EntryApplier entryApplier;
@@ -73,7 +74,7 @@ public final class CommitLane implements Writer {
     this.onFault = environment.onFault();
     this.opTimes = new OpTimes(environment.clock(), store.published());
     TransactionRules rules = environment.transactions().rules();
-    Applier applier = new Applier(store, catalogs, rules);
+    this.applier = new Applier(store, catalogs, rules);
     this.planCommitter = new PlanCommitter(store, journal, opTimes, applier, rules);
     this.admission = new Admission(store, journal, leadership);
     this.queue = new LaneQueue(admission);
@@ -81,6 +82,11 @@ public final class CommitLane implements Writer {
     this.writeProcessor =
         new WriteProcessor(store, catalogs, planCommitter, admission, transactions);
     this.entryApplier = new EntryApplier(store, catalogs, applier, opTimes);
+  }
+
+  /** The timestamp of the last write to {@code admin.system.*}, which may not be visible yet. */
+  public long lastSystemWrite() {
+    return applier.lastSystemWrite();
   }
 
   /** The open transactions whose commits this lane writes. */

@@ -213,7 +213,7 @@ public final class PlanBuilder {
   }
 
   /** Logs everything so far as one entry, which commits a transaction. */
-  void logTogether(StatementMark mark) {
+  public void logTogether(StatementMark mark) {
     plan.logTogether(mark);
   }
 

@@ -3,23 +3,59 @@ package io.tapdb.replica.access;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.election.message.MemberState;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.account.Account;
+import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
+import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Connection;
-import java.security.cert.X509Certificate;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import io.tapdb.replica.port.NodePorts;
+import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.scram.Credential;
+import io.tapdb.replica.scram.Scram;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.random.RandomGenerator;
 
 /** Tells who a connection is. Thread-safe; no method blocks. */
 public final class AccessControl {
+  private static final String TOKEN = "token";
+
   private final AccessSettings settings;
   private final Parameters parameters;
-  private final List<LoginListener> listeners = new CopyOnWriteArrayList<>();
+  private final NodeData data;
+  private final Membership member;
+  private final RandomGenerator random;
+  private final DirectoryCache cache;
+  private final LoginReports reports;
+  private final Proofs proofs;
+  private final Tokens tokens;
+  private final Logins logins;
+  private final AccountChanges changes;
 
-  public AccessControl(AccessSettings settings, Parameters parameters) {
+  /** Reads the users and roles from data that are open. */
+  public AccessControl(
+      AccessSettings settings,
+      Parameters parameters,
+      NodeData data,
+      Membership member,
+      NodePorts ports) {
     this.settings = settings;
     this.parameters = parameters;
+    this.data = data;
+    this.member = member;
+    this.random = settings.secureRandom().orElse(ports.random());
+    this.cache = new DirectoryCache(data, ports.log());
+    this.reports = new LoginReports(ports.log());
+    this.proofs = new Proofs(settings, parameters, cache, random);
+    this.tokens = new Tokens(cache, proofs, ports.clock(), random);
+    this.changes = new AccountChanges(data, cache, ports.workers());
+    this.logins = new Logins(this, proofs, reports, parameters);
   }
 
   public AccessSettings settings() {
@@ -31,9 +67,32 @@ public final class AccessControl {
     return settings.isEnforced();
   }
 
-  /** Who the connection is now. */
+  /**
+   * Who the connection is now. It is logged out if its user was dropped, or may no longer connect
+   * from there. While no user or role changes, this only compares two numbers.
+   */
   public Identity identity(Connection connection) {
-    return connection.identity();
+    Identity known = connection.identity();
+    long generation = known.generation();
+    return generation == Identity.LASTING || generation == cache.current().generation()
+        ? known
+        : resolve(connection, known);
+  }
+
+  private Identity resolve(Connection connection, Identity outdated) {
+    Account account = cache.current().account(outdated.name());
+    boolean exists = account != null && account.identity().isSameUser(outdated);
+    Identity now = exists && account.mayUse(connection) ? account.identity() : Identity.NOBODY;
+    if (!connection.replaceIdentity(outdated, now)) {
+      return identity(connection);
+    }
+    if (!now.isLoggedIn()) {
+      reports.ended(
+          connection,
+          outdated,
+          exists ? "its authenticationRestrictions are no longer met" : "the user was dropped");
+    }
+    return now;
   }
 
   /** Whether the connection may set the node up without a login. */
@@ -43,32 +102,104 @@ public final class AccessControl {
 
   /** Why the localhost exception does not apply to the connection; empty if it does. */
   public String whyNoLocalhostException(Connection connection) {
+    if (cache.hadAccounts()) {
+      return "a user or role has been created already";
+    }
     if (!parameters.enableLocalhostAuthBypass.get()) {
       return "the localhost exception is switched off (enableLocalhostAuthBypass)";
     }
-    return connection.isLoopback() ? "" : "the client is not connected over loopback";
+    if (!connection.isLoopback()) {
+      return "the client is not connected over loopback";
+    }
+    return knowsUsers() ? "" : "this member has no data, so it cannot tell whether its set has users";
+  }
+
+  private boolean knowsUsers() {
+    SetView view = member.view();
+    return view.config().isEmpty()
+        || (view.state() != MemberState.ARBITER
+            && data.isComplete()
+            && !data.engine().published().equals(OpTime.NULL));
+  }
+
+  /**
+   * A token for the user of a connection.
+   *
+   * @return the fields of the reply
+   * @throws TapdbException unless the connection has proved a password, key or certificate
+   */
+  public DocWriter issueToken(Connection connection) {
+    Identity identity = identity(connection);
+    if (!identity.isLoggedIn() || connection.isByToken()) {
+      throw new TapdbException(
+          ErrorCode.UNAUTHORIZED,
+          "a token is given only to a connection that has logged in by password or certificate");
+    }
+    long seconds = parameters.accessTokenLifetimeSecs.get();
+    return new DocWriter()
+        .put(TOKEN, tokens.issue(identity.name(), seconds))
+        .put("expiresInSeconds", (int) seconds);
   }
 
   /**
    * Logs a connection in by a token.
    *
-   * @throws TapdbException if the token is not valid
+   * @throws TapdbException {@link ErrorCode#AUTHENTICATION_FAILED} if the token is not valid
    */
   public Identity identityByToken(String token, Connection connection) {
-    throw new TapdbException(ErrorCode.AUTHENTICATION_FAILED, "the token is not valid");
+    try {
+      Identity identity = tokens.verify(token, connection);
+      connection.identityByToken(identity);
+      return identity;
+    } catch (TapdbException reason) {
+      throw reports.failed(
+          new LoginReports.Attempt(connection, new QualifiedName("", ""), TOKEN, false), reason);
+    }
   }
 
-  /** Logs a connection in by its certificate; nobody if that proves nothing. */
+  /** Logs a connection in by its certificate, if that is a user's or a member's. */
   public Identity identityByCertificate(Connection connection) {
-    X509Certificate certificate = connection.certificate();
-    if (certificate != null && settings.isMemberCertificate().test(certificate)) {
-      connection.identity(Identity.MEMBER);
+    try {
+      if (connection.certificate() != null) {
+        connection.identity(proofs.byCertificate(connection));
+      }
+      return connection.identity();
+    } catch (TapdbException forTlsOnly) {
+      return connection.identity();
     }
-    return connection.identity();
   }
 
   /** Adds a listener for logins and logouts. */
   public void onLogin(LoginListener listener) {
-    listeners.add(listener);
+    reports.add(listener);
+  }
+
+  public Logins logins() {
+    return logins;
+  }
+
+  public DirectoryCache directory() {
+    return cache;
+  }
+
+  public AccountChanges changes() {
+    return changes;
+  }
+
+  /** Draws salts, nonces and secrets. */
+  public RandomGenerator random() {
+    return random;
+  }
+
+  /** The variants of SCRAM for which a new password is stored unless others are named. */
+  public Set<Scram> usualScrams() {
+    Set<Scram> enabled = EnumSet.allOf(Scram.class);
+    enabled.removeIf(each -> !parameters.authenticationMechanisms.get().contains(each.mechanism()));
+    return enabled;
+  }
+
+  /** What is stored for a new {@link Scram#secret}; takes milliseconds of processor time. */
+  public Credential credential(Scram scram, String secret) {
+    return scram.credential(secret, parameters.iterations(scram.mechanism()), random);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
@@ -35,6 +36,12 @@ public final class Acknowledgement {
         WriteConcern.parse(
             invocation.command().get("writeConcern"), defaults.write(invocation.isMemoryOnly()));
     return member.isInSet() ? concern : concern.checkAlone();
+  }
+
+  /** The write concern of a request that has a default of its own in a set. */
+  public WriteConcern concern(Invocation invocation, WriteConcern inSet) {
+    Value given = invocation.command().get("writeConcern");
+    return member.isInSet() ? WriteConcern.parse(given, inSet) : concern(invocation);
   }
 
   /**

@@ -57,6 +57,9 @@ public record CommandSpec(
     ENDS_TRANSACTIONS,
     /** It works while the data are closed, as they are during a rollback. */
     WITHOUT_DATA,
+    /** It uses data and may be sent to {@code $external}, which has users and nothing else. */
+    ON_EXTERNAL,
+
     /** It has an operation counter of its own instead of counting as {@code command}. */
     COUNTED_APART,
     /** A primary may mirror its reads to other members. */
@@ -185,6 +188,10 @@ public record CommandSpec(
     /** It works without the data, on any member. */
     public Builder withoutData() {
       return with(Trait.WITHOUT_DATA);
+    }
+
+    public Builder onExternal() {
+      return with(Trait.ON_EXTERNAL);
     }
 
     public Builder countedApart() {

@@ -44,7 +44,8 @@ public final class LookupStep implements Step {
     }
     entry.total().increment();
     CommandSpec spec = entry.command().spec();
-    if (!spec.has(CommandSpec.Trait.WITHOUT_DATA) || !database.equals(EXTERNAL)) {
+    if (!database.equals(EXTERNAL)
+        || !(spec.has(CommandSpec.Trait.WITHOUT_DATA) || spec.has(CommandSpec.Trait.ON_EXTERNAL))) {
       Namespace.checkDatabase(database);
     }
     if (spec.has(CommandSpec.Trait.ADMIN_ONLY) && !database.equals("admin")) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
+import io.tapdb.replica.account.Role;
+import io.tapdb.replica.account.User;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
@@ -46,13 +48,14 @@ public final class Targets {
 
   /** Checks that clients may write to a collection, and returns it. */
   public static Namespace writable(Namespace namespace) {
-    if (isReserved(namespace)) {
+    boolean ofAccounts = namespace.equals(User.STORED) || namespace.equals(Role.STORED);
+    if (isReserved(namespace) && !ofAccounts) {
       throw new TapdbException(ErrorCode.INVALID_NAMESPACE, "cannot write to '" + namespace + "'");
     }
     return namespace;
   }
 
-  /** Whether only the node itself writes to that collection. */
+  /** Whether the collection is the node's own, which clients cannot create, change or drop. */
   public static boolean isReserved(Namespace namespace) {
     return namespace.isSystem()
         || namespace.equals(SessionTable.SHOWN)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.parameter;
 
+import io.tapdb.replica.identity.Mechanism;
+import java.util.Set;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
@@ -119,6 +121,17 @@ public final class Parameters {
   public final Parameter<Boolean> enableLocalhostAuthBypass =
       add(Parameter.flag("enableLocalhostAuthBypass", true, false));
 
+  public final Parameter<Set<Mechanism>> authenticationMechanisms =
+      add(MechanismsParameter.of("authenticationMechanisms"));
+  public final Parameter<Long> authFailedDelayMs =
+      add(Parameter.number("authFailedDelayMs", 0, 0, 5000));
+  public final Parameter<Long> accessTokenLifetimeSecs =
+      add(Parameter.number("accessTokenLifetimeSecs", 900, 1, 86_400));
+  private final Parameter<Long> scramIterationCount =
+      add(Parameter.number("scramIterationCount", 10_000, 5000, 10_000_000));
+  private final Parameter<Long> scramSha256IterationCount =
+      add(Parameter.number("scramSHA256IterationCount", 15_000, 5000, 10_000_000));
+
   /** The parameters of flow control, combined. */
   public final FlowSettings flow = new FlowSettings();
 
@@ -183,6 +196,12 @@ public final class Parameters {
   public final Parameter<LogLevels> logComponentVerbosity =
       add(LogLevelParameter.of("logComponentVerbosity", logLevels));
   public final Parameter<Integer> logLevel = add(LogLevelParameter.general("logLevel", logLevels));
+
+  /** The iteration count with which a variant of SCRAM stores new passwords. */
+  public int iterations(Mechanism scram) {
+    boolean isSha1 = scram == Mechanism.SCRAM_SHA_1;
+    return (isSha1 ? scramIterationCount : scramSha256IterationCount).get().intValue();
+  }
 
   /** The log verbosity of each component. */
   public LogLevels logLevels() {

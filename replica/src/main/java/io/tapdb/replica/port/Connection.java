@@ -24,6 +24,7 @@ public final class Connection {
   private volatile String local = "";
   private volatile X509Certificate certificate;
   private volatile Identity identity = Identity.NOBODY;
+  private volatile boolean byToken;
   private Conversation conversation;
 
   /** A login that takes several requests and has not ended yet. */
@@ -89,6 +90,18 @@ public final class Connection {
   /** Sets who the peer is. */
   public synchronized void identity(Identity proven) {
     identity = proven;
+    byToken = false;
+  }
+
+  /** The same for a peer that has shown no more than a token. */
+  public synchronized void identityByToken(Identity proven) {
+    byToken = true;
+    identity = proven;
+  }
+
+  /** Whether the identity rests on a token, which must not be exchanged for a newer one. */
+  public boolean isByToken() {
+    return byToken;
   }
 
   /** Replaces the identity, unless a login or logout has done so meanwhile. */

@@ -27,6 +27,11 @@ public interface StoreFiles {
   /** The files for documents that a rollback removes. */
   RollbackFiles rollbackFiles();
 
+  /** What the operator has asked about users when it started the node. */
+  default UserRequests userRequests() {
+    return UserRequests.NONE;
+  }
+
   /** The mark that keeps versions from opening a folder that they cannot read. */
   default FolderMark mark() {
     return FolderMark.NONE;

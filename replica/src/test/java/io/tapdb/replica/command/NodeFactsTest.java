@@ -66,7 +66,7 @@ class NodeFactsTest {
             + " subType: '00'}}";
     assertThat(node.fails("admin", 18, "{" + start + "}")).contains("without a user name");
     node.fails("admin", 18, "{" + start + ", apiVersion: '1', apiStrict: true}");
-    node.fails("admin", 18, "{saslContinue: 1, conversationId: 1}");
+    node.fails("admin", 17, "{saslContinue: 1, conversationId: 1}");
     node.fails("$external", 18, "{authenticate: 1, mechanism: 'MONGODB-X509'}");
     node.ok("{logout: 1}");
   }
@@ -94,13 +94,13 @@ class NodeFactsTest {
   }
 
   @Test
-  void hasNeitherUsersNorRoles() {
+  void beginsWithoutUsersAndRoles() {
     for (String each :
         new String[] {"1", "'me'", "{user: 'me', db: 'test'}", "{forAllDBs: true}"}) {
       assertThat(node.ok("{usersInfo: " + each + ", showPrivileges: true}").toString())
           .isEqualTo("{\"users\": [], \"ok\": 1.0}");
     }
-    assertThat(node.ok("{rolesInfo: 1, showBuiltinRoles: true}").toString())
+    assertThat(node.ok("{rolesInfo: 1}").toString())
         .isEqualTo("{\"roles\": [], \"ok\": 1.0}");
     node.fails(40415, "{usersInfo: 1, foo: 1}");
   }

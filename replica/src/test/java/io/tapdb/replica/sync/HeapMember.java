@@ -152,7 +152,7 @@ final class HeapMember implements DirectPeers.Party {
             concerns,
             new FeatureLevels(
                 data, membership, concerns.waiters(), threads, process, ports.peers()),
-            new AccessControl(AccessSettings.OFF, parameters),
+            new AccessControl(AccessSettings.OFF, parameters, data, membership, ports),
             new ShutdownState(),
             Limits.ofHeap(256L << 20),
             parameters,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import io.tapdb.server.user.OperatorRequests;
+import io.tapdb.replica.port.UserRequests;
 import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
@@ -64,6 +66,11 @@ final class FolderStores implements StoreFiles {
   @Override
   public RollbackFiles rollbackFiles() {
     return new FolderRollbackFiles(folder.part("rollback"));
+  }
+
+  @Override
+  public UserRequests userRequests() {
+    return new OperatorRequests(System.getenv(), folder.path());
   }
 
   @Override

@@ -60,6 +60,12 @@ class ParametersTest {
       auditAuthorizationSuccess | ALWAYS | false | true | 'maybe'
       redactClientLogData | ALWAYS | false | true | 'maybe'
       enableLocalhostAuthBypass | START | true | false | 'maybe'
+      authenticationMechanisms | START | ['MONGODB-X509', 'SCRAM-SHA-1', 'SCRAM-SHA-256'] \
+      | ['SCRAM-SHA-256'] | 'PLAIN'
+      authFailedDelayMs | ALWAYS | 0 | 100 | 5001
+      accessTokenLifetimeSecs | ALWAYS | 900 | 60 | 0
+      scramIterationCount | ALWAYS | 10000 | 5000 | 4999
+      scramSHA256IterationCount | ALWAYS | 15000 | 5000 | 4999
       allowMultipleArbiters | START | false | true | 'maybe'
       changeSyncSourceThresholdMillis | ALWAYS | 5 | 7 | -1
       clockOffsetMillis | ALWAYS | 0 | 1000 | 99999999999999

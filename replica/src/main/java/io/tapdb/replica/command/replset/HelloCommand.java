@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.replset;
 
+import io.tapdb.replica.command.user.LoginCommand;
+import io.tapdb.replica.command.Placement;
+import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.access.Logins;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -36,7 +40,7 @@ public final class HelloCommand extends Command {
           .anyClient()
           .aliases("isMaster", "ismaster")
           .withoutData()
-          .inline()
+          .placement(hello -> Logins.isAskedIn(hello) ? Placement.INLINE_IF_IN_MEMORY : Placement.INLINE)
           .build();
 
   private static final int MAX_WIRE_VERSION = 25;
@@ -52,7 +56,8 @@ public final class HelloCommand extends Command {
       Limits limits,
       Parameters parameters,
       NodeClock clock,
-      Workers workers) {}
+      Workers workers,
+      AccessControl access) {}
 
   public HelloCommand(Parts parts, SetFacts facts) {
     super(SPEC);
@@ -63,6 +68,9 @@ public final class HelloCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Doc command = invocation.command();
+    if (Logins.isAskedIn(command)) {
+      LoginCommand.awaitUsers(parts.access(), invocation);
+    }
     Value client = command.get("client");
     if (client.isDocument()) {
       invocation.connection().clientMetadata(client.doc());
@@ -185,6 +193,7 @@ public final class HelloCommand extends Command {
       reply.put(old ? "ismaster" : "isWritablePrimary", true);
     }
     compression(invocation, reply);
+    parts.access().logins().greet(invocation.connection(), invocation.command(), reply);
     return reply
         .put("maxBsonObjectSize", parts.limits().documentBytes())
         .put("maxMessageSizeBytes", parts.limits().messageBytes())

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine;
+
+import io.tapdb.document.Operation;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.modify.DocumentEdit;
+import io.tapdb.engine.modify.StoredDocuments;
+import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.write.WriteListener;
+import java.util.function.Function;
+
+/** The collections {@code admin.system.*}, as the node reads and writes them. Thread-safe. */
+public final class SystemCollections {
+  private final DataSet replicated;
+  private final Writes writes;
+
+  SystemCollections(DataSet replicated, Writes writes) {
+    this.replicated = replicated;
+    this.writes = writes;
+  }
+
+  /**
+   * Whether one of their documents was written after that timestamp, by this node or by an entry
+   * that it has applied since it opened its data. Cheap.
+   */
+  public boolean changedAfter(long timestamp) {
+    return Long.compareUnsigned(replicated.lane().lastSystemWrite(), timestamp) > 0;
+  }
+
+  /** Reads them as they are now; may wait for the disk. */
+  public <R> R read(Operation operation, Function<StoredDocuments, R> reader) {
+    try (ReadView moment = replicated.readView()) {
+      return reader.apply(new StoredDocuments(moment, context(operation)));
+    }
+  }
+
+  /** Changes them; see {@link DocumentEdit#task}. May wait for the disk. */
+  public <R> void edit(
+      Operation operation,
+      boolean asOneEntry,
+      Function<DocumentEdit, R> change,
+      WriteListener<R> listener) {
+    replicated
+        .lane()
+        .submit(DocumentEdit.task(change, asOneEntry, context(operation)), false, listener);
+  }
+
+  private WriteContext context(Operation operation) {
+    return writes.context(new Writes.Call(operation, false));
+  }
+}

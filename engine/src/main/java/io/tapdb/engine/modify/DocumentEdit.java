@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.modify;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.define.CreateCollection;
+import io.tapdb.engine.query.Queries;
+import io.tapdb.engine.session.RetryableWrite;
+import io.tapdb.engine.session.SessionId;
+import io.tapdb.engine.session.SessionState;
+import io.tapdb.engine.session.StatementMark;
+import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.WriteTask;
+import java.util.function.Function;
+
+/**
+ * Changes of the node's own collections that are committed together. Each document may be changed
+ * once, and reads do not see the changes.
+ */
+public final class DocumentEdit {
+  /** Small enough for one entry of the smallest log. */
+  private static final long FULL_BYTES = 512 << 10;
+
+  private final ReadView moment;
+  private final WriteContext context;
+  private final StoredDocuments stored;
+  private final PlanBuilder plan;
+  private int changes;
+  private boolean hasLeftSome;
+
+  private DocumentEdit(ReadView moment, WriteContext context) {
+    this.moment = moment;
+    this.context = context;
+    this.stored = new StoredDocuments(moment, context);
+    this.plan = new PlanBuilder(moment);
+  }
+
+  /**
+   * A write that makes an edit.
+   *
+   * @param change may be called several times
+   * @param asOneEntry whether several changes are logged like a transaction, so that neither a
+   *     crash nor a rollback can keep some of them
+   */
+  public static <R> WriteTask<R> task(
+      Function<DocumentEdit, R> change, boolean asOneEntry, WriteContext context) {
+    return new WriteTask<>() {
+      @Override
+      public Planned<R> plan(ReadView moment) {
+        DocumentEdit edit = new DocumentEdit(moment, context);
+        R answer = change.apply(edit);
+        if (asOneEntry && edit.changes > 1) {
+          edit.logTogether();
+        }
+        return new Planned<>(edit.plan.build(), answer);
+      }
+
+      @Override
+      public Operation operation() {
+        return context.operation();
+      }
+    };
+  }
+
+  private void logTogether() {
+    RetryableWrite number = new RetryableWrite(SessionId.of(context.uuids().get()), 0, 0);
+    plan.relyOn(SessionState.of(moment.snapshot(), number).head());
+    plan.logTogether(number.mark(0, StatementMark.Image.NONE));
+  }
+
+  /** The documents before this edit. */
+  public StoredDocuments stored() {
+    return stored;
+  }
+
+  /** Whether the next change has to be left to another edit. */
+  public boolean isFull() {
+    hasLeftSome = plan.bytes() >= FULL_BYTES || plan.isFull();
+    return hasLeftSome;
+  }
+
+  /** Whether {@link #isFull} has turned a change away. */
+  public boolean hasLeftSome() {
+    return hasLeftSome;
+  }
+
+  /** Creates a collection with an index, unless it exists. */
+  public void createIfMissing(Namespace collection, Doc index) {
+    if (plan.catalog().find(collection) == null) {
+      DocWriter command = new DocWriter().put("createIndexes", collection.collection()).put("v", 2);
+      plan.define(collection.database(), entry(collection).uuid(), command.copyAll(index).build());
+    }
+  }
+
+  /** Adds a document, or replaces the one with the same id. */
+  public void put(Namespace collection, Doc document) {
+    if (document.length() > WriteContext.LIMITS.maxBytes()) {
+      throw new TapdbException(
+          ErrorCode.BSON_OBJECT_TOO_LARGE,
+          "the document in " + collection + " would have " + document.length() + " bytes, which is too many");
+    }
+    Queries.Found found = stored.locate(collection, document.get("_id").string());
+    if (found == null) {
+      plan.insert(entry(collection), document);
+      changes++;
+    } else if (!found.document().sameBytes(document)) {
+      plan.update(entry(collection), found.recordId(), found.document(), document, null);
+      changes++;
+    }
+  }
+
+  /** Deletes the document with that id, if there is one. */
+  public void remove(Namespace collection, String id) {
+    Queries.Found found = stored.locate(collection, id);
+    if (found != null) {
+      plan.delete(entry(collection), found.recordId(), found.document());
+      changes++;
+    }
+  }
+
+  private CollectionEntry entry(Namespace collection) {
+    CollectionEntry entry = plan.catalog().find(collection);
+    return entry != null
+        ? entry
+        : CreateCollection.create(plan, collection, Doc.EMPTY, context.uuids().get());
+  }
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.modify;
+
+import java.util.function.Predicate;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.query.Queries;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.KeyRange;
+import java.util.function.Consumer;
+
+/** Reads the node's own small collections, whose ids are strings, all at one moment. */
+public final class StoredDocuments {
+  private static final FindRequest.Options BY_ID = new FindRequest.Options(false, false, true, 0);
+
+  private final ReadView moment;
+  private final WriteContext context;
+
+  /** Reads from a view, which stays the caller's to close. */
+  public StoredDocuments(ReadView moment, WriteContext context) {
+    this.moment = moment;
+    this.context = context;
+  }
+
+  /** The timestamp of the newest write that it shows. */
+  public long timestamp() {
+    return moment.timestamp();
+  }
+
+  /** The document with that id, or null. */
+  public Doc find(Namespace collection, String id) {
+    Queries.Found found = locate(collection, id);
+    return found == null ? null : found.document();
+  }
+
+  Queries.Found locate(Namespace collection, String id) {
+    FindRequest request =
+        FindRequest.of(collection, new DocWriter().put("_id", id).build(), BY_ID).withWindow(0, 1);
+    Queries queries = context.queries();
+    return queries.findOne(queries.parse(request, context.operation()), moment, context.operation());
+  }
+
+  /** A query's filter as a test of documents. */
+  public Predicate<Doc> filter(Doc condition) {
+    return context.language(Doc.EMPTY).filter(condition);
+  }
+
+  /** Whether a collection is missing or has no documents. */
+  public boolean isEmpty(Namespace collection) {
+    CollectionEntry entry = moment.find(collection);
+    return entry == null || moment.snapshot().totals(entry.recordTable()).records() == 0;
+  }
+
+  /** Passes on all documents of a collection, in the order in which they were inserted. */
+  public void forEach(Namespace collection, Consumer<Doc> action) {
+    CollectionEntry entry = moment.find(collection);
+    if (entry == null) {
+      return;
+    }
+    try (EntryCursor records = moment.snapshot().scan(entry.recordTable(), KeyRange.ALL, false)) {
+      while (records.next()) {
+        context.operation().checkForInterrupt();
+        action.accept(new Doc(records.value()));
+      }
+    }
+  }
+}

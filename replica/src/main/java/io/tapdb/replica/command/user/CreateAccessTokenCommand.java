@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.user;
+
+import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.Invocation;
+import java.util.Set;
+
+/** Gives a connection that has logged in a token for calls that have no connection of their own. */
+final class CreateAccessTokenCommand extends Command {
+  private static final CommandSpec SPEC =
+      CommandSpec.of("createAccessToken", "gives a short-lived token that stands for this login")
+          .loggedIn()
+          .withoutData()
+          .inline()
+          .build();
+
+  private final AccessControl access;
+
+  CreateAccessTokenCommand(AccessControl access) {
+    super(SPEC);
+    this.access = access;
+  }
+
+  @Override
+  public void run(Invocation invocation) {
+    Arguments.strict(invocation.command(), Set.of());
+    invocation.reply(access.issueToken(invocation.connection()));
+  }
+}

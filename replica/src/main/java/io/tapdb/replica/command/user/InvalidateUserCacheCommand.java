@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.user;
+
+import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.identity.Action;
+import java.util.Set;
+
+/** Reads the users and roles again, which the node also does by itself after each change. */
+final class InvalidateUserCacheCommand extends Command {
+  private static final CommandSpec SPEC =
+      CommandSpec.of("invalidateUserCache", "reads the users and roles again")
+          .needs(Action.INVALIDATE_USER_CACHE.onCluster())
+          .adminOnly()
+          .withoutData()
+          .build();
+
+  private final AccessControl access;
+
+  InvalidateUserCacheCommand(AccessControl access) {
+    super(SPEC);
+    this.access = access;
+  }
+
+  @Override
+  public void run(Invocation invocation) {
+    Arguments.strict(invocation.command(), Set.of());
+    access.directory().invalidate();
+    invocation.replyOk();
+  }
+}

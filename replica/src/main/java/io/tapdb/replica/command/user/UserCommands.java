@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.user;
+
+import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.command.Acknowledgement;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.node.NodeContext;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the commands of this package. */
+public final class UserCommands {
+  private UserCommands() {}
+
+  /** All of them, for one node. */
+  public static List<Command> of(NodeContext node, Acknowledgement acknowledgement) {
+    AccessControl access = node.access();
+    AccountWrites writes = new AccountWrites(access, node.levels(), acknowledgement);
+    List<Command> commands = new ArrayList<>();
+    commands.addAll(LoginCommand.all(access, node.parameters(), node.workers()));
+    commands.addAll(UserChangeCommands.all(writes, access));
+    commands.addAll(RoleChangeCommands.all(writes));
+    commands.add(new ConnectionStatusCommand(access));
+    commands.add(new CreateAccessTokenCommand(access));
+    commands.add(new InvalidateUserCacheCommand(access));
+    commands.add(new UsersInfoCommand(node.data(), access));
+    commands.add(new RolesInfoCommand(node.data(), access));
+    return commands;
+  }
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.user;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.MalformedJson;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.account.AccountFields;
+import io.tapdb.replica.account.UserEdits;
+import io.tapdb.replica.identity.QualifiedName;
+import io.tapdb.replica.port.UserRequests;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/** The file in a data folder that asks for a user's new password. It has only SCRAM's keys. */
+final class ResetFile {
+  static final String NAME = "user-reset.json";
+
+  private final Path folder;
+  private final Path file;
+
+  ResetFile(Path folder) {
+    this.folder = folder;
+    this.file = folder.resolve(NAME);
+  }
+
+  /** Writes the request, in place of an earlier one; only the owner of the folder can read it. */
+  void write(UserRequests.Reset reset) throws IOException {
+    Doc request =
+        reset
+            .user()
+            .write(new DocWriter(), "user")
+            .put("credentials", reset.credentials())
+            .put("root", reset.asRoot())
+            .put("askedMillis", reset.askedMillis())
+            .build();
+    // a temporary file is made without rights for others
+    Path draft = Files.createTempFile(folder, NAME, ".new");
+    try {
+      Files.writeString(draft, request + "\n");
+      sync(draft);
+      giveToOwnerOfFolder(draft);
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+      sync(folder);
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  /** The operator may be root while the node is not. */
+  private void giveToOwnerOfFolder(Path draft) throws IOException {
+    Path data = folder.resolve("oplog");
+    if (!Files.getOwner(draft).equals(Files.getOwner(data))) {
+      try {
+        Files.setOwner(draft, Files.getOwner(data));
+      } catch (FileSystemException refused) {
+        throw new IOException(
+            "the data belong to " + Files.getOwner(data) + "; run this as that user or as root", refused);
+      }
+    }
+  }
+
+  Optional<UserRequests.Reset> read() throws IOException {
+    try {
+      Doc request = Json.parse(Files.readString(file));
+      Value credentials = request.get("credentials");
+      Value asked = request.get("askedMillis");
+      if (!credentials.isDocument() || !asked.isNumber()) {
+        throw new TapdbException(ErrorCode.BAD_VALUE, "a field is missing");
+      }
+      QualifiedName user = AccountFields.name(Value.of(request), "user", "");
+      UserEdits.checkName(user, "user");
+      return Optional.of(
+          new UserRequests.Reset(
+              user,
+              credentials.doc(),
+              request.get("root").sameBytes(Value.TRUE),
+              Numbers.toLong(asked)));
+    } catch (NoSuchFileException none) {
+      return Optional.empty();
+    } catch (IOException | TapdbException | MalformedJson unreadable) {
+      throw new IOException(
+          file + " cannot be read as a request of tapdb user reset; delete it, or run that command again",
+          unreadable);
+    }
+  }
+
+  void remove() throws IOException {
+    Files.deleteIfExists(file);
+    sync(folder);
+  }
+
+  private static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+}
