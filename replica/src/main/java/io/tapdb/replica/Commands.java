@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
-import io.tapdb.replica.command.user.UserCommands;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
@@ -107,6 +106,7 @@ import io.tapdb.replica.command.replset.ReplSetTestEgressCommand;
 import io.tapdb.replica.command.replset.SetFacts;
 import io.tapdb.replica.command.transaction.AbortTransactionCommand;
 import io.tapdb.replica.command.transaction.CommitTransactionCommand;
+import io.tapdb.replica.command.user.UserCommands;
 import io.tapdb.replica.concern.ConcernDefaults;
 import io.tapdb.replica.concern.ConcernWaiters;
 import io.tapdb.replica.data.NodeData;

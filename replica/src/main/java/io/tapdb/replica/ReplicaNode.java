@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
-import io.tapdb.replica.node.RequestedUsers;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -16,6 +15,7 @@ import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.node.RequestedUsers;
 import io.tapdb.replica.node.SessionSweep;
 import io.tapdb.replica.node.ShutdownSequence;
 import io.tapdb.replica.node.TtlMonitor;

@@ -103,7 +103,11 @@ public final class DocumentEdit {
     if (document.length() > WriteContext.LIMITS.maxBytes()) {
       throw new TapdbException(
           ErrorCode.BSON_OBJECT_TOO_LARGE,
-          "the document in " + collection + " would have " + document.length() + " bytes, which is too many");
+          "the document in "
+              + collection
+              + " would have "
+              + document.length()
+              + " bytes, which is too many");
     }
     Queries.Found found = stored.locate(collection, document.get("_id").string());
     if (found == null) {

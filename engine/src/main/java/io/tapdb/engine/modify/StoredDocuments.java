@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.modify;
 
-import java.util.function.Predicate;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -12,6 +11,7 @@ import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reads the node's own small collections, whose ids are strings, all at one moment. */
 public final class StoredDocuments {
@@ -41,7 +41,8 @@ public final class StoredDocuments {
     FindRequest request =
         FindRequest.of(collection, new DocWriter().put("_id", id).build(), BY_ID).withWindow(0, 1);
     Queries queries = context.queries();
-    return queries.findOne(queries.parse(request, context.operation()), moment, context.operation());
+    return queries.findOne(
+        queries.parse(request, context.operation()), moment, context.operation());
   }
 
   /** A query's filter as a test of documents. */

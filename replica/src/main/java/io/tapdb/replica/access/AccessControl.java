@@ -111,7 +111,9 @@ public final class AccessControl {
     if (!connection.isLoopback()) {
       return "the client is not connected over loopback";
     }
-    return knowsUsers() ? "" : "this member has no data, so it cannot tell whether its set has users";
+    return knowsUsers()
+        ? ""
+        : "this member has no data, so it cannot tell whether its set has users";
   }
 
   private boolean knowsUsers() {

@@ -44,7 +44,8 @@ public final class AccountChanges {
    * Makes a change of one user or role; may wait for the disk. When the listener is called, the
    * change counts on this node.
    */
-  public void make(Operation operation, Consumer<DocumentEdit> change, WriteListener<Integer> done) {
+  public void make(
+      Operation operation, Consumer<DocumentEdit> change, WriteListener<Integer> done) {
     enqueue(
         new Job(
             operation,

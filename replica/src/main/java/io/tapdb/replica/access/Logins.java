@@ -236,7 +236,9 @@ public final class Logins {
     User user = access.directory().current().user(name);
     for (Scram scram : Scram.values()) {
       if (parameters.authenticationMechanisms.get().contains(scram.mechanism())
-          && (user == null || user.credentials().isEmpty() || user.credentials().containsKey(scram))) {
+          && (user == null
+              || user.credentials().isEmpty()
+              || user.credentials().containsKey(scram))) {
         names.add(scram.mechanism().toString());
       }
     }

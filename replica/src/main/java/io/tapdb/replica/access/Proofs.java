@@ -36,7 +36,10 @@ final class Proofs {
   record Proved(Identity identity, String signature) {}
 
   Proofs(
-      AccessSettings settings, Parameters parameters, DirectoryCache cache, RandomGenerator random) {
+      AccessSettings settings,
+      Parameters parameters,
+      DirectoryCache cache,
+      RandomGenerator random) {
     this.settings = settings;
     this.parameters = parameters;
     this.cache = cache;

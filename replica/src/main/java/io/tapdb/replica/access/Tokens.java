@@ -52,7 +52,8 @@ final class Tokens {
     long end = clock.nanos() + TimeUnit.SECONDS.toNanos(seconds);
     byte[] claim = ByteBuffer.allocate(Long.BYTES + id.length).putLong(end).put(id).array();
     byte[] signature = sign(claim, cache.current().user(name));
-    byte[] token = ByteBuffer.allocate(SIGNATURE_BYTES + claim.length).put(signature).put(claim).array();
+    byte[] token =
+        ByteBuffer.allocate(SIGNATURE_BYTES + claim.length).put(signature).put(claim).array();
     return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
   }
 

@@ -113,7 +113,9 @@ public final class AccountFields {
     if (fields.size() == 1 && fields.get("anyResource").sameBytes(Value.TRUE)) {
       return Resource.ANY;
     }
-    if (fields.size() != 2 || !fields.get("db").isString() || !fields.get("collection").isString()) {
+    if (fields.size() != 2
+        || !fields.get("db").isString()
+        || !fields.get("collection").isString()) {
       throw bad(
           "a resource must be {db: NAME, collection: NAME}, where \"\" stands for all,"
               + " {cluster: true} or {anyResource: true}");

@@ -115,12 +115,20 @@ public final class BuiltinRoles {
     roles.put("readAnyDatabase", sum(data("", READ), listing));
     roles.put("readWriteAnyDatabase", sum(readWrite(""), listing));
     roles.put("dbAdminAnyDatabase", sum(dbAdmin(""), listing));
-    roles.put("userAdminAnyDatabase", sum(userAdminAnywhere(), on(ACCOUNTS, READ), listing,
-        on(Resource.CLUSTER, actions("authSchemaUpgrade invalidateUserCache"))));
+    roles.put(
+        "userAdminAnyDatabase",
+        sum(
+            userAdminAnywhere(),
+            on(ACCOUNTS, READ),
+            listing,
+            on(Resource.CLUSTER, actions("authSchemaUpgrade invalidateUserCache"))));
     roles.put("clusterMonitor", clusterMonitor());
     roles.put(
         "clusterManager",
-        sum(on(Resource.CLUSTER, MANAGE_SET), on(INTERNAL_DATABASES, READ), on(INTERNAL_DATABASES, actions("insert remove update"))));
+        sum(
+            on(Resource.CLUSTER, MANAGE_SET),
+            on(INTERNAL_DATABASES, READ),
+            on(INTERNAL_DATABASES, actions("insert remove update"))));
     roles.put(
         "hostManager",
         sum(on(Resource.CLUSTER, MANAGE_HOST), on(Resource.ANY, actions("killAnyCursor"))));
@@ -135,7 +143,8 @@ public final class BuiltinRoles {
     roles.put("restore", restore());
     Grants.Builder root = new Grants.Builder();
     new TreeMap<>(roles).values().forEach(root::add);
-    root.add(Resource.ANY, Action.VALIDATE).add(Resource.CLUSTER, Action.BYPASS_DEFAULT_MAX_TIME_MS);
+    root.add(Resource.ANY, Action.VALIDATE)
+        .add(Resource.CLUSTER, Action.BYPASS_DEFAULT_MAX_TIME_MS);
     roles.put(ROOT.name(), root.build());
     roles.put(SYSTEM.name(), Grants.ALL);
     return roles;
@@ -183,7 +192,8 @@ public final class BuiltinRoles {
         on(Resource.ANY, actions("collStats find listCollections listIndexes listSearchIndexes")),
         on(
             Resource.CLUSTER,
-            actions("appendOplogNote getParameter listDatabases serverStatus setUserWriteBlockMode useUUID")));
+            actions(
+                "appendOplogNote getParameter listDatabases serverStatus setUserWriteBlockMode useUUID")));
   }
 
   private static Grants restore() {
@@ -196,7 +206,8 @@ public final class BuiltinRoles {
         on(Resource.ANY, actions("listCollections")),
         on(
             Resource.CLUSTER,
-            actions("bypassWriteBlockingMode forceUUID getParameter setUserWriteBlockMode useUUID")));
+            actions(
+                "bypassWriteBlockingMode forceUUID getParameter setUserWriteBlockMode useUUID")));
   }
 
   private static Grants on(Resource resource, Set<Action> actions) {

@@ -63,7 +63,8 @@ public final class Directory {
     QualifiedName name = user.name();
     users.put(name, user);
     databasesByName.computeIfAbsent(name.name(), first -> new ArrayList<>(1)).add(name.database());
-    String subject = name.database().equals(AccountFields.EXTERNAL) ? Subjects.of(name.name()) : null;
+    String subject =
+        name.database().equals(AccountFields.EXTERNAL) ? Subjects.of(name.name()) : null;
     if (subject != null) {
       bySubject.putIfAbsent(subject, name);
     }

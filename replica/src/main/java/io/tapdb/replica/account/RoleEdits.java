@@ -193,7 +193,11 @@ public final class RoleEdits {
     if (!name.database().equals(AccountFields.ADMIN) && !name.database().equals(database)) {
       throw new TapdbException(
           ErrorCode.INVALID_ROLE_MODIFICATION,
-          "the role " + name + " cannot " + what + ": only roles in admin reach beyond their own database");
+          "the role "
+              + name
+              + " cannot "
+              + what
+              + ": only roles in admin reach beyond their own database");
     }
   }
 

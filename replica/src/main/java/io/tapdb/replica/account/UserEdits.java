@@ -46,7 +46,11 @@ public final class UserEdits {
         || name.name().indexOf('\0') >= 0
         || name.name().getBytes(UTF_8).length > MOST_NAME_BYTES) {
       throw AccountFields.bad(
-          "the name of a " + kind + " must have 1 to " + MOST_NAME_BYTES + " bytes and no null character");
+          "the name of a "
+              + kind
+              + " must have 1 to "
+              + MOST_NAME_BYTES
+              + " bytes and no null character");
     }
     if (name.database().equals("local")) {
       throw AccountFields.bad("the database local is not replicated and cannot have a " + kind);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
-import io.tapdb.replica.account.Role;
-import io.tapdb.replica.account.User;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
@@ -10,6 +8,8 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.SessionTable;
+import io.tapdb.replica.account.Role;
+import io.tapdb.replica.account.User;
 import io.tapdb.replica.data.NodeData;
 
 /** Parses the collections and hints that commands name. */

@@ -61,6 +61,7 @@ public enum Action {
   KILLOP("killop"),
   KILL_ANY_CURSOR("killAnyCursor"),
   KILL_ANY_SESSION("killAnySession"),
+  KILL_CURSORS("killCursors"),
   LIST_COLLECTIONS("listCollections"),
   LIST_DATABASES("listDatabases"),
   LIST_INDEXES("listIndexes"),

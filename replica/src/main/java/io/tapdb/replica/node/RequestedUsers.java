@@ -142,7 +142,13 @@ public final class RequestedUsers {
             users.create(nameOf(first), fields);
           }
         },
-        () -> node.log().info(NodeLog.Component.ACCESS, LOG_FIRST_USER, "Created the first user", facts(nameOf(first))),
+        () ->
+            node.log()
+                .info(
+                    NodeLog.Component.ACCESS,
+                    LOG_FIRST_USER,
+                    "Created the first user",
+                    facts(nameOf(first))),
         () -> create(first, fields));
   }
 
@@ -179,7 +185,8 @@ public final class RequestedUsers {
     if (refusal.isEmpty()) {
       warn(LOG_RESET, "Reset the password of a user, as tapdb user reset has asked", facts);
     } else {
-      warn(LOG_RESET_DROPPED, "Dropped a request to reset a password", facts.put("reason", refusal));
+      warn(
+          LOG_RESET_DROPPED, "Dropped a request to reset a password", facts.put("reason", refusal));
     }
     try {
       requests.removeReset();
@@ -212,7 +219,8 @@ public final class RequestedUsers {
                           WriteConcern.MAJORITY.withTimeout(MAJORITY_MILLIS),
                           at,
                           operation,
-                          error -> (error == null ? onWorker : (Runnable) () -> later(again)).run());
+                          error ->
+                              (error == null ? onWorker : (Runnable) () -> later(again)).run());
                 } else {
                   node.data().waiters().await(at, onWorker);
                 }

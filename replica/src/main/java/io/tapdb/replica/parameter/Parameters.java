@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.parameter;
 
-import io.tapdb.replica.identity.Mechanism;
-import java.util.Set;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.mirrorreads.MirrorParameters;
+import io.tapdb.replica.identity.Mechanism;
 import io.tapdb.replica.port.LogLevels;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;

@@ -69,7 +69,12 @@ public final class ScramExchange {
   String challenge(Credential credential, String serverNonce) {
     nonce += serverNonce;
     challenge =
-        "r=" + nonce + ",s=" + ScramText.encode(credential.salt()) + ",i=" + credential.iterations();
+        "r="
+            + nonce
+            + ",s="
+            + ScramText.encode(credential.salt())
+            + ",i="
+            + credential.iterations();
     return challenge;
   }
 

@@ -100,8 +100,7 @@ class NodeFactsTest {
       assertThat(node.ok("{usersInfo: " + each + ", showPrivileges: true}").toString())
           .isEqualTo("{\"users\": [], \"ok\": 1.0}");
     }
-    assertThat(node.ok("{rolesInfo: 1}").toString())
-        .isEqualTo("{\"roles\": [], \"ok\": 1.0}");
+    assertThat(node.ok("{rolesInfo: 1}").toString()).isEqualTo("{\"roles\": [], \"ok\": 1.0}");
     node.fails(40415, "{usersInfo: 1, foo: 1}");
   }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
-import io.tapdb.server.user.OperatorRequests;
-import io.tapdb.replica.port.UserRequests;
 import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
@@ -14,8 +12,10 @@ import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.replica.level.FolderMark;
 import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.StoreFiles;
+import io.tapdb.replica.port.UserRequests;
 import io.tapdb.server.config.DataFolder;
 import io.tapdb.server.config.ServerOptions;
+import io.tapdb.server.user.OperatorRequests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -9,7 +9,10 @@ import picocli.CommandLine;
     description = "Changes users without a connection.",
     subcommands = ResetCommand.class)
 public final class Main {
-  @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "shows this text")
+  @CommandLine.Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "shows this text")
   private boolean help;
 
   private Main() {}

@@ -44,7 +44,8 @@ public final class OperatorRequests implements UserRequests {
       line = reader.readLine();
     } catch (IOException unreadable) {
       throw new IOException(
-          "the password file " + file + " is missing, may not be read, or is not UTF-8", unreadable);
+          "the password file " + file + " is missing, may not be read, or is not UTF-8",
+          unreadable);
     }
     if (line == null || line.isEmpty()) {
       throw new IOException("the first line of the password file " + file + " is empty");

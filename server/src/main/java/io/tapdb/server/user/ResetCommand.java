@@ -53,15 +53,22 @@ final class ResetCommand implements Callable<Integer> {
       description = "the database of the user (default: ${DEFAULT-VALUE})")
   private String database;
 
-  @Option(names = "--passwordFile", paramLabel = "FILE", description = "has the password in its first line")
+  @Option(
+      names = "--passwordFile",
+      paramLabel = "FILE",
+      description = "has the password in its first line")
   private Path passwordFile;
 
   @Option(
       names = "--root",
-      description = "also creates the user if it is missing, grants it root, and lifts its own authenticationRestrictions")
+      description =
+          "also creates the user if it is missing, grants it root, and lifts its own authenticationRestrictions")
   private boolean asRoot;
 
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "shows this text")
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "shows this text")
   private boolean help;
 
   @Parameters(paramLabel = "NAME", description = "the user")
@@ -86,7 +93,8 @@ final class ResetCommand implements Callable<Integer> {
                   + folder.resolve(ResetFile.NAME));
       return 0;
     } catch (AccessDeniedException refused) {
-      return fail("may not use " + refused.getFile() + "; run this as the user of the node or as root");
+      return fail(
+          "may not use " + refused.getFile() + "; run this as the user of the node or as root");
     } catch (IOException | TapdbException refused) {
       return fail(refused.getMessage());
     }
@@ -103,7 +111,8 @@ final class ResetCommand implements Callable<Integer> {
     }
     String process = DataFolder.processUsing(folder);
     if (process != null) {
-      throw new IOException("a node is running on " + folder + " (process " + process + "); stop it first");
+      throw new IOException(
+          "a node is running on " + folder + " (process " + process + "); stop it first");
     }
   }
 
@@ -132,7 +141,9 @@ final class ResetCommand implements Callable<Integer> {
     io.tapdb.replica.parameter.Parameters usual = new io.tapdb.replica.parameter.Parameters();
     for (Scram scram : Scram.values()) {
       credentials.put(
-          scram, scram.credential(scram.secret(name, password), usual.iterations(scram.mechanism()), random));
+          scram,
+          scram.credential(
+              scram.secret(name, password), usual.iterations(scram.mechanism()), random));
     }
     return User.credentialsDoc(credentials);
   }

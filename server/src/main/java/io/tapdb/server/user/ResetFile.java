@@ -66,7 +66,8 @@ final class ResetFile {
         Files.setOwner(draft, Files.getOwner(data));
       } catch (FileSystemException refused) {
         throw new IOException(
-            "the data belong to " + Files.getOwner(data) + "; run this as that user or as root", refused);
+            "the data belong to " + Files.getOwner(data) + "; run this as that user or as root",
+            refused);
       }
     }
   }
@@ -91,7 +92,8 @@ final class ResetFile {
       return Optional.empty();
     } catch (IOException | TapdbException | MalformedJson unreadable) {
       throw new IOException(
-          file + " cannot be read as a request of tapdb user reset; delete it, or run that command again",
+          file
+              + " cannot be read as a request of tapdb user reset; delete it, or run that command again",
           unreadable);
     }
   }

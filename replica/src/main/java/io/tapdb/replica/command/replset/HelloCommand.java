@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.replset;
 
-import io.tapdb.replica.command.user.LoginCommand;
-import io.tapdb.replica.command.Placement;
-import io.tapdb.replica.access.AccessControl;
-import io.tapdb.replica.access.Logins;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -13,10 +9,14 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.access.Logins;
 import io.tapdb.replica.command.Admission;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.Placement;
+import io.tapdb.replica.command.user.LoginCommand;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.ShutdownState;
 import io.tapdb.replica.parameter.Parameters;
@@ -40,7 +40,8 @@ public final class HelloCommand extends Command {
           .anyClient()
           .aliases("isMaster", "ismaster")
           .withoutData()
-          .placement(hello -> Logins.isAskedIn(hello) ? Placement.INLINE_IF_IN_MEMORY : Placement.INLINE)
+          .placement(
+              hello -> Logins.isAskedIn(hello) ? Placement.INLINE_IF_IN_MEMORY : Placement.INLINE)
           .build();
 
   private static final int MAX_WIRE_VERSION = 25;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.user;
 
-import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.account.AccountFields;
+import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.identity.Resource;
@@ -57,7 +57,8 @@ final class AccountRights {
   private static void change(AccessCheck request, Action ofAnybody, Action ofOneself) {
     Resource database = Resource.database(request.database());
     boolean isOwn =
-        AccountWrites.named(request.command(), request.database()).equals(request.identity().name());
+        AccountWrites.named(request.command(), request.database())
+            .equals(request.identity().name());
     if (!isOwn || !(request.has(ofOneself, database) || request.has(ofOneself, Resource.CLUSTER))) {
       request.need(ofAnybody, database);
     }
@@ -83,7 +84,8 @@ final class AccountRights {
     if (!privileges.isMissing()) {
       for (Resource resource : AccountFields.privileges(privileges).byResource().keySet()) {
         String database = resource.database();
-        request.need(action, Resource.database(database.isEmpty() ? AccountFields.ADMIN : database));
+        request.need(
+            action, Resource.database(database.isEmpty() ? AccountFields.ADMIN : database));
       }
     }
   }

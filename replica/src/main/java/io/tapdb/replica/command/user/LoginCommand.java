@@ -59,7 +59,9 @@ public final class LoginCommand extends Command {
             CommandSpec.of("authenticate", "logs in by the client's certificate"),
             call ->
                 logins.authenticate(
-                    call.connection(), call.database(), checked(call, Set.of("mechanism", "user")))),
+                    call.connection(),
+                    call.database(),
+                    checked(call, Set.of("mechanism", "user")))),
         command.apply(
             CommandSpec.of("logout", "ends the login of this connection"),
             call -> {

@@ -78,12 +78,14 @@ final class RoleChangeCommands {
             granting("grantPrivilegesToRole", "gives a role more privileges"),
             Set.of(PRIVILEGES),
             (call, arguments) ->
-                writes.role(call, (edits, role) -> edits.grantPrivileges(role, somePrivileges(call)))),
+                writes.role(
+                    call, (edits, role) -> edits.grantPrivileges(role, somePrivileges(call)))),
         command(
             revoking("revokePrivilegesFromRole", "takes privileges from a role"),
             Set.of(PRIVILEGES),
             (call, arguments) ->
-                writes.role(call, (edits, role) -> edits.revokePrivileges(role, somePrivileges(call)))),
+                writes.role(
+                    call, (edits, role) -> edits.revokePrivileges(role, somePrivileges(call)))),
         command(
             granting("grantRolesToRole", "lets a role inherit from more roles"),
             Set.of(UserFields.ROLES),
@@ -101,7 +103,8 @@ final class RoleChangeCommands {
   }
 
   private static CommandSpec.Builder revoking(String name, String help) {
-    return CommandSpec.of(name, help).mayNeed(AccountRights::revoke, Action.REVOKE_ROLE.onDatabase());
+    return CommandSpec.of(name, help)
+        .mayNeed(AccountRights::revoke, Action.REVOKE_ROLE.onDatabase());
   }
 
   /** The privileges to grant or revoke. There must be some, as for {@code someRoles}. */

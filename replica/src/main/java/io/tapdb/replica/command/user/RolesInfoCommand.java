@@ -56,10 +56,13 @@ final class RolesInfoCommand extends Command {
         .system()
         .read(
             invocation.operation(),
-            stored -> selection.rows(stored, Role.STORED, document -> row(document, directory, arguments)))
+            stored ->
+                selection.rows(
+                    stored, Role.STORED, document -> row(document, directory, arguments)))
         .forEach(reply::add);
     boolean listsBuiltin = selection.isAll() && arguments.flag(BUILTIN, false);
-    for (QualifiedName name : listsBuiltin ? BuiltinRoles.of(selection.database()) : selection.names()) {
+    for (QualifiedName name :
+        listsBuiltin ? BuiltinRoles.of(selection.database()) : selection.names()) {
       if (BuiltinRoles.has(name)) {
         reply.add(row(BuiltinRoles.find(name), directory, arguments));
         Selection.checkSize(reply.size());
@@ -95,8 +98,12 @@ final class RolesInfoCommand extends Command {
     }
     if (arguments.flag(RESTRICTIONS, false)) {
       Restrictions own = role.restrictions();
-      row.put(AccountFields.RESTRICTIONS, Selection.restrictions(own.isEmpty() ? List.of() : List.of(own)))
-          .put("inheritedAuthenticationRestrictions", Selection.restrictions(all.restrictionsWith(own)));
+      row.put(
+              AccountFields.RESTRICTIONS,
+              Selection.restrictions(own.isEmpty() ? List.of() : List.of(own)))
+          .put(
+              "inheritedAuthenticationRestrictions",
+              Selection.restrictions(all.restrictionsWith(own)));
     }
     return row.build();
   }

@@ -75,7 +75,10 @@ record Selection(boolean isAll, String database, List<QualifiedName> names) {
             }
           });
     }
-    names.stream().map(name -> stored.find(collection, name.id())).filter(Objects::nonNull).forEach(add);
+    names.stream()
+        .map(name -> stored.find(collection, name.id()))
+        .filter(Objects::nonNull)
+        .forEach(add);
     return rows.values();
   }
 

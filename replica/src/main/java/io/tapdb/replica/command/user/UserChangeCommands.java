@@ -104,7 +104,10 @@ final class UserChangeCommands {
           (edits, user) ->
               edits.update(
                   user,
-                  new DocWriter().put("credentials", edits.credentialsFor(user, kept)).copyAll(fields).build()));
+                  new DocWriter()
+                      .put("credentials", edits.credentialsFor(user, kept))
+                      .copyAll(fields)
+                      .build()));
     } else if (fields.isEmpty()) {
       throw UserFields.bad("updateUser needs at least one field to change");
     } else {

@@ -24,14 +24,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Turns the fields of {@code createUser} and {@code updateUser} into those of a user's document. */
+/**
+ * Turns the fields of {@code createUser} and {@code updateUser} into those of a user's document.
+ */
 final class UserFields {
   static final String PASSWORD = "pwd";
   static final String MECHANISMS = "mechanisms";
   static final String CUSTOM_DATA = "customData";
   static final String ROLES = "roles";
   static final Set<String> NAMES =
-      Set.of(PASSWORD, MECHANISMS, CUSTOM_DATA, ROLES, AccountFields.RESTRICTIONS, "digestPassword");
+      Set.of(
+          PASSWORD, MECHANISMS, CUSTOM_DATA, ROLES, AccountFields.RESTRICTIONS, "digestPassword");
 
   private static final int MOST_PASSWORD_BYTES = 10_000;
 
@@ -51,7 +54,10 @@ final class UserFields {
     arguments.require(ROLES);
     if (isExternal()) {
       Doc rest = given();
-      return new DocWriter().put("credentials", User.credentialsDoc(Map.of())).copyAll(rest).build();
+      return new DocWriter()
+          .put("credentials", User.credentialsDoc(Map.of()))
+          .copyAll(rest)
+          .build();
     }
     if (!arguments.has(PASSWORD)) {
       throw bad("a user needs a password (pwd), unless it is created in $external");
@@ -77,7 +83,8 @@ final class UserFields {
   /** Adds the two fields that users and roles have alike, as far as a request has them. */
   static DocWriter rolesAndRestrictions(Arguments arguments, String database, DocWriter into) {
     if (arguments.has(ROLES)) {
-      into.put(ROLES, AccountFields.rolesValue(AccountFields.roles(arguments.value(ROLES), database)));
+      into.put(
+          ROLES, AccountFields.rolesValue(AccountFields.roles(arguments.value(ROLES), database)));
     }
     Value restrictions = arguments.value(AccountFields.RESTRICTIONS);
     return restrictions.isMissing()
@@ -116,7 +123,10 @@ final class UserFields {
       for (Value name : AccountFields.elements(arguments.value(MECHANISMS), MECHANISMS)) {
         Scram scram = name.isString() ? Scram.of(Mechanism.named(name.string())) : null;
         if (scram == null || !enabled.contains(scram)) {
-          throw bad("the mechanism " + name + " is unknown, takes no password, or is not in authenticationMechanisms");
+          throw bad(
+              "the mechanism "
+                  + name
+                  + " is unknown, takes no password, or is not in authenticationMechanisms");
         }
         chosen.add(scram);
       }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.user;
 
-import io.tapdb.document.ErrorCode;
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -31,7 +29,12 @@ final class UsersInfoCommand extends Command {
           .onExternal()
           .build();
   private static final Set<String> FIELDS =
-      Set.of("showCredentials", "showCustomData", "showPrivileges", "showAuthenticationRestrictions", "filter");
+      Set.of(
+          "showCredentials",
+          "showCustomData",
+          "showPrivileges",
+          "showAuthenticationRestrictions",
+          "filter");
 
   private final NodeData data;
   private final AccessControl access;
@@ -46,7 +49,9 @@ final class UsersInfoCommand extends Command {
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     Selection selection = Selection.of(invocation.command(), "user", invocation.database());
-    boolean resolves = arguments.flag("showPrivileges", false) || arguments.flag("showAuthenticationRestrictions", false);
+    boolean resolves =
+        arguments.flag("showPrivileges", false)
+            || arguments.flag("showAuthenticationRestrictions", false);
     access.directory().refresh();
     Directory directory = access.directory().current();
     DocWriter reply = new DocWriter().openArray("users");

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.TestNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The users in memory follow the data, whatever changes those. */
+class DirectoryCacheTest {
+  private final TestNode node = TestClient.secured().largeLog().start();
+  private final TestClient admin = TestClient.member(node);
+
+  @BeforeEach
+  void createUser() {
+    admin.ok("shop", "{createRole: 'r', privileges: [], roles: ['read']}");
+    admin.ok("shop", "{createUser: 'app', pwd: 'pw', roles: ['r']}");
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  /** Inserts users with the password of {@code app}, as a restore does. */
+  private void copies(int count) {
+    Doc app = TestNode.at(admin.ok("admin", "{find: 'system.users'}"), "cursor.firstBatch.0").doc();
+    DocWriter insert = new DocWriter().put("insert", "system.users").openArray("documents");
+    for (int i = 0; i < count; i++) {
+      insert
+          .addOpen()
+          .put("_id", "shop.u" + i)
+          .put("user", "u" + i)
+          .put("db", "shop")
+          .put("credentials", app.get("credentials"))
+          .put("roles", app.get("roles"))
+          .close();
+    }
+    assertThat(admin.run("admin", insert.close().build()).get("n").int32()).isEqualTo(count);
+  }
+
+  private int count(String database, String collection, String query) {
+    return admin
+        .ok(database, "{count: '" + collection + "', query: " + query + "}")
+        .get("n")
+        .int32();
+  }
+
+  @Test
+  void directWritesCountAtOnceForLoginsAndSoonOnOpenConnections() {
+    copies(1);
+    TestClient copy = TestClient.of(node, "u0");
+    copy.ok("shop", "{find: 'c'}");
+    admin.ok("admin", "{update: 'system.roles', updates: [{q: {}, u: {$set: {roles: []}}}]}");
+    node.threads().advance(100);
+    assertThat(copy.code("shop", "{find: 'c'}")).isEqualTo(13);
+    admin.ok("admin", "{delete: 'system.users', deletes: [{q: {user: 'u0'}, limit: 1}]}");
+    node.threads().advance(100);
+    assertThat(copy.who()).isEqualTo("nobody");
+  }
+
+  @Test
+  void malformedDocumentsCountAsMissingAndStopNothing() {
+    admin.ok(
+        "admin",
+        """
+        {insert: 'system.users', documents: [{_id: 1}, {_id: 'shop.x', user: 'x', db: 'shop'},
+          {_id: 'shop.y', user: 'y', db: 'shop', roles: [1], credentials: 1},
+          {_id: 'shop.w', user: 'w', db: 'shop', roles: [], credentials: {'SCRAM-SHA-1': {salt: 1}}},
+          {_id: 'other', user: 'z', db: 'shop', roles: []}]}""");
+    admin.ok(
+        "admin",
+        """
+        {insert: 'system.roles', documents: [{_id: {a: 1}},
+          {_id: 'shop.a', role: 'a', db: 'shop', privileges: [], roles: ['b', {role: '__system', db: 'admin'}]},
+          {_id: 'shop.b', role: 'b', db: 'shop', roles: ['a'],
+           privileges: [{resource: {db: 'shop', collection: ''}, actions: ['insert', 'moveChunk']}]}]}""");
+    admin.ok("shop", "{grantRolesToUser: 'app', roles: ['a']}");
+    node.restart();
+    TestClient app = TestClient.of(node, "app");
+    app.ok("shop", "{insert: 'c', documents: [{}]}");
+    assertThat(app.code("admin", "{serverStatus: 1}")).isEqualTo(13);
+    assertThat(node.node().access().directory().current().malformed()).hasSize(6);
+    admin.ok("shop", "{usersInfo: {forAllDBs: true}}");
+    admin.ok("shop", "{rolesInfo: 1, showPrivileges: true}");
+    assertThat(admin.ok("shop", "{dropAllRolesFromDatabase: 1}").get("n").int32()).isEqualTo(3);
+    assertThat(admin.ok("shop", "{dropAllUsersFromDatabase: 1}").get("n").int32()).isEqualTo(4);
+  }
+
+  @Test
+  void droppingARoleIsOneEntryAndSurvivesACrash() {
+    copies(3);
+    admin.ok("shop", "{dropRole: 'r', writeConcern: {j: true}}");
+    assertThat(count("local", "oplog.rs", "{'o.applyOps': {$size: 5}}")).isEqualTo(1);
+    node.crash();
+    assertThat(count("admin", "system.users", "{roles: []}")).isEqualTo(4);
+    assertThat(TestClient.of(node, "u2").code("shop", "{find: 'c'}")).isEqualTo(13);
+  }
+
+  @Test
+  void thousandsOfUsersAreChangedInSeveralEntries() {
+    copies(5000);
+    admin.ok("shop", "{dropRole: 'r'}");
+    assertThat(count("admin", "system.users", "{roles: []}")).isEqualTo(5001);
+    assertThat(count("admin", "system.roles", "{}")).isZero();
+    assertThat(admin.ok("shop", "{dropAllUsersFromDatabase: 1}").get("n").int32()).isEqualTo(5001);
+    assertThat(node.node().access().directory().current().isEmpty()).isTrue();
+  }
+}
