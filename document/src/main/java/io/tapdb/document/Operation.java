@@ -27,6 +27,11 @@ public interface Operation {
     return SharedMemory.UNLIMITED;
   }
 
+  /** The value of {@code $$CLUSTER_TIME}: a timestamp that stays the same for the request. */
+  default long clusterTime() {
+    return 0;
+  }
+
   /** The value of {@code $$USER_ROLES}: the roles of the user that sent the request. */
   default Value userRoles() {
     return Value.array(Doc.EMPTY);

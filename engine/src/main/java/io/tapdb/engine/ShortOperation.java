@@ -51,6 +51,11 @@ public final class ShortOperation implements Operation {
   }
 
   @Override
+  public long clusterTime() {
+    return operation.clusterTime();
+  }
+
+  @Override
   public Value userRoles() {
     return operation.userRoles();
   }

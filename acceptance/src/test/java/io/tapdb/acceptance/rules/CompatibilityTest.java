@@ -139,7 +139,7 @@ class CompatibilityTest {
         BsonDocument.parse("{x: " + (isFields(section) ? "{" + sample + "}" : sample) + "}");
     BsonValue value = whole.get("x");
     return switch (section) {
-      case "Commands" -> value.asDocument();
+      case "Commands", "Operators that need more context" -> value.asDocument();
       case "Query operators" -> find().append("filter", value);
       case "Projections" ->
           find().append("filter", BsonDocument.parse("{a: {$gt: 0}}")).append("projection", value);

@@ -2,6 +2,7 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -91,7 +92,8 @@ final class GroupFields {
     Accumulators.Parser parser = Accumulators.BY_NAME.get(field.name());
     if (parser == null) {
       throw new TapdbException(
-          QueryErrorCode.UNKNOWN_ACCUMULATOR, "unknown group operator '" + field.name() + "'");
+          QueryErrorCode.UNKNOWN_ACCUMULATOR,
+          "unknown group operator '" + field.name() + "'" + LeftOut.because(field.name()));
     }
     names.add(name);
     accumulators.add(parser.parse(field.value(), context));

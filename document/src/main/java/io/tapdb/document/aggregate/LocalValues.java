@@ -72,8 +72,9 @@ final class LocalValues {
     filter.openArray("$or");
     DocWriter plain = DocWriter.array();
     for (Value value : values) {
-      // filters do not accept undefined, and $in would match strings against a regular expression
-      if (value.type() == BsonTypes.REGEX) {
+      // filters do not accept undefined; $in would match strings against a regular expression, and
+      // refuses a document that looks like operators
+      if (value.type() == BsonTypes.REGEX || Filters.isOperators(value)) {
         filter.addOpen().open(foreignField.text()).put("$eq", value).close().close();
       } else {
         plain.add(value.type() == BsonTypes.UNDEFINED ? Value.NULL : value);

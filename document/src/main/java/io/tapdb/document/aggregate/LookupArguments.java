@@ -95,8 +95,10 @@ final class LookupArguments {
   }
 
   private void check() {
+    from = from == null ? Pipeline.noCollection(pipeline) : from;
     if (from == null) {
-      throw failed("must specify 'from' field for a $lookup");
+      throw failed(
+          "must specify 'from' field for a $lookup, or a pipeline that begins with $documents");
     }
     if (as == null) {
       throw failed("must specify 'as' field for a $lookup");
@@ -160,9 +162,11 @@ final class LookupArguments {
     if (values.isEmpty()) {
       values.add(Value.NULL);
     }
-    List<Stage> stages = new ArrayList<>();
-    stages.add(new Match(LocalValues.matching(foreignField, values, context.expressions())));
-    stages.addAll(rest.stages());
+    List<Stage> stages = new ArrayList<>(rest.stages());
+    stages.add(
+        rest.hasSource() ? 1 : 0,
+        new Match(LocalValues.matching(foreignField, values, context.expressions())));
+
     return Pipeline.of(stages);
   }
 }

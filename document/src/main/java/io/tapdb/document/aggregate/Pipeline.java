@@ -2,6 +2,7 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -20,6 +21,16 @@ public final class Pipeline {
 
   private static final Set<String> SEARCH_STAGES =
       Set.of("$listSearchIndexes", "$search", "$searchMeta", "$vectorSearch");
+
+  /** Stages that the node replaces by their results before a pipeline is parsed. */
+  private static final Set<String> NODE_STAGES =
+      Set.of(
+          "$collStats",
+          "$currentOp",
+          "$indexStats",
+          "$listLocalSessions",
+          "$listSessions",
+          "$planCacheStats");
 
   private final List<Stage> stages;
 
@@ -88,9 +99,16 @@ public final class Pipeline {
     if (parser == null && SEARCH_STAGES.contains(name)) {
       throw searchNotEnabled();
     }
+    if (parser == null && NODE_STAGES.contains(name)) {
+      throw new TapdbException(
+          QueryErrorCode.STAGE_NOT_FIRST,
+          name
+              + " is only valid as the first stage of the outermost pipeline, and cannot be explained");
+    }
     if (parser == null) {
       throw new TapdbException(
-          QueryErrorCode.UNRECOGNIZED_STAGE, "Unrecognized pipeline stage name: '" + name + "'");
+          QueryErrorCode.UNRECOGNIZED_STAGE,
+          "Unrecognized pipeline stage name: '" + name + "'" + LeftOut.because(name));
     }
     return parser.parse(specification.get(name), context);
   }
@@ -123,6 +141,17 @@ public final class Pipeline {
   /** Whether the pipeline starts with a stage that produces rows without input. */
   public boolean hasSource() {
     return !stages.isEmpty() && stages.getFirst() instanceof SourceStage;
+  }
+
+  /**
+   * What a stage that joins names as its collection if it gives none.
+   *
+   * @param stages its own pipeline, or null
+   * @return null unless that begins with {@code $documents}, and so reads no collection
+   */
+  static String noCollection(Value stages) {
+    Value first = stages != null && stages.isArray() ? stages.doc().get("0") : Value.MISSING;
+    return first.isDocument() && first.doc().has("$documents") ? "$documents" : null;
   }
 
   /** The last stage if it writes the rows to a collection, otherwise null. */

@@ -61,6 +61,9 @@ final class UnionWith implements Stage {
       }
     }
     if (collection == null) {
+      collection = Pipeline.noCollection(specification.doc().get("pipeline"));
+    }
+    if (collection == null) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE,
           "$unionWith stage without explicit collection must have a pipeline with $documents as"

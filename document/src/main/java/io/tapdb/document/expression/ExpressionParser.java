@@ -2,6 +2,7 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -140,6 +141,7 @@ public final class ExpressionParser {
       case "ROOT", "CURRENT" -> RootReference.ROOT;
       case "REMOVE" -> Constant.MISSING;
       case "USER_ROLES" -> new Constant(context.operation().userRoles());
+      case "CLUSTER_TIME" -> new Constant(Value.timestamp(context.operation().clusterTime()));
       case "NOW" -> new Constant(Value.date(context.nowMillis()));
       default ->
           throw new TapdbException(
@@ -172,7 +174,8 @@ public final class ExpressionParser {
     OperatorParser operator = Operators.BY_NAME.get(name);
     if (operator == null) {
       throw new TapdbException(
-          ErrorCode.INVALID_PIPELINE_OPERATOR, "Unrecognized expression '" + name + "'");
+          ErrorCode.INVALID_PIPELINE_OPERATOR,
+          "Unrecognized expression '" + name + "'" + LeftOut.because(name));
     }
     return operator.parse(argument, this);
   }

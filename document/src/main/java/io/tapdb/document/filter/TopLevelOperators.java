@@ -2,6 +2,7 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
@@ -47,7 +48,8 @@ final class TopLevelOperators {
   }
 
   private static Filter refuse(String name) {
-    throw new TapdbException(ErrorCode.BAD_VALUE, name + " is not supported");
+    throw new TapdbException(
+        ErrorCode.BAD_VALUE, name + " is not supported" + LeftOut.because(name));
   }
 
   private static List<Filter> filters(String name, Value argument, FilterParser parser) {

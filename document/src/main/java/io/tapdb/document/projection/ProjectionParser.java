@@ -3,6 +3,7 @@ package io.tapdb.document.projection;
 
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -194,7 +195,8 @@ final class ProjectionParser {
       computed(prefix, name, Value.of(object), QueryErrorCode.EXPRESSION_IN_EXCLUSION);
     } else {
       throw new TapdbException(
-          QueryErrorCode.PROJECTION_UNKNOWN_EXPRESSION, "Unknown expression " + operator);
+          QueryErrorCode.PROJECTION_UNKNOWN_EXPRESSION,
+          "Unknown expression " + operator + LeftOut.because(operator));
     }
   }
 

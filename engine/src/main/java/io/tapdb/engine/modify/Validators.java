@@ -6,11 +6,13 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.query.DefinitionParsing;
 import io.tapdb.engine.query.Queries;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +20,9 @@ import java.util.Optional;
  * while a write is planned, so never for entries of the log. Thread-safe.
  */
 public final class Validators {
+  /** The variables that differ between requests, but are constants in a parsed expression. */
+  private static final List<String> OF_REQUEST = List.of("$$NOW", "$$CLUSTER_TIME", "$$USER_ROLES");
+
   private final Queries queries;
 
   /** By the identity of a collection's options, which is new with each change of them. */
@@ -41,7 +46,7 @@ public final class Validators {
       CollectionEntry collection, Namespace shown, Doc before, Doc after, WriteContext context) {
     CURRENT.set(context.operation());
     try {
-      Validator validator = validator(collection.options());
+      Validator validator = validator(collection.options(), context.operation());
       if (validator.admits(before, after)) {
         return;
       }
@@ -54,19 +59,19 @@ public final class Validators {
     }
   }
 
-  private Validator validator(Doc options) {
-    // the time is a constant in a parsed expression, so a validator that reads it is not kept
-    return parsed
-        .get(options, key -> readsTime(key) ? Optional.empty() : Optional.of(parse(key)))
-        .orElseGet(() -> parse(options));
+  private Validator validator(Doc options, Operation operation) {
+    return parsed.get(options, this::parseForAll).orElseGet(() -> parse(options, operation));
   }
 
-  private static boolean readsTime(Doc options) {
-    return ExpressionText.mentions(options.get(Validator.OPTION), "$$NOW");
+  /** Empty for a validator that has to be parsed for each write. */
+  private Optional<Validator> parseForAll(Doc options) {
+    Value text = options.get(Validator.OPTION);
+    return OF_REQUEST.stream().anyMatch(name -> ExpressionText.mentions(text, name))
+        ? Optional.empty()
+        : Optional.of(parse(options, () -> CURRENT.get().checkForInterrupt()));
   }
 
-  private Validator parse(Doc options) {
-    return DefinitionParsing.validator(
-        options, queries.parsing(() -> CURRENT.get().checkForInterrupt()));
+  private Validator parse(Doc options, Operation operation) {
+    return DefinitionParsing.validator(options, queries.parsing(operation));
   }
 }

@@ -6,6 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filters;
@@ -119,7 +120,17 @@ public record WriteContext(
     return UpdateContext.at(millis, ((millis / 1000) << 32) | 1);
   }
 
+  /** Refuses {@code $expr} at any depth of a filter that has been parsed. */
   static void checkNoExpression(Doc filter) {
+    FieldCursor field = filter.fields();
+    while (field.next()) {
+      if (field.nameIs("$and") || field.nameIs("$or") || field.nameIs("$nor")) {
+        FieldCursor branch = field.value().doc().fields();
+        while (branch.next()) {
+          checkNoExpression(branch.value().doc());
+        }
+      }
+    }
     if (filter.has("$expr")) {
       throw new TapdbException(
           ErrorCode.QUERY_FEATURE_NOT_ALLOWED,

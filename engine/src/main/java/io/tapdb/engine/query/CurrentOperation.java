@@ -28,6 +28,11 @@ final class CurrentOperation implements Operation {
   }
 
   @Override
+  public long clusterTime() {
+    return current.clusterTime();
+  }
+
+  @Override
   public Value userRoles() {
     return current.userRoles();
   }

@@ -2,6 +2,7 @@
 package io.tapdb.replica.command;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -40,7 +41,9 @@ public final class LookupStep implements Step {
     CommandTable.Entry entry = commands.find(name);
     if (entry == null) {
       commands.countUnknown();
-      throw new TapdbException(ErrorCode.COMMAND_NOT_FOUND, "no such command: '" + name + "'");
+      throw new TapdbException(
+          ErrorCode.COMMAND_NOT_FOUND,
+          "no such command: '" + name + "'" + LeftOut.because(String.valueOf(name)));
     }
     entry.total().increment();
     CommandSpec spec = entry.command().spec();

@@ -3,6 +3,7 @@ package io.tapdb.replica.port;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.SharedMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -11,6 +12,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
+import java.util.function.LongSupplier;
 
 /** A request in progress: what {@code currentOp} shows of it, and how it is killed. */
 public final class RunningOperation implements Operation {
@@ -24,6 +26,7 @@ public final class RunningOperation implements Operation {
   private volatile long deadlineNanos = Long.MAX_VALUE;
   private volatile ErrorCode stopped;
   private volatile Runnable onStop = RunningOperation::doNothing;
+  private volatile LongSupplier clusterClock;
   private volatile boolean ended;
   private volatile Object plan = "";
   private final FlowWait flow = new FlowWait();
@@ -97,6 +100,23 @@ public final class RunningOperation implements Operation {
       role.write(roles.addOpen().put("_id", role.id()), "role").close();
     }
     return roles.buildArray();
+  }
+
+  /** Sets where {@link #clusterTime} is read, if the request ever asks for it. */
+  public void clusterClock(LongSupplier now) {
+    clusterClock = now;
+  }
+
+  @Override
+  public long clusterTime() {
+    if (clusterClock == null) {
+      throw new TapdbException(
+          QueryErrorCode.VARIABLE_NOT_AVAILABLE,
+          "$$CLUSTER_TIME is only available on members of a replica set");
+    }
+    long time = clusterClock.getAsLong();
+    clusterClock = () -> time;
+    return time;
   }
 
   public String database() {

@@ -60,6 +60,11 @@ class DefinitionsInSetTest {
           .isEqualTo(238);
       String clustered = "{create: 'd', clusteredIndex: {key: {_id: 1}, unique: true}}";
       assertThat(code(set.primary().run("test", clustered))).isEqualTo(238);
+      for (String index :
+          List.of("{a: 'hashed'}", "{'$**': 1}", "{a: 1}, partialFilterExpression: {a: 1}")) {
+        String request = "{createIndexes: 'c', indexes: [{name: 'i', key: " + index + "}]}";
+        assertThat(code(set.primary().run("test", request))).as(index).isEqualTo(238);
+      }
       set.primary()
           .ok("{create: 'plain', capped: true, size: 9, collation: {locale: 'simple'}" + ALL);
       set.primary().ok("{createIndexes: 'c', indexes: [{key: {n: 1}, sparse: true}]" + ALL);
@@ -165,6 +170,24 @@ class DefinitionsInSetTest {
       primary.kill();
       assertThat(set.primary().run("test", "{insert: 'c', documents: [{n: 3}]}").has("writeErrors"))
           .isTrue();
+    }
+  }
+
+  @Test
+  void theClusterTimeIsThatOfTheNewestWriteAndStaysTheSame() {
+    try (TestSet set = set()) {
+      long before = set.primary().applied().timestamp();
+      String update = "{q: {_id: #}, u: [{$set: {at: '$$CLUSTER_TIME'}}]}";
+      set.primary()
+          .ok(
+              "{update: 'c', updates: ["
+                  + update.replace("#", "1")
+                  + ", "
+                  + update.replace("#", "2")
+                  + "]}");
+      Doc times = set.primary().ok("{distinct: 'c', key: 'at'}").get("values").doc();
+      assertThat(times.size()).isEqualTo(1);
+      assertThat(times.get("0").int64()).isEqualTo(before);
     }
   }
 

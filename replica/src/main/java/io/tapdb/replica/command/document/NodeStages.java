@@ -21,14 +21,17 @@ import java.util.Set;
 
 /**
  * Runs the stages that report on the node and must be the first of their pipeline: {@code
- * $currentOp}, {@code $listLocalSessions}, {@code $collStats}, {@code $indexStats} and {@code
- * $planCacheStats}. Such a stage is replaced by {@code $documents} with its results.
+ * $currentOp}, {@code $listLocalSessions}, {@code $listSessions}, {@code $collStats}, {@code
+ * $indexStats} and {@code $planCacheStats}. Such a stage is replaced by {@code $documents} with its
+ * results.
  */
 public final class NodeStages {
   private static final String CURRENT_OP = "$currentOp";
   private static final String INDEX_STATS = "$indexStats";
   private static final String PLAN_CACHE_STATS = "$planCacheStats";
   private static final String SESSIONS = "$listLocalSessions";
+  private static final String ALL_SESSIONS = "$listSessions";
+  private static final Namespace SESSION_LIST = new Namespace("config", "system.sessions");
 
   /**
    * The last three have no effect: there are no routers, and long commands are always truncated.
@@ -76,7 +79,8 @@ public final class NodeStages {
     return switch (name) {
       case CURRENT_OP ->
           over(currentOp(request.namespace(), first.get(name), invocation), request, 1);
-      case SESSIONS -> over(sessions(request.namespace(), first.get(name), invocation), request, 1);
+      case SESSIONS, ALL_SESSIONS ->
+          over(sessions(name, request.namespace(), first.get(name), invocation), request, 1);
       case CollStatsStage.NAME ->
           over(collStats.rows(request.namespace(), first.get(name)), request, 1);
       case INDEX_STATS -> over(indexStats(request.namespace(), first.get(name)), request, 1);
@@ -123,10 +127,16 @@ public final class NodeStages {
                 : invocation.identity()));
   }
 
-  private List<Doc> sessions(Namespace namespace, Value options, Invocation invocation) {
-    Doc given = options(SESSIONS, options, Set.of("allUsers", "users")).document();
-    SessionOwners owners = SessionOwners.asked(SESSIONS, given, invocation.identity());
-    if (!isNowhere(namespace)) {
+  /** Sessions are not stored in a collection, so both stages list those that this node knows. */
+  private List<Doc> sessions(
+      String stage, Namespace namespace, Value options, Invocation invocation) {
+    Doc given = options(stage, options, Set.of("allUsers", "users")).document();
+    SessionOwners owners = SessionOwners.asked(stage, given, invocation.identity());
+    if (stage.equals(ALL_SESSIONS) && !namespace.equals(SESSION_LIST)) {
+      throw new TapdbException(
+          ErrorCode.INVALID_NAMESPACE, stage + " may only be run against " + SESSION_LIST);
+    }
+    if (stage.equals(SESSIONS) && !isNowhere(namespace)) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE, SESSIONS + " must be run against {aggregate: 1}");
     }

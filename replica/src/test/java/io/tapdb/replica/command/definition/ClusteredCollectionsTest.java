@@ -73,9 +73,16 @@ class ClusteredCollectionsTest {
   void aWriteOfManyDocumentsIsNotEndedByANewOneInItsWay() {
     Pending update =
         node.begin("test", "{update: 'c', updates: [{q: {}, u: {$set: {seen: 1}}, multi: true}]}");
+    while (node.begin("test", "{find: 'c', filter: {_id: 1, seen: 1}}")
+        .reply()
+        .toString()
+        .contains("[]")) {
+      assertThat(node.threads().step()).isTrue();
+    }
+    assertThat(update.isDone()).isFalse();
     node.begin("test", "{insert: 'c', documents: [{_id: 700.5}]}");
     node.threads().settle();
-    assertThat(update.reply().get("nModified").int32()).isGreaterThanOrEqualTo(1200);
+    assertThat(update.reply().get("nModified").int32()).isEqualTo(1200);
   }
 
   @Test

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document;
+
+/** The parts of MongoDB's language that are left out on purpose, with the reason for each. */
+public final class LeftOut {
+  private LeftOut() {}
+
+  /** What to append to the message that refuses a name; empty if the name is simply unknown. */
+  public static String because(String name) {
+    return switch (name) {
+      case "$where", "$function", "$accumulator", "mapReduce" ->
+          ": this server runs no JavaScript; use aggregation expressions, in a filter with $expr";
+      case "$listClusterCatalog", "$listSampledQueries", "$shardedDataDistribution" ->
+          ": it is for sharded clusters, and this server has no sharding";
+      case "$queryStats" -> ": statistics by query shape are a service of Atlas; use the profiler";
+      case "$querySettings", "setQuerySettings", "removeQuerySettings" ->
+          ": settings by query shape are not stored; use a hint or hide the index";
+      default -> "";
+    };
+  }
+}
