@@ -47,7 +47,7 @@ public final class StoredDocuments {
 
   /** A query's filter as a test of documents. */
   public Predicate<Doc> filter(Doc condition) {
-    return context.language(Doc.EMPTY).filter(condition);
+    return context.language(context.queries().parsing(context.operation())).filter(condition);
   }
 
   /** Whether a collection is missing or has no documents. */
