@@ -23,6 +23,7 @@ final class BucketAuto implements Stage {
   private final Collation collation;
   private Expression groupBy;
   private int buckets;
+  private Granularity granularity;
   private final GroupFields fields = new GroupFields();
 
   private BucketAuto(Value specification, Collation collation) {
@@ -70,9 +71,7 @@ final class BucketAuto implements Stage {
           fields.add(field.name(), field.value(), context.expressions());
         }
       }
-      case "granularity" ->
-          throw new TapdbException(
-              ErrorCode.BAD_VALUE, "the option 'granularity' of $bucketAuto is not supported");
+      case "granularity" -> granularity = Granularity.parse(value);
       default ->
           throw new TapdbException(
               ErrorCode.FAILED_TO_PARSE, "Unrecognized option to $bucketAuto: " + name);
@@ -108,7 +107,15 @@ final class BucketAuto implements Stage {
 
   Value keyOf(Doc row, Variables variables) {
     Value key = groupBy.evaluate(row, variables);
+    if (granularity != null) {
+      Granularity.check(key);
+    }
     return key.isMissing() ? Value.NULL : key;
+  }
+
+  /** The series that boundaries are taken from, or null. */
+  Granularity granularity() {
+    return granularity;
   }
 
   int buckets() {

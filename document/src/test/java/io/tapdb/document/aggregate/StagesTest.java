@@ -243,7 +243,7 @@ class StagesTest {
             {$bucketAuto: 1} | 9
             {$bucketAuto: {groupBy: "$a"}} | 9
             {$bucketAuto: {groupBy: "$a", buckets: 0}} | 40243
-            {$bucketAuto: {groupBy: "$a", buckets: 2, granularity: "R5"}} | 2
+            {$bucketAuto: {groupBy: "$a", buckets: 2, granularity: "R6"}} | 40257
             {$lookup: 1} | 9
             {$lookup: {from: "x", as: "y"}} | 9
             {$lookup: {from: "x", localField: "a", as: "y"}} | 9
