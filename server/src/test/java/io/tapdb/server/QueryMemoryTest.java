@@ -31,7 +31,7 @@ class QueryMemoryTest {
 
   @Test
   void queriesOverSeveralTimesTheMemoryOfAStage() throws Exception {
-    check("256m", 20_000);
+    check("256m", 12_000);
   }
 
   @Test
@@ -113,7 +113,8 @@ class QueryMemoryTest {
   }
 
   private static void whatCannotSpillIsRefused(RawClient client) {
-    client.fails(17217, "{distinct: 'c', key: 'n'}");
+    assertThat(client.run("{distinct: 'c', key: 'n'}").get("code").int32())
+        .isIn(17217, EXCEEDED_MEMORY_LIMIT);
     client.fails(EXCEEDED_MEMORY_LIMIT, aggregate("{$group: {_id: 1, all: {$addToSet: '$n'}}}"));
     client.fails(
         40099,

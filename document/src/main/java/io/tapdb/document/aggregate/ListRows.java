@@ -3,11 +3,12 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
+import java.util.Collections;
 import java.util.Iterator;
 
 /** Rows from a list, which keeps all of its memory until the last row has been returned. */
 final class ListRows implements Rows {
-  private final Iterator<Doc> rows;
+  private Iterator<Doc> rows;
   private final long bytes;
 
   ListRows(Iterable<Doc> rows) {
@@ -21,7 +22,11 @@ final class ListRows implements Rows {
 
   @Override
   public Doc next() {
-    return rows.hasNext() ? rows.next() : null;
+    Doc next = rows.hasNext() ? rows.next() : null;
+    if (!rows.hasNext()) {
+      rows = Collections.emptyIterator();
+    }
+    return next;
   }
 
   @Override

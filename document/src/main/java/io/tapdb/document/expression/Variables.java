@@ -125,6 +125,12 @@ public final class Variables {
   public void leave() {
     if (--scopes == 0) {
       holdOnly(0);
+      if (claim != null) {
+        // variables may refer to large values, and a stage keeps them from row to row
+        Arrays.fill(slots, null);
+        elements = null;
+        claim = null;
+      }
     }
   }
 

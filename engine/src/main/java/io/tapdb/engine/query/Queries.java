@@ -308,16 +308,18 @@ public final class Queries {
   /** The distinct values at a path of the matching documents, as an array value. */
   public Value distinct(
       FindRequest request, String path, Supplier<ReadView> moments, Operation operation) {
-    DistinctValues values = new DistinctValues(request.options().effectiveCollation());
+
     ReadView first = moments.get();
     CollectionEntry collection = first.find(request.namespace());
     if (collection == null) {
       first.close();
       parse(request, operation);
-      return values.toArray();
+      return Value.array(Doc.EMPTY);
     }
     FieldPath at = FieldPath.of(path);
-    try (Reader reader = new Reader(moments, first, collection, false)) {
+    try (Reader reader = new Reader(moments, first, collection, false);
+        DistinctValues values =
+            new DistinctValues(request.options().effectiveCollation(), operation)) {
       reader.operation(operation);
       ParsedQuery query = parse(request, operation).distinctOnly(at);
       QueryPlan plan = planToRun(query, reader);
@@ -328,8 +330,8 @@ public final class Queries {
         }
         reportProgress(operation, plan, stage);
       }
+      return values.toArray();
     }
-    return values.toArray();
   }
 
   /**

@@ -28,10 +28,11 @@ public final class ViewResults {
   /** The distinct values at a path of the results, as an array; closes the cursor. */
   public static Value distinct(
       QueryCursor results, String path, Collation collation, Operation operation) {
-    DistinctValues values = new DistinctValues(collation);
-    FieldPath at = FieldPath.of(path);
-    drain(results, operation, row -> PathValues.each(row, at, values::add));
-    return values.toArray();
+    try (DistinctValues values = new DistinctValues(collation, operation)) {
+      FieldPath at = FieldPath.of(path);
+      drain(results, operation, row -> PathValues.each(row, at, values::add));
+      return values.toArray();
+    }
   }
 
   private static void drain(QueryCursor results, Operation operation, Consumer<Doc> receiver) {
