@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -14,11 +15,14 @@ import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
+import io.tapdb.document.filter.PathFilter;
 import java.util.HashSet;
 import java.util.Set;
 
 /** {@code $group}: one row per distinct key. A missing key counts as null. */
 final class Group implements Stage {
+  private static final Set<String> COMPARISONS = Set.of("$eq", "$in", "$gt", "$gte", "$lt", "$lte");
+
   private final Value specification;
   private final Expression id;
   private final GroupFields fields;
@@ -102,6 +106,21 @@ final class Group implements Stage {
     id.addDependencies(needed);
     fields.addDependencies(needed);
     return true;
+  }
+
+  /** A comparison of the key decides alike for all rows of a group. */
+  @Override
+  public FieldPath sourceOf(PathFilter condition) {
+    // other operators can tell equal values apart, or null from a missing field
+    boolean compares =
+        COMPARISONS.contains(condition.operator())
+            && condition.intervals() != null
+            && condition.intervals().isExact()
+            && !condition.intervals().overlap(BsonTypes.REGEX)
+            && !condition.intervals().contains(Value.NULL);
+    return compares && condition.path().text().equals("_id")
+        ? FieldRenames.source(specification.doc().get("_id"), condition.path())
+        : null;
   }
 
   @Override

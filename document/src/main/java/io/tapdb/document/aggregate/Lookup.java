@@ -11,10 +11,12 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
+import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.expression.Variables;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * {@code $lookup}: joins each row with the matching rows of another collection, as an array in the
@@ -58,18 +60,42 @@ final class Lookup implements Stage {
   public Rows apply(Rows input, StageContext stageContext) {
     return new TransformedRows(input, stageContext.operation()) {
       private final Variables variables = new Variables(stageContext.operation());
+      private final boolean constant = isConstant();
+      private Value kept;
 
       @Override
       public Doc next() {
         Doc row = pull();
-        return row == null
-            ? null
-            : FieldEdit.set(row, arguments.as(), joined(row, variables, stageContext));
+        if (row == null) {
+          return null;
+        }
+        Value joined = kept == null ? joined(row, variables, stageContext) : kept;
+        kept = constant && joined.length() <= stageContext.memoryBytes() ? joined : null;
+        return FieldEdit.set(row, arguments.as(), joined);
+      }
+
+      @Override
+      public long heldBytes() {
+        return super.heldBytes() + (kept == null ? 0 : kept.length());
       }
     };
   }
 
-  private Value joined(Doc row, Variables variables, StageContext stageContext) {
+  /** Whether every row is joined with the same documents, so that they are read only once. */
+  private boolean isConstant() {
+    return fixed != null
+        && !arguments.hasFields()
+        && Stream.of("$rand", "$sample", "$sampleRate")
+            .noneMatch(name -> ExpressionText.mentions(arguments.pipeline(), name));
+  }
+
+  /** Whether the stage unwinds the array that this one fills anew for each row. */
+  boolean fills(Unwind unwind) {
+    return unwind.path().text().equals(arguments.as().text()) && !isConstant();
+  }
+
+  /** The documents that a row is joined with. */
+  Rows matches(Doc row, Variables variables, StageContext stageContext) {
     Pipeline pipeline = fixed;
     if (pipeline == null) {
       Map<String, Value> values = arguments.placeholders();
@@ -81,9 +107,13 @@ final class Lookup implements Stage {
     if (arguments.hasFields()) {
       pipeline = arguments.equality(row, pipeline, context);
     }
+    return stageContext.collections().read(arguments.from(), pipeline);
+  }
+
+  private Value joined(Doc row, Variables variables, StageContext stageContext) {
     DocWriter array = DocWriter.array();
     try (MemoryClaim claim = new MemoryClaim(stageContext.operation());
-        Rows rows = stageContext.collections().read(arguments.from(), pipeline)) {
+        Rows rows = matches(row, variables, stageContext)) {
       for (Doc found = rows.next(); found != null; found = rows.next()) {
         variables.countStep();
         if ((long) array.size() + found.length() > MAX_RESULT_BYTES) {

@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The pipeline optimizer: moves filters towards the start, skips and limits before projections,
- * merges adjacent stages, and merges limits into sorts. The result of the pipeline does not change.
+ * The pipeline optimizer: moves filters towards the start, also through renamed fields; moves
+ * skips, limits and limited sorts before projections and joins; merges adjacent stages, limits into
+ * sorts, and {@code $unwind} into {@code $lookup}. The result of the pipeline does not change.
  */
 final class PipelineOptimizer {
   private final List<Stage> stages;
@@ -40,7 +41,11 @@ final class PipelineOptimizer {
           ? merge(i, new Match(Filters.and(List.of(before.filter(), match.filter()))))
           : forward(i, first, match);
     }
-    if (first instanceof ProjectionStage && (second instanceof Limit || second instanceof Skip)) {
+    if (first instanceof Lookup lookup && second instanceof Unwind unwind && lookup.fills(unwind)) {
+      return merge(i, new UnwoundLookup(lookup, unwind));
+    }
+    if ((first instanceof ProjectionStage || first instanceof Lookup)
+        && dropsRowsBefore(second, first)) {
       stages.set(i, second);
       stages.set(i + 1, first);
       return true;
@@ -52,6 +57,16 @@ final class PipelineOptimizer {
       return merge(i, new Skip(saturated(skip.count(), next.count())));
     }
     return false;
+  }
+
+  /** Whether a stage drops rows, and can do so before another that changes each row by itself. */
+  private static boolean dropsRowsBefore(Stage stage, Stage changing) {
+    if (stage instanceof Sort sort && sort.limit() > 0) {
+      Dependencies needed = new Dependencies();
+      sort.addDependencies(needed);
+      return keepsAll(changing, needed);
+    }
+    return stage instanceof Limit || stage instanceof Skip;
   }
 
   private boolean merge(int i, Stage merged) {
@@ -88,7 +103,12 @@ final class PipelineOptimizer {
     List<Filter> parts =
         match.filter() instanceof And and ? and.children() : List.of(match.filter());
     for (Filter part : parts) {
-      (isIndependent(part, before) ? movable : staying).add(part);
+      Filter earlier = isIndependent(part, before) ? part : throughRenames(part, before);
+      if (earlier == null) {
+        staying.add(part);
+      } else {
+        movable.add(earlier);
+      }
     }
     if (movable.isEmpty()) {
       return false;
@@ -101,11 +121,19 @@ final class PipelineOptimizer {
     return true;
   }
 
+  private static Filter throughRenames(Filter filter, Stage before) {
+    return Filters.moved(
+        filter, leaf -> isIndependent(leaf, before) ? leaf.path() : before.sourceOf(leaf));
+  }
+
   private static boolean isIndependent(Filter filter, Stage before) {
     if (before instanceof Sort sort) {
       return sort.limit() == 0;
     }
-    Dependencies needed = Filters.dependencies(filter);
+    return keepsAll(before, Filters.dependencies(filter));
+  }
+
+  private static boolean keepsAll(Stage before, Dependencies needed) {
     return !needed.isWhole()
         && !needed.paths().isEmpty()
         && needed.paths().stream().allMatch(before::keeps);

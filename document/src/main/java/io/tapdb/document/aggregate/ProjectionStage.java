@@ -8,8 +8,10 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.PathFilter;
 import io.tapdb.document.projection.Projection;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +102,15 @@ final class ProjectionStage implements Stage {
   @Override
   public boolean keeps(String path) {
     return projection.keeps(path);
+  }
+
+  /** A field that is only another name for one at the top of the input. */
+  @Override
+  public FieldPath sourceOf(PathFilter condition) {
+    FieldPath path = condition.path();
+    return specification.isDocument()
+        ? FieldRenames.source(specification.doc().get(path.first()), path)
+        : null;
   }
 
   @Override

@@ -3,7 +3,9 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.PathFilter;
 
 /**
  * A parsed stage of a pipeline. Immutable; all state is in the rows that {@link #apply} returns.
@@ -27,6 +29,14 @@ public interface Stage {
   /** Whether the stage leaves the value at this path unchanged in every row and adds no rows. */
   default boolean keeps(String path) {
     return false;
+  }
+
+  /**
+   * The path in the input at which a condition on the output can be tested instead; null if there
+   * is none. Only asked for conditions on paths that the stage does not {@linkplain #keeps keep}.
+   */
+  default FieldPath sourceOf(PathFilter condition) {
+    return null;
   }
 
   /** The stage as a document, for explain. */

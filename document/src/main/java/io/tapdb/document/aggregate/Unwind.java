@@ -113,7 +113,7 @@ final class Unwind implements Stage {
           if (elements != null) {
             if (elements.next()) {
               step();
-              return indexed(FieldEdit.set(row, path, elements.value()), Value.of(index++));
+              return withElement(row, elements.value(), index++);
             }
             elements = null;
           }
@@ -127,7 +127,7 @@ final class Unwind implements Stage {
             index = 0;
           } else if (value.isArray()) {
             if (preserve) {
-              return indexed(FieldEdit.set(row, path, Value.MISSING), Value.NULL);
+              return withoutElements(row);
             }
           } else if (preserve || !value.isNullish()) {
             return indexed(row, Value.NULL);
@@ -140,6 +140,25 @@ final class Unwind implements Stage {
         return super.heldBytes() + (elements == null ? 0 : row.length());
       }
     };
+  }
+
+  FieldPath path() {
+    return path;
+  }
+
+  /** Whether a row without elements is passed on. */
+  boolean preserves() {
+    return preserve;
+  }
+
+  /** The output for one element of a row's array. */
+  Doc withElement(Doc row, Value element, long index) {
+    return indexed(FieldEdit.set(row, path, element), Value.of(index));
+  }
+
+  /** The output for a row whose array is empty, if that is preserved. */
+  Doc withoutElements(Doc row) {
+    return indexed(FieldEdit.set(row, path, Value.MISSING), Value.NULL);
   }
 
   private Doc indexed(Doc row, Value index) {

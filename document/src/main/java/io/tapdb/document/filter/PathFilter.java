@@ -31,6 +31,10 @@ public final class PathFilter implements Filter {
     return path;
   }
 
+  PathFilter at(FieldPath other) {
+    return new PathFilter(other, test, negated);
+  }
+
   /** The name of the operator, without any negation. */
   public String operator() {
     return test.operator();

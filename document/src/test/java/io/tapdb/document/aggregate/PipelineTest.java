@@ -36,8 +36,8 @@ class PipelineTest {
             {$sort: {a: 1}}, {$match: {b: 2}} | {$match: {b: {$eq: 2}}}, {$sort: {a: 1}}
             {$project: {b: 1}}, {$match: {b: 2}} | {$match: {b: {$eq: 2}}}, {$project: {b: 1}}
             {$project: {b: 1}}, {$match: {c: 2}} | {$project: {b: 1}}, {$match: {c: {$eq: 2}}}
-            {$project: {x: "$b"}}, {$match: {x: 2}} | {$project: {x: "$b"}}, {$match: {x: {$eq: 2}}}
-            {$addFields: {x: "$b"}}, {$match: {a: 1, x: 2}} | {$match: {a: {$eq: 1}}}, {$addFields: {x: "$b"}}, {$match: {x: {$eq: 2}}}
+            {$project: {x: "$b.c"}}, {$match: {x: 2}} | {$project: {x: "$b.c"}}, {$match: {x: {$eq: 2}}}
+            {$addFields: {x: "$b.c"}}, {$match: {a: 1, x: 2}} | {$match: {a: {$eq: 1}}}, {$addFields: {x: "$b.c"}}, {$match: {x: {$eq: 2}}}
             {$unwind: "$a"}, {$match: {a: 1, b: 2}} | {$match: {b: {$eq: 2}}}, {$unwind: "$a"}, {$match: {a: {$eq: 1}}}
             {$unset: "a"}, {$match: {b: 2}} | {$match: {b: {$eq: 2}}}, {$unset: "a"}
             {$group: {_id: "$a"}}, {$match: {_id: 2}} | {$group: {_id: "$a"}}, {$match: {_id: {$eq: 2}}}

@@ -29,6 +29,7 @@ public final class JoinTables {
   private final long maxBytes;
   private final Map<Field, Lookups> lookups = new HashMap<>();
   private long bytes;
+  private long scanned;
 
   private record Field(UUID collection, String path) {}
 
@@ -90,8 +91,9 @@ public final class JoinTables {
     }
     if (chosen != null && !chosen.tried) {
       chosen.tried = true;
-      chosen.table =
-          JoinTable.build(best.path(), scope.spec().collation(), reader.lend(), maxBytes - bytes);
+      Reader lent = reader.lend();
+      chosen.table = JoinTable.build(best.path(), scope.spec().collation(), lent, maxBytes - bytes);
+      scanned += Math.max(0, lent.examined() - 1);
       bytes += chosen.table == null ? 0 : chosen.table.bytes();
     }
     if (chosen == null || chosen.table == null) {
@@ -100,6 +102,11 @@ public final class JoinTables {
     PlanNode records = new HashLookup(chosen.table.candidates(best.intervals()));
     return new Access(
         "$hash", new Fetch(records, scope.spec().filter()), scope.spec().sort() == null);
+  }
+
+  /** The number of documents read so far to build tables. */
+  public long scanned() {
+    return scanned;
   }
 
   /** Drops all tables. */

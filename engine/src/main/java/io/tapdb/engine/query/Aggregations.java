@@ -185,7 +185,7 @@ public final class Aggregations {
     CurrentOperation passed = new CurrentOperation(operation);
     Pipeline pipeline = parse(request, passed);
     try (PipelineSources sources = sources(request, new BatchViews(moments), passed)) {
-      PipelineExplanation explanation = new PipelineExplanation(queries, sources.context(), clock);
+      PipelineExplanation explanation = new PipelineExplanation(queries, sources, clock);
 
       if (pipeline.hasSource()) {
         return explanation.ofSource(pipeline, verbosity.runs());

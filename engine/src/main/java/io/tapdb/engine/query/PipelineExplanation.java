@@ -20,12 +20,14 @@ import java.util.List;
 /** Explains a pipeline: the plan for its beginning and every stage after it. */
 final class PipelineExplanation {
   private final Queries queries;
+  private final PipelineSources sources;
   private final StageContext context;
   private final InstantSource clock;
 
-  PipelineExplanation(Queries queries, StageContext context, InstantSource clock) {
+  PipelineExplanation(Queries queries, PipelineSources sources, InstantSource clock) {
     this.queries = queries;
-    this.context = context;
+    this.sources = sources;
+    this.context = sources.context();
     this.clock = clock;
   }
 
@@ -62,6 +64,7 @@ final class PipelineExplanation {
   private final class CountedRows implements Rows {
     private final Stage stage;
     private final Rows rows;
+    private final JoinStatistics joins = new JoinStatistics();
     private long count;
     private long millis;
 
@@ -73,7 +76,9 @@ final class PipelineExplanation {
     @Override
     public Doc next() {
       long start = clock.millis();
+      JoinStatistics outer = sources.countFor(joins);
       Doc next = rows.next();
+      sources.countFor(outer);
       millis += clock.millis() - start;
       if (next != null) {
         count++;
@@ -114,6 +119,7 @@ final class PipelineExplanation {
         writer.addOpen().copyAll(stage.stage.describe());
       }
       if (ran) {
+        stage.joins.write(writer);
         writer
             .putCount("nReturned", stage.count)
             .putCount("executionTimeMillisEstimate", stage.millis);

@@ -44,6 +44,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   private final CurrentOperation operation;
   private final StageContext context;
   private final List<PlanRows> open = new ArrayList<>();
+  private JoinStatistics statistics;
 
   /**
    * Creates the sources.
@@ -80,6 +81,17 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     return context;
   }
 
+  /**
+   * Counts what is read from now on for a stage.
+   *
+   * @return what was counted for until now; null for nothing
+   */
+  JoinStatistics countFor(JoinStatistics next) {
+    JoinStatistics before = statistics;
+    statistics = next;
+    return before;
+  }
+
   /** Sets the operation for which the next rows are read. */
   void operation(Operation next) {
     operation.pass(next);
@@ -114,7 +126,12 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
       Reader reader = views.reader(moment, collection);
       reader.operation(operation);
+      long hashed = tables.scanned();
       QueryPlan plan = queries.planToRun(query, reader, joins);
+      if (statistics != null) {
+        statistics.planned(plan.root());
+        statistics.hashed(tables.scanned() - hashed);
+      }
       return register(new PlanRows(reader, plan.root().open(reader)));
     } catch (RuntimeException failed) {
       views.close(moment);
@@ -124,6 +141,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
   private Rows register(PlanRows rows) {
     open.add(rows);
+    JoinStatistics counting = statistics;
     return new Rows() {
       @Override
       public Doc next() {
@@ -138,6 +156,9 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
       @Override
       public void close() {
         if (open.remove(rows)) {
+          if (counting != null) {
+            counting.ran(rows.stage());
+          }
           rows.close();
         }
       }

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.aggregate;
+
+import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
+
+/** Follows a path back through a field that is a copy of another. */
+final class FieldRenames {
+  private FieldRenames() {}
+
+  /**
+   * The path with the field that its first part copies; null if that is not a plain copy.
+   *
+   * @param expression what the first part is set to. A dotted path is no copy, since it gathers
+   *     values across arrays.
+   */
+  static FieldPath source(Value expression, FieldPath path) {
+    String text = expression.isString() ? expression.string() : "";
+    if (!text.startsWith("$") || text.startsWith("$$") || text.indexOf('.') >= 0) {
+      return null;
+    }
+    return FieldPath.of(text.substring(1) + path.text().substring(path.first().length()));
+  }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.aggregate;
+
+import io.tapdb.document.Rows;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.expression.ValueLimits;
+import io.tapdb.document.expression.Variables;
+
+/**
+ * A {@code $lookup} and the {@code $unwind} of its result as one stage. The array is never built,
+ * so a row can be joined with any number of documents.
+ */
+record UnwoundLookup(Lookup lookup, Unwind unwind) implements Stage {
+  @Override
+  public Rows apply(Rows input, StageContext context) {
+    return new TransformedRows(input, context.operation()) {
+      private final Variables variables = new Variables(context.operation());
+      private Doc row;
+      private Rows matches;
+      private long index;
+
+      @Override
+      public Doc next() {
+        while (matches != null || join()) {
+          Doc found = matches.next();
+          if (found != null) {
+            step();
+            return unwind.withElement(row, ValueLimits.checkNesting(Value.of(found)), index++);
+          }
+          closeMatches();
+          if (index == 0 && unwind.preserves()) {
+            return unwind.withoutElements(
+                FieldEdit.set(row, unwind.path(), Value.array(Doc.EMPTY)));
+          }
+        }
+        return null;
+      }
+
+      private boolean join() {
+        row = pull();
+        index = 0;
+        matches = row == null ? null : lookup.matches(row, variables, context);
+        return row != null;
+      }
+
+      private void closeMatches() {
+        if (matches != null) {
+          matches.close();
+          matches = null;
+        }
+      }
+
+      @Override
+      public long heldBytes() {
+        return super.heldBytes() + (matches == null ? 0 : row.length() + matches.heldBytes());
+      }
+
+      @Override
+      public void close() {
+        closeMatches();
+        super.close();
+      }
+    };
+  }
+
+  @Override
+  public boolean addDependencies(Dependencies needed) {
+    return lookup.addDependencies(needed);
+  }
+
+  @Override
+  public boolean keeps(String path) {
+    return lookup.keeps(path) && unwind.keeps(path);
+  }
+
+  @Override
+  public Doc describe() {
+    return new DocWriter()
+        .open("$lookup")
+        .copyAll(lookup.describe().get("$lookup").doc())
+        .put("unwinding", unwind.describe().get("$unwind"))
+        .close()
+        .build();
+  }
+}
