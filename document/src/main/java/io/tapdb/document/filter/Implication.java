@@ -50,6 +50,9 @@ public enum Implication {
       if (leaf.operator().equals("$exists")) {
         return needs(premise, leaf.path());
       }
+      if (!leaf.path().text().equals(premise.path().text())) {
+        return false;
+      }
       if ((this == SAME_COLLATION || !Collation.hasString(leaf.argument()))
           && Filters.describe(leaf).sameBytes(Filters.describe(premise))) {
         return true;

@@ -40,7 +40,7 @@ class PipelineTest {
             {$addFields: {x: "$b.c"}}, {$match: {a: 1, x: 2}} | {$match: {a: {$eq: 1}}}, {$addFields: {x: "$b.c"}}, {$match: {x: {$eq: 2}}}
             {$unwind: "$a"}, {$match: {a: 1, b: 2}} | {$match: {b: {$eq: 2}}}, {$unwind: "$a"}, {$match: {a: {$eq: 1}}}
             {$unset: "a"}, {$match: {b: 2}} | {$match: {b: {$eq: 2}}}, {$unset: "a"}
-            {$group: {_id: "$a"}}, {$match: {_id: 2}} | {$group: {_id: "$a"}}, {$match: {_id: {$eq: 2}}}
+            {$group: {_id: "$a.b"}}, {$match: {_id: 2}} | {$group: {_id: "$a.b"}}, {$match: {_id: {$eq: 2}}}
             {$limit: 5}, {$match: {b: 2}} | {$limit: NumberLong(5)}, {$match: {b: {$eq: 2}}}
             {$sort: {a: 1}}, {$limit: 5}, {$match: {b: 2}} | {$sort: {sortKey: {a: 1}, limit: NumberLong(5)}}, {$match: {b: {$eq: 2}}}
             {$addFields: {x: 1}}, {$match: {$expr: {$eq: ["$$ROOT", 1]}}} | {$addFields: {x: 1}}, {$match: {$expr: {$eq: ["$$ROOT", 1]}}}

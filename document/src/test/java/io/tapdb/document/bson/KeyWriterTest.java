@@ -10,6 +10,22 @@ import org.junit.jupiter.api.Test;
 
 class KeyWriterTest {
   @Test
+  void anyValueOfAKeyCanBeSkipped() {
+    Seeds.forEach(
+        2000,
+        random -> {
+          RandomBson values = new RandomBson(random);
+          boolean[] descending = {random.nextBoolean(), random.nextBoolean()};
+          KeyWriter writer = new KeyWriter();
+          int first = writer.add(values.value(2), descending[0]).size();
+          int second = writer.add(values.value(2), descending[1]).size();
+          KeyReader reader = new KeyReader(writer.end().toByteArray(), writer.types());
+          assertThat(reader.skip(descending[0])).isEqualTo(first);
+          assertThat(reader.skip(descending[1])).isEqualTo(second);
+        });
+  }
+
+  @Test
   void bytesOfKeysHaveTheOrderOfTheirValues() {
     Seeds.forEach(
         200,

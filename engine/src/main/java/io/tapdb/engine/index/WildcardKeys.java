@@ -123,9 +123,10 @@ public final class WildcardKeys implements KeySource {
       FieldCursor field = document.fields();
       while (field.next()) {
         String name = field.name();
-        String path = prefix + name;
+
         // no query can name a field with a dot
-        if (name.indexOf('.') < 0 && paths.reaches(path)) {
+        String path = name.indexOf('.') < 0 ? prefix + name : null;
+        if (path != null && paths.reaches(path)) {
           field(path, field.value());
         }
       }

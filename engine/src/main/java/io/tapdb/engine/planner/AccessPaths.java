@@ -86,7 +86,10 @@ final class AccessPaths {
         && on.getFirst().intervals().dependsOnCollation()) {
       return null;
     }
-    List<Value> ids = on.getFirst().intervals().list().stream().map(Interval::low).toList();
+    List<Value> ids = new ArrayList<>();
+    for (Interval point : on.getFirst().intervals().list()) {
+      ids.add(point.low());
+    }
     if (scope.spec().sort() != null && ids.size() > 1) {
       return null;
     }

@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Runs a plan from the cache and watches it. If it needs far more work for its first results than
- * in its trial, it is dropped from the cache; and if it has not returned a row by then, the query
- * goes on with the winner of a new trial. Opened only once.
+ * in its trial, there is a new trial, whose winner replaces it in the cache; and in the running
+ * query too, unless that has returned a row already. Opened only once.
  */
 final class CachedPlan implements PlanNode {
   private final long budget;
@@ -61,8 +61,9 @@ final class CachedPlan implements PlanNode {
 
     private void judge() {
       if (input().returnedBy(current.rows()) < enough) {
-        selection.forget();
-        if (stats.advanced == 0) {
+        Candidate better = selection.retry(reader, current, budget);
+        if (better != current && stats.advanced == 0) {
+          current = better;
           throw new OutOfWork();
         }
       }
@@ -73,15 +74,15 @@ final class CachedPlan implements PlanNode {
       try {
         return input().next(row);
       } catch (OutOfWork stopped) {
-        replan();
+        changePlan();
         return input().next(row);
       }
     }
 
-    private void replan() {
+    private void changePlan() {
       stats.keysExamined += input().keysExamined();
       stats.docsExamined += input().docsExamined();
-      current = selection.tryAll(reader).getFirst().candidate();
+
       input().close();
       inputs().set(0, current.root().open(reader));
     }

@@ -28,6 +28,11 @@ final class OrAccess {
   /** A merge keeps a cursor open for each branch. */
   private static final int MAX_MERGED = 200;
 
+  /**
+   * Every branch gets a copy of the conditions beside it; beyond so many copies, none is planned.
+   */
+  private static final int MAX_COPIES = 500_000;
+
   private final AccessPaths paths;
   private final List<Access> found = new ArrayList<>();
   private boolean required;
@@ -41,7 +46,9 @@ final class OrAccess {
     this.paths = paths;
     int ors = 0;
     for (Filter condition : conditions) {
-      if (condition instanceof Or && !required && (ors++ < MAX_ORS || needsIndex(condition))) {
+      if (condition instanceof Or
+          && !required
+          && ((ors++ < MAX_ORS && isAffordable(condition)) || needsIndex(condition))) {
         plan(condition, "$or" + ors);
       }
     }
@@ -54,6 +61,10 @@ final class OrAccess {
 
   List<Access> all() {
     return found;
+  }
+
+  private boolean isAffordable(Filter or) {
+    return (long) or.children().size() * paths.scope().conditions().size() <= MAX_COPIES;
   }
 
   private boolean needsIndex(Filter filter) {

@@ -65,13 +65,13 @@ public final class PlanCache {
     return all;
   }
 
-  /** Removes the entry for a shape, or all of the collection if it is null. */
-  public void forget(CollectionEntry collection, String shape) {
-    if (shape == null) {
-      choices.asMap().keySet().removeIf(key -> key.collection().equals(collection.uuid()));
-    } else {
-      choices.invalidate(new Key(collection.uuid(), collection.version(), shape));
-    }
+  /** Removes the entries of a collection whose shapes begin with that text. */
+  public void forget(CollectionEntry collection, String start) {
+    choices
+        .asMap()
+        .keySet()
+        .removeIf(
+            key -> key.collection().equals(collection.uuid()) && key.shape().startsWith(start));
   }
 
   public void put(CollectionEntry collection, String shape, Entry entry) {

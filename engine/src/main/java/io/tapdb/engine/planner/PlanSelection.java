@@ -83,18 +83,29 @@ public final class PlanSelection {
     return candidates.stream().map(Candidate::name).toList();
   }
 
-  /** Tries the candidates, and remembers the winner if it has shown its worth. */
-  List<PlanTrial.Outcome> tryAll(Reader reader) {
+  private List<PlanTrial.Outcome> tryAll(Reader reader) {
     List<PlanTrial.Outcome> outcomes = trial.run(reader);
-    PlanTrial.Outcome best = outcomes.getFirst();
-    if (best.progress() != PlanTrial.Progress.NONE) {
-      Candidate winner = best.candidate();
-      cache.put(
-          collection,
-          shape,
-          new PlanCache.Entry(winner.name(), names(), best.examined(), outline(winner.rows())));
-    }
+    remember(outcomes.getFirst().candidate(), outcomes.getFirst().examined());
     return outcomes;
+  }
+
+  /**
+   * The best plan after the cached one has used up its budget. If none gets anywhere in the trial,
+   * that one stays, and may do more work before it is doubted again.
+   */
+  Candidate retry(Reader reader, Candidate cached, long budget) {
+    PlanTrial.Outcome best = trial.run(reader).getFirst();
+    boolean decided = best.progress() != PlanTrial.Progress.NONE;
+    Candidate winner = decided ? best.candidate() : cached;
+    remember(winner, decided ? best.examined() : Math.max(budget, best.examined()));
+    return winner;
+  }
+
+  private void remember(Candidate winner, long works) {
+    cache.put(
+        collection,
+        shape,
+        new PlanCache.Entry(winner.name(), names(), works, outline(winner.rows())));
   }
 
   /** The step at which a plan begins or branches, without the constants of the query. */
@@ -104,9 +115,5 @@ public final class PlanSelection {
     }
     DocWriter shown = new DocWriter(64).put("stage", node.stage());
     return (node.index() == null ? shown : shown.put("indexName", node.index().name())).build();
-  }
-
-  void forget() {
-    cache.forget(collection, shape);
   }
 }

@@ -167,15 +167,19 @@ public final class ParsedQuery {
 
   /** The query shape: the same for all queries that can share a plan. */
   String shape() {
+    return visibleShape() + (spec.limit() > 0) + (spec.hint().isMissing() ? "" : spec.hint());
+  }
+
+  /** The start of the shape: what {@code planCacheClear} can name of it. */
+  String visibleShape() {
     return Filters.shape(filter)
         + "|"
         + (sort == null ? "" : sort.describe())
         + "|"
         + (spec.needed().isWhole() ? "" : spec.needed().paths())
         + "|"
-        + (spec.limit() > 0)
-        + (spec.hint().isMissing() ? "" : spec.hint())
-        + (spec.collation().isSimple() ? "" : spec.collation());
+        + (spec.collation().isSimple() ? "" : spec.collation())
+        + "|";
   }
 
   /** The hash of a query shape, as shown to users. */

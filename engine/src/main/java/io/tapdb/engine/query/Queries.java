@@ -170,7 +170,7 @@ public final class Queries {
    * @param like only for queries of the same shape, or null for all
    */
   public void clearPlanCache(CollectionEntry collection, FindRequest like, Operation operation) {
-    cache.forget(collection, like == null ? null : parse(like, operation).shape());
+    cache.forget(collection, like == null ? "" : parse(like, operation).visibleShape());
   }
 
   /**

@@ -16,6 +16,7 @@ import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -301,6 +302,23 @@ class PlansTest {
     assertThat(trials.get("0").doc().get("totalKeysExamined").int32()).isEqualTo(3);
     assertThat(trials.get("1").doc().get("totalKeysExamined").int32()).isEqualTo(250);
     assertThat(explained.toString()).contains("\"[0, inf.0]\"", "\"[-inf.0, 3)\"");
+  }
+
+  @Test
+  void aHugeOrIsPlannedAndAnswered() {
+    engine.createIndex("{key: {t: 1}}");
+    String branches =
+        IntStream.range(0, 20_000)
+            .mapToObj(i -> "{t: " + i * 2 + "}")
+            .collect(Collectors.joining(", "));
+    assertThat(engine.find(top(3, "{b: 0, $or: [" + branches + "]}", "{t: -1}")))
+        .hasSize(3)
+        .first()
+        .asString()
+        .contains("994");
+    String beside =
+        IntStream.range(0, 20_000).mapToObj(i -> "f" + i + ": 1").collect(Collectors.joining(", "));
+    assertThat(engine.find("{" + beside + ", $or: [" + branches + "]}")).isEmpty();
   }
 
   @Test

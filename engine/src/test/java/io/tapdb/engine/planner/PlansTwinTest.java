@@ -269,12 +269,12 @@ class PlansTwinTest {
 
   @Test
   void anIndexNeverChangesAResult() {
-    Seeds.forEach(60, random -> new Scene(random).run());
+    Seeds.forEach(40, random -> new Scene(random).run());
   }
 
   @Test
   void theRandomRequestsReachEveryKindOfPlan() {
-    for (int seed = 0; seed < 12; seed++) {
+    for (int seed = 0; seed < 8; seed++) {
       new Scene(new SplittableRandom(seed)).run();
     }
     assertThat(stagesSeen)

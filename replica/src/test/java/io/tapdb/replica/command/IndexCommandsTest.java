@@ -93,7 +93,7 @@ class IndexCommandsTest {
       {"67", "[{key: {a: true}, name: 'x'}]"},
       {"67", "[{key: {a: 'text'}, name: 'x'}]"},
       {"67", "[{key: {a: '2dsphere'}, name: 'x'}]"},
-      {"67", "[{key: {'$**': 1}, name: 'x'}]"},
+      {"67", "[{key: {'$**': 1}, name: 'x', unique: true}]"},
       {"67", "[{key: {'a..b': 1}, name: 'x'}]"},
       {"67", "[{key: {'': 1}, name: 'x'}]"},
       {"67", "[{key: {$a: 1}, name: 'x'}]"},
@@ -105,7 +105,7 @@ class IndexCommandsTest {
       {"67", "[{key: {a: 1}, name: 'x', expireAfterSeconds: -1}]"},
       {"67", "[{key: {a: 1, b: 1}, name: 'x', expireAfterSeconds: 1}]"},
       {"67", "[{key: {_id: 1, b: 1}, name: 'x', expireAfterSeconds: 1}]"},
-      {"67", "[{key: {a: 1}, name: 'x', partialFilterExpression: {b: 1}}]"},
+      {"67", "[{key: {a: 1}, name: 'x', partialFilterExpression: {b: {$ne: 1}}}]"},
       {"2", "[{key: {a: 1}, name: 'x', collation: {locale: 'xx'}}]"},
       {"67", "[{key: {a: 1}, name: 'x', v: 0}]"},
       {"197", "[{key: {a: 1}, name: 'x', foo: 1}]"},
@@ -129,8 +129,7 @@ class IndexCommandsTest {
     node.ok(start + "true, indexes: [{key: {a: 1}, name: 'a_1', unique: true, foo: 1, w: {}}]}");
     assertThat(node.drain("test", node.ok("{listIndexes: 'c'}")).getLast().toString())
         .isEqualTo("{\"v\": 2, \"key\": {\"a\": 1}, \"name\": \"a_1\", \"unique\": true}");
-    node.fails(
-        67, start + "true, indexes: [{key: {b: 1}, name: 'b', wildcardProjection: {b: 1}}]}");
+    node.fails(67, start + "true, indexes: [{key: {b: 1}, name: 'b', prepareUnique: true}]}");
     node.fails(197, start + "false, indexes: [{key: {b: 1}, name: 'b', foo: 1}]}");
     assertThat(indexes("c")).containsExactly("_id_", "a_1");
   }

@@ -62,6 +62,17 @@ class TtlMonitorTest {
   }
 
   @Test
+  void onlyTheDocumentsOfAPartialIndexExpire() {
+    index("at", 500, ", partialFilterExpression: {_id: {$gt: 1}}");
+    node.threads().advance(PASS);
+    assertThat(ids()).containsExactly(1, 2, 4, 5, 6, 7, 8, 9);
+    node.ok("{collMod: 'c', index: {name: 'ttl', hidden: true, expireAfterSeconds: 0}}");
+    node.threads().advance(PASS);
+    assertThat(ids()).containsExactly(1, 4, 5, 6, 7, 8, 9);
+    node.checkValid("c");
+  }
+
+  @Test
   void aPathLeadsIntoDocuments() {
     index("at.t", 0, "");
     node.threads().advance(PASS);
