@@ -9,6 +9,7 @@
  * <ul>
  *   <li>{@code bson}: values and documents read in place, their order, keys of indexes
  *   <li>{@code collation}: the order of strings in a language
+ *   <li>{@code geo}, {@code text}: shapes and distances; words, their stems and scores
  *   <li>{@code sort}, {@code regex}, {@code expression}, {@code schema}, {@code filter}, {@code
  *       projection}, {@code window}, {@code aggregate}, {@code update}: the query language, one
  *       class for each operator, parsed once into a tree that is then run

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.geo;
+
+import com.google.common.geometry.S2Cell;
+import com.google.common.geometry.S2CellId;
+import com.google.common.geometry.S2EdgeUtil;
+import com.google.common.geometry.S2Loop;
+import com.google.common.geometry.S2Point;
+import com.google.common.geometry.S2Polygon;
+import com.google.common.geometry.S2Polyline;
+import com.google.common.geometry.S2Region;
+import com.google.common.geometry.S2ShapeIndex;
+import com.google.common.geometry.S2ShapeIndexRegion;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A validated shape: a single position, or any points, lines and polygons on the sphere. Edges are
+ * the shortest ways between their vertices. Immutable and thread-safe.
+ */
+public final class Geometry {
+  private final Position position;
+  private final List<S2Point> points;
+  private final List<S2Polyline> lines;
+  private final List<S2Polygon> polygons;
+
+  /** Built when it is first needed; races build equal ones. */
+  private volatile S2ShapeIndex index;
+
+  Geometry(
+      Position position, List<S2Point> points, List<S2Polyline> lines, List<S2Polygon> polygons) {
+    this.position = position;
+    this.points = points;
+    this.lines = lines;
+    this.polygons = polygons;
+  }
+
+  static Geometry of(Position position) {
+    List<S2Point> points = position.isOnSphere() ? List.of(position.onSphere()) : List.of();
+    return new Geometry(position, points, List.of(), List.of());
+  }
+
+  /**
+   * Reads GeoJSON or a legacy pair from a document.
+   *
+   * @throws TapdbException with the reason if the value is neither
+   */
+  static Geometry stored(Value value) {
+    if (!value.isDocument() && !value.isArray()) {
+      throw GeoJson.invalid("geo element must be an array or object: " + value);
+    }
+    return Position.isPair(value)
+        ? of(Position.parse(value, true))
+        : GeoJson.parse(value.doc(), false);
+  }
+
+  /** Like {@link #stored}, but null if the value is not a valid shape. */
+  static Geometry storedOrNull(Value value) {
+    try {
+      return value.isDocument() || value.isArray() ? stored(value) : null;
+    } catch (TapdbException invalid) {
+      return null;
+    }
+  }
+
+  /** The coordinates if this is a single point, otherwise null. */
+  Position position() {
+    return position;
+  }
+
+  /** False for a legacy pair that is not a longitude and a latitude. */
+  boolean isOnSphere() {
+    return position == null || !points.isEmpty();
+  }
+
+  boolean hasArea() {
+    return !polygons.isEmpty();
+  }
+
+  /** The cell of a single point. */
+  S2CellId leaf() {
+    return S2CellId.fromPoint(points.getFirst());
+  }
+
+  /** The shape for tests against cells, which err only towards touching; not thread-safe. */
+  S2Region region() {
+    S2ShapeIndex built = index;
+    if (built == null) {
+      built = new S2ShapeIndex();
+      if (!points.isEmpty()) {
+        built.add(S2Point.Shape.fromList(points));
+      }
+      lines.forEach(built::add);
+      for (S2Polygon polygon : polygons) {
+        built.add(polygon.shape());
+      }
+      index = built;
+    }
+    return new S2ShapeIndexRegion(built);
+  }
+
+  /** Whether the point's smallest cell, about a centimetre wide, touches this shape. */
+  private boolean touches(S2Point point) {
+    S2CellId leaf = S2CellId.fromPoint(point);
+    return position == null ? region().mayIntersect(new S2Cell(leaf)) : leaf.equals(leaf());
+  }
+
+  /** Whether both have a point in common. */
+  boolean intersects(Geometry other) {
+    if (other.points.stream().anyMatch(this::touches) || points.stream().anyMatch(other::touches)) {
+      return true;
+    }
+    for (S2Polyline line : lines) {
+      if (other.lines.stream().anyMatch(line::intersects) || other.overlaps(line)) {
+        return true;
+      }
+    }
+    for (S2Polygon polygon : other.polygons) {
+      if (polygons.stream().anyMatch(polygon::intersects)) {
+        return true;
+      }
+    }
+    return other.lines.stream().anyMatch(this::overlaps);
+  }
+
+  private boolean overlaps(S2Polyline line) {
+    return polygons.stream().anyMatch(polygon -> !polygon.intersectWithPolyline(line).isEmpty());
+  }
+
+  /** Whether each part of the other shape lies in one part of this one. */
+  boolean contains(Geometry other) {
+    for (S2Point point : other.points) {
+      if (!touches(point)) {
+        return false;
+      }
+    }
+    for (S2Polyline line : other.lines) {
+      if (polygons.stream().noneMatch(polygon -> polygon.subtractFromPolyline(line).isEmpty())) {
+        return false;
+      }
+    }
+    for (S2Polygon inner : other.polygons) {
+      if (polygons.stream().noneMatch(polygon -> polygon.contains(inner))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The angle in radians to the nearest point of this shape. */
+  double angleTo(S2Point origin) {
+    double least = Double.POSITIVE_INFINITY;
+    for (S2Point point : points) {
+      least = Math.min(least, origin.angle(point));
+    }
+    if (position != null) {
+      return least;
+    }
+    if (polygons.stream().anyMatch(polygon -> polygon.contains(origin))) {
+      return 0;
+    }
+    for (List<S2Point> chain : chains()) {
+      for (int i = 1; i < chain.size(); i++) {
+        S2Point nearest = S2EdgeUtil.getClosestPoint(origin, chain.get(i - 1), chain.get(i));
+        least = Math.min(least, origin.angle(nearest));
+      }
+    }
+    return least;
+  }
+
+  /** Whether no point of this shape is further from the centre than this angle in radians. */
+  boolean isWithin(S2Point centre, double radius) {
+    if (position != null) {
+      return centre.angle(points.getFirst()) <= radius;
+    }
+    if (radius >= Math.PI / 2) {
+      return Math.PI - angleTo(S2Point.neg(centre)) <= radius;
+    }
+    // a circle smaller than a hemisphere contains every edge whose ends it contains
+    return Stream.concat(points.stream(), chains().stream().flatMap(List::stream))
+        .allMatch(vertex -> centre.angle(vertex) <= radius);
+  }
+
+  /** The vertices of each line, and of each ring with its first vertex again at the end. */
+  private List<List<S2Point>> chains() {
+    List<List<S2Point>> chains = new ArrayList<>();
+    lines.forEach(line -> chains.add(line.vertices()));
+    for (S2Polygon polygon : polygons) {
+      for (S2Loop loop : polygon.getLoops()) {
+        chains.add(IntStream.rangeClosed(0, loop.numVertices()).mapToObj(loop::vertex).toList());
+      }
+    }
+    return chains;
+  }
+}

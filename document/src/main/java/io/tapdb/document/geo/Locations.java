@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.geo;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the values at a path that are meant as shapes. */
+public final class Locations {
+  private final FieldPath path;
+  private final List<Value> found = new ArrayList<>(1);
+
+  private Locations(FieldPath path) {
+    this.path = path;
+  }
+
+  /**
+   * The values at the path that are not null, through arrays; an array at the end is a list of
+   * shapes unless it begins with a number. They include every shape that a filter can match there.
+   */
+  public static List<Value> at(FieldPath path, Doc document) {
+    Locations locations = new Locations(path);
+    locations.follow(Value.of(document), 0);
+    return locations.found;
+  }
+
+  private void follow(Value value, int part) {
+    if (part == path.size()) {
+      collect(value);
+    } else if (value.isDocument()) {
+      follow(value.doc().get(path.part(part)), part + 1);
+    } else if (value.isArray()) {
+      int picked = FieldPath.arrayIndex(path.part(part));
+      FieldCursor element = value.doc().fields();
+      for (int i = 0; element.next(); i++) {
+        if (element.value().isDocument()) {
+          follow(element.value(), part);
+        }
+        if (i == picked) {
+          follow(element.value(), part + 1);
+        }
+      }
+    }
+  }
+
+  private void collect(Value value) {
+    if (!value.isArray()) {
+      add(value);
+      return;
+    }
+    boolean pair = false;
+    FieldCursor element = value.doc().fields();
+    for (int i = 0; element.next(); i++) {
+      if (i == 0 && element.value().isNumber()) {
+        pair = true;
+        add(value);
+      } else if (!pair || Geometry.storedOrNull(element.value()) != null) {
+        add(element.value());
+      }
+    }
+  }
+
+  private void add(Value value) {
+    if (!value.isNullish()) {
+      found.add(value);
+    }
+  }
+}

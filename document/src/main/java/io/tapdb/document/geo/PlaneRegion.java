@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.geo;
+
+import io.tapdb.document.bson.Value;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** {@code $box}, {@code $center} and {@code $polygon}: the points in an area or on its edge. */
+final class PlaneRegion extends GeoRegion {
+  private final Predicate<Position> contains;
+  private final Predicate<Box> mayTouch;
+
+  private PlaneRegion(Predicate<Position> contains, Predicate<Box> mayTouch) {
+    this.contains = contains;
+    this.mayTouch = mayTouch;
+  }
+
+  static PlaneRegion box(List<Value> corners) {
+    if (corners.size() != 2) {
+      throw GeoJson.invalid("a $box is an array of two opposite corners");
+    }
+    Box box = Box.around(positions(corners));
+    return new PlaneRegion(box::contains, box::intersects);
+  }
+
+  static PlaneRegion circle(Position centre, double radius) {
+    return new PlaneRegion(
+        point -> centre.distanceInPlane(point) <= radius, box -> box.nearest(centre) <= radius);
+  }
+
+  static PlaneRegion polygon(List<Value> corners) {
+    if (corners.size() < 3) {
+      throw GeoJson.invalid("Polygon must have at least 3 points, instead got " + corners.size());
+    }
+    List<Position> ring = positions(corners);
+    Box bounds = Box.around(ring);
+    return new PlaneRegion(
+        point -> bounds.contains(point) && encloses(ring, point), bounds::intersects);
+  }
+
+  private static List<Position> positions(List<Value> pairs) {
+    return pairs.stream().map(pair -> Position.parse(pair, false)).toList();
+  }
+
+  /** Whether the point is on an edge, or a ray from it to the right crosses an odd number. */
+  private static boolean encloses(List<Position> ring, Position point) {
+    boolean inside = false;
+    Position from = ring.getLast();
+    for (Position to : ring) {
+      double fromX = from.x() - point.x();
+      double fromY = from.y() - point.y();
+      double toX = to.x() - point.x();
+      double toY = to.y() - point.y();
+      double turn = fromX * toY - fromY * toX;
+      if (turn == 0 && fromX * toX + fromY * toY <= 0) {
+        return true;
+      }
+      if ((fromY > 0) != (toY > 0) && (turn > 0) == (toY > fromY)) {
+        inside = !inside;
+      }
+      from = to;
+    }
+    return inside;
+  }
+
+  @Override
+  boolean matches(Geometry shape) {
+    return shape.position() != null && contains.test(shape.position());
+  }
+
+  @Override
+  public List<KeySpan> cover(Grid grid) {
+    return grid instanceof PlaneGrid plane ? plane.cover(mayTouch) : null;
+  }
+}

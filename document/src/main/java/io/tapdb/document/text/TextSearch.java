@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.text;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * A text query against one index. Immutable.
+ *
+ * <p>A document matches if it has at least one of the terms and all of the phrases, and none of the
+ * negated terms and phrases.
+ */
+public final class TextSearch {
+  private final TextFields fields;
+  private final Sensitivity sensitivity;
+  private final SearchString parts;
+  private final NavigableSet<String> indexTerms;
+  private final NavigableSet<String> terms;
+  private final NavigableSet<String> negatedTerms;
+
+  public TextSearch(TextQuery query, TextFields fields) {
+    TextLanguage language = query.language() == null ? fields.defaultLanguage() : query.language();
+    this.fields = fields;
+    this.sensitivity = new Sensitivity(query.caseSensitive(), query.diacriticSensitive());
+    this.parts = new SearchString(query.search());
+    this.indexTerms = terms(parts.wanted, new Tokenizer(language, Sensitivity.NONE));
+    this.terms = terms(parts.wanted, new Tokenizer(language, sensitivity));
+    this.negatedTerms = terms(parts.unwanted, new Tokenizer(language, sensitivity));
+  }
+
+  private static NavigableSet<String> terms(CharSequence words, Tokenizer tokenizer) {
+    NavigableSet<String> terms = new TreeSet<>();
+    tokenizer.terms(words.toString(), terms::add);
+    return Collections.unmodifiableNavigableSet(terms);
+  }
+
+  /** The terms to look up in the index, in the order in which their scores are added. */
+  public NavigableSet<String> indexTerms() {
+    return indexTerms;
+  }
+
+  /** The sum of the scores that the document has for the terms; 0 if it has none of them. */
+  public double score(Doc document) {
+    Map<String, Double> scores = fields.scores(document);
+    double sum = 0;
+    for (String term : indexTerms) {
+      sum += scores.getOrDefault(term, 0.0);
+    }
+    return sum;
+  }
+
+  public boolean matches(Doc document) {
+    return score(document) > 0 && confirms(document);
+  }
+
+  /** Whether a document that has one of the {@link #indexTerms} matches. */
+  public boolean confirms(Doc document) {
+    boolean sensitive = !sensitivity.equals(Sensitivity.NONE);
+    boolean byTerms = sensitive || !negatedTerms.isEmpty();
+    if (!byTerms && parts.phrases.isEmpty() && parts.negatedPhrases.isEmpty()) {
+      return true;
+    }
+    List<TextFields.Passage> passages = fields.passages(document);
+    return hasRightPhrases(passages) && (!byTerms || hasRightTerms(passages));
+  }
+
+  private boolean hasRightTerms(List<TextFields.Passage> passages) {
+    Set<String> present = new HashSet<>();
+    for (TextFields.Passage passage : passages) {
+      new Tokenizer(passage.language(), sensitivity).terms(passage.text(), present::add);
+    }
+    return !Collections.disjoint(present, terms) && Collections.disjoint(present, negatedTerms);
+  }
+
+  private boolean hasRightPhrases(List<TextFields.Passage> passages) {
+    if (parts.phrases.isEmpty() && parts.negatedPhrases.isEmpty()) {
+      return true;
+    }
+    List<String> absent = new ArrayList<>(parts.phrases);
+    for (TextFields.Passage passage : passages) {
+      String text = sensitivity.normalize(passage.text(), passage.language());
+      Predicate<String> occurs =
+          phrase -> text.contains(sensitivity.normalize(phrase, passage.language()));
+      if (parts.negatedPhrases.stream().anyMatch(occurs)) {
+        return false;
+      }
+      absent.removeIf(occurs);
+    }
+    return absent.isEmpty();
+  }
+
+  /** The parsed query, as shown by {@code explain}. */
+  public Doc describe() {
+    DocWriter writer = new DocWriter();
+    list(writer, "terms", terms);
+    list(writer, "negatedTerms", negatedTerms);
+    list(writer, "phrases", parts.phrases);
+    list(writer, "negatedPhrases", parts.negatedPhrases);
+    return writer.build();
+  }
+
+  private static void list(DocWriter into, String name, Collection<String> texts) {
+    into.openArray(name);
+    texts.forEach(into::add);
+    into.close();
+  }
+}
