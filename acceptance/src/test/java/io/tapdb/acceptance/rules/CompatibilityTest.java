@@ -47,6 +47,8 @@ class CompatibilityTest {
     node = NodeUnderTest.start(folder.resolve("data"), "--oplogSize", "64");
     client = MongoClients.create("mongodb://127.0.0.1:" + node.port());
     run("{insert: 'c', documents: [{_id: 1, n: 1, s: 'a', a: [1, 2], o: {}}, {_id: 2, n: 2}]}");
+    run(
+        "{createIndexes: 'c', indexes: [{key: {s: 'text'}, name: 's'}, {key: {g: '2d'}, name: 'g'}]}");
     run("{insert: 'd', documents: [{_id: 1, n: 1, l: [1]}]}");
     run("{insert: 'r', documents: [{_id: 1}]}");
     run("{insert: 'i', documents: [{_id: 1, n: 1, a: [1, 2]}]}");

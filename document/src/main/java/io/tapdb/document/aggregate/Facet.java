@@ -78,6 +78,7 @@ final class Facet implements Stage {
           pipeline.stages().getFirst().describe().firstName()
               + " is not allowed to be used within a $facet stage");
     }
+    SearchStages.checkInFacet(pipeline.stages());
     pipelines.put(name, pipeline);
   }
 

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ValueLimits;
 
@@ -14,14 +15,14 @@ final class FieldEdit {
   private FieldEdit() {}
 
   /**
-   * A copy of the document with a new value at the path. Values on the path that are not documents
-   * are replaced by documents.
+   * A copy of the document and its metadata with a new value at the path. Values on the path that
+   * are not documents are replaced by documents.
    *
    * @param value missing to remove the field
    */
   static Doc set(Doc document, FieldPath path, Value value) {
     ValueLimits.checkBytes((long) document.length() + value.length());
-    return edit(document, path, ValueLimits.checkNesting(value));
+    return Metadata.carry(document, edit(document, path, ValueLimits.checkNesting(value)));
   }
 
   private static Doc edit(Doc document, FieldPath path, Value value) {

@@ -24,7 +24,7 @@ final class Match implements Stage {
       throw new TapdbException(
           QueryErrorCode.MATCH_NOT_OBJECT, "the match filter must be an expression in an object");
     }
-    return new Match(Filters.parse(specification.doc(), context.expressions()));
+    return new Match(Filters.parseForMatch(specification.doc(), context.expressions()));
   }
 
   Filter filter() {

@@ -56,6 +56,7 @@ public final class Pipeline {
       checkSource(stages);
     }
     checkOutput(stages);
+    SearchStages.checkFirst(stages);
     return of(stages);
   }
 
@@ -192,13 +193,21 @@ public final class Pipeline {
   /** The paths of the input rows that affect the result. */
   public Dependencies dependencies() {
     Dependencies needed = new Dependencies();
-    for (Stage stage : stages) {
-      if (stage.addDependencies(needed)) {
+    for (int i = 0; i < stages.size(); i++) {
+      if (stages.get(i).addDependencies(needed)) {
+        addMetadata(stages.subList(i + 1, stages.size()), needed);
         return needed;
       }
     }
     needed.addWhole();
     return needed;
+  }
+
+  /** Metadata outlasts the stages that replace all fields. */
+  private static void addMetadata(List<Stage> later, Dependencies needed) {
+    Dependencies read = new Dependencies();
+    later.forEach(stage -> stage.addDependencies(read));
+    read.metadata().forEach(needed::add);
   }
 
   /** Splits the pipeline into a find and the remaining stages. */

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.PathFilter;
@@ -87,7 +88,7 @@ final class ProjectionStage implements Stage {
       @Override
       public Doc next() {
         Doc row = pull();
-        return row == null ? null : projection.apply(row);
+        return row == null ? null : Metadata.carry(row, projection.apply(row));
       }
     };
   }

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
@@ -48,9 +49,9 @@ final class Redact implements Stage {
       @Override
       public Doc next() {
         for (Doc row = pull(); row != null; row = pull()) {
-          Value kept = redacted(Value.of(row), decisionFor(row), variables);
+          Value kept = redacted(row, decisionFor(row), variables);
           if (!kept.isMissing()) {
-            return kept.doc();
+            return Metadata.carry(row, kept.doc());
           }
         }
         return null;
@@ -73,7 +74,12 @@ final class Redact implements Stage {
     if (!value.isDocument()) {
       return value.isArray() ? descended(value, decision, variables) : value;
     }
-    Value result = decision.evaluate(value.doc(), variables);
+    return redacted(value.doc(), decision, variables);
+  }
+
+  private static Value redacted(Doc level, Expression decision, Variables variables) {
+    Value value = Value.of(level);
+    Value result = decision.evaluate(level, variables);
     return switch (result.isString() ? result.string() : "") {
       case "keep" -> value;
       case "prune" -> Value.MISSING;

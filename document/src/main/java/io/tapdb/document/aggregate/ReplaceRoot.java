@@ -9,6 +9,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
@@ -63,7 +64,7 @@ final class ReplaceRoot implements Stage {
       @Override
       public Doc next() {
         Doc row = pull();
-        return row == null ? null : replaced(row, variables);
+        return row == null ? null : Metadata.carry(row, replaced(row, variables));
       }
     };
   }

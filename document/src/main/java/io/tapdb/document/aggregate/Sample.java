@@ -8,11 +8,12 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.KeyWriter;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.sort.KeyedDoc;
 import io.tapdb.document.sort.Sorter;
-import java.nio.ByteBuffer;
 
 /** {@code $sample}: a uniform random sample of the rows. */
 final class Sample implements Stage {
@@ -56,9 +57,9 @@ final class Sample implements Stage {
         // the first rows in a random order
         try (Sorter sorter = context.sorter(size)) {
           for (Doc row = pull(); row != null; row = pull()) {
-            byte[] key =
-                ByteBuffer.allocate(Long.BYTES).putLong(context.random().nextLong()).array();
-            sorter.add(new KeyedDoc(key, row));
+            Value random = Value.of(context.random().nextDouble());
+            byte[] key = new KeyWriter().add(random, true).toByteArray();
+            sorter.add(new KeyedDoc(key, Metadata.RAND_VAL.attach(row, random)));
           }
           return sorter.sorted();
         }

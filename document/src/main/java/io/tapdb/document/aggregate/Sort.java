@@ -70,7 +70,11 @@ final class Sort implements Stage {
   @Override
   public boolean addDependencies(Dependencies needed) {
     for (SortPattern.Part part : pattern.parts()) {
-      needed.add(beforeNumber(part.path()));
+      if (part.metadata() == null) {
+        needed.add(beforeNumber(part.path()));
+      } else {
+        needed.add(part.metadata());
+      }
     }
     return false;
   }

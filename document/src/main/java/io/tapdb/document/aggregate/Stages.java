@@ -45,6 +45,7 @@ final class Stages {
     parsers.put("$setWindowFields", SetWindowFields::parse);
     parsers.put("$fill", Fill::parse);
     parsers.put("$densify", Densify::parse);
+    parsers.put(GeoNear.NAME, GeoNear::parse);
     return Map.copyOf(parsers);
   }
 

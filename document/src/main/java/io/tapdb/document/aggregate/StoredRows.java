@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.sort.SpilledRows;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -24,7 +25,8 @@ final class StoredRows implements AutoCloseable {
     this.context = context;
   }
 
-  void add(Doc row) {
+  void add(Doc given) {
+    Doc row = Metadata.pack(given);
     newest.add(row.compact());
     bytes += row.length() + OVERHEAD;
     if (bytes <= context.memoryBytes()) {
@@ -51,11 +53,11 @@ final class StoredRows implements AutoCloseable {
       @Override
       public Doc next() {
         if (position == spilledBytes) {
-          return rest.hasNext() ? rest.next() : null;
+          return rest.hasNext() ? Metadata.unpack(rest.next()) : null;
         }
         Doc row = spilled.rowAt(position);
         position += row.length();
-        return row;
+        return Metadata.unpack(row);
       }
 
       @Override

@@ -4,6 +4,7 @@ package io.tapdb.document.aggregate;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.sort.KeyedDoc;
@@ -27,7 +28,7 @@ final class ValueSorter implements AutoCloseable {
   void add(Value value, Doc row) {
     Doc pair =
         new DocWriter(value.length() + row.length() + 16).put("v", value).put("r", row).build();
-    sorter.add(new KeyedDoc(collation.keyOf(value), pair));
+    sorter.add(new KeyedDoc(collation.keyOf(value), Metadata.carry(row, pair)));
   }
 
   /** Moves to the next row; the first call ends the input. */
@@ -52,7 +53,7 @@ final class ValueSorter implements AutoCloseable {
   }
 
   Doc row() {
-    return current.get("r").doc();
+    return Metadata.carry(current, current.get("r").doc());
   }
 
   long heldBytes() {

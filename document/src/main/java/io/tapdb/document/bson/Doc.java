@@ -11,7 +11,7 @@ import java.util.Arrays;
  * outside must have passed {@link BsonCheck}. Equality is identity; compare with {@link BsonOrder}
  * or {@link #sameBytes}.
  */
-public final class Doc {
+public sealed class Doc permits AnnotatedDoc {
   /** The empty document. */
   public static final Doc EMPTY = new Doc(new byte[] {5, 0, 0, 0, 0});
 

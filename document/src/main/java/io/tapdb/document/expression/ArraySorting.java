@@ -34,6 +34,10 @@ final class ArraySorting {
     ValueFunction sort;
     if (sortBy.isDocument()) {
       SortPattern pattern = SortPattern.parse(sortBy.doc(), collation);
+      if (pattern.readsMetadata()) {
+        throw new TapdbException(
+            ErrorCode.BAD_VALUE, "the elements of an array have no $meta to sort by");
+      }
       sort = (operands, variables) -> byFields(operands[0], pattern, variables);
     } else {
       Comparator<Value> order = isDescending(sortBy) ? collation.reversed() : collation;

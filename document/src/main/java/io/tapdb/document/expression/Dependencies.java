@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.bson.Metadata;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -10,6 +12,7 @@ import java.util.TreeSet;
 public final class Dependencies {
   private final TreeSet<String> paths = new TreeSet<>();
   private boolean whole;
+  private Set<Metadata> metadata = Set.of();
 
   /** Adds a path, unless it or a parent of it has been added already. */
   public void add(String path) {
@@ -21,6 +24,20 @@ public final class Dependencies {
     paths.add(path);
   }
 
+  /** Adds metadata, which only a whole row has. */
+  public void add(Metadata kind) {
+    if (metadata.isEmpty()) {
+      metadata = EnumSet.noneOf(Metadata.class);
+    }
+    metadata.add(kind);
+    addWhole();
+  }
+
+  /** The metadata that is read. */
+  public Set<Metadata> metadata() {
+    return metadata;
+  }
+
   /** Adds the whole document. */
   public void addWhole() {
     whole = true;
@@ -28,6 +45,7 @@ public final class Dependencies {
   }
 
   public void addAll(Dependencies others) {
+    others.metadata.forEach(this::add);
     if (others.whole) {
       addWhole();
     } else {

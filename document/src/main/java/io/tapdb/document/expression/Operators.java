@@ -47,6 +47,7 @@ final class Operators {
     DateTruncation.register(registry);
     Statistics.register(registry);
     Percentiles.register(registry);
+    MetaExpression.register(registry);
     return registry.operators();
   }
 }

@@ -99,7 +99,8 @@ final class FilterParser {
   private Filter atPath(String name, Value value) {
     FieldPath path = FieldPath.of(name);
     if (isOperators(value)) {
-      return atPath(path, operators(value.doc()));
+      Filter near = inElement ? null : NearFilter.parse(path, value.doc());
+      return near == null ? atPath(path, operators(value.doc())) : near;
     }
     if (value.type() == BsonTypes.REGEX) {
       return new PathFilter(path, RegexArguments.literal(value, this), false);

@@ -17,9 +17,28 @@ import java.util.function.Function;
 public final class Filters {
   private Filters() {}
 
-  /** Parses a filter document; an empty one matches everything. */
+  /** Parses a filter that can test any document by itself; an empty one matches everything. */
   public static Filter parse(Doc filter, ParseContext context) {
-    return new FilterParser(context, false).document(filter);
+    Filter parsed = new FilterParser(context, false).document(filter);
+    if (withoutNear(parsed).text() != null) {
+      throw LeafOperators.bad("$text is not allowed in this context");
+    }
+    return parsed;
+  }
+
+  /** Parses the filter of a {@code $match}, which may search a text index. */
+  public static Filter parseForMatch(Doc filter, ParseContext context) {
+    Filter parsed = new FilterParser(context, false).document(filter);
+    withoutNear(parsed);
+    return parsed;
+  }
+
+  private static SearchFilters withoutNear(Filter filter) {
+    SearchFilters search = SearchFilters.of(filter);
+    if (search.near() != null) {
+      throw SearchFilters.nearNotAllowed();
+    }
+    return search;
   }
 
   /**

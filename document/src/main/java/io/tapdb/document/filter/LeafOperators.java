@@ -26,10 +26,6 @@ final class LeafOperators {
     ValueMatcher parse(Value argument, Doc siblings, FilterParser parser);
   }
 
-  private static final String[] ABSENT = {
-    "$near", "$nearSphere", "$geoNear", "$geoWithin", "$within", "$geoIntersects", "$where"
-  };
-
   static final Map<String, Parser> BY_NAME = all();
 
   private LeafOperators() {}
@@ -59,9 +55,15 @@ final class LeafOperators {
       operators.put(
           kind.operator(), (argument, siblings, parser) -> BitArguments.parse(kind, argument));
     }
-    for (String name : ABSENT) {
-      operators.put(name, (argument, siblings, parser) -> refuse(name));
+    operators.put("$geoWithin", (argument, siblings, parser) -> GeoMatcher.within(argument));
+    operators.put("$within", (argument, siblings, parser) -> GeoMatcher.within(argument));
+    operators.put(
+        "$geoIntersects", (argument, siblings, parser) -> GeoMatcher.intersects(argument));
+    for (String name : NearFilter.NAMES) {
+      operators.put(name, (argument, siblings, parser) -> refuse(name + " must be top-level expr"));
     }
+    operators.put(
+        "$where", (argument, siblings, parser) -> refuse("$where cannot be applied to a field"));
     return Map.copyOf(operators);
   }
 
@@ -69,9 +71,8 @@ final class LeafOperators {
     return new TapdbException(ErrorCode.BAD_VALUE, message);
   }
 
-  private static ValueMatcher refuse(String name) {
-    throw bad(
-        name.equals("$where") ? "$where cannot be applied to a field" : name + " is not supported");
+  private static ValueMatcher refuse(String reason) {
+    throw bad(reason);
   }
 
   static ValueMatcher equality(Value argument, FilterParser parser) {

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.geo.GeoRegion;
 import java.util.List;
 
 /** A leaf of a filter: a test of the values at one path, or its negation. */
@@ -82,6 +83,11 @@ public final class PathFilter implements Filter {
   /** The value that this path must equal, or null when this is not an equality. */
   public Value equality() {
     return !negated && test instanceof Equality equality ? equality.argument() : null;
+  }
+
+  /** The region in which a shape at this path must be, or null. */
+  public GeoRegion geo() {
+    return !negated && test instanceof GeoMatcher geo ? geo.region() : null;
   }
 
   /** The filter that at least one document in the array at this path must match, or null. */

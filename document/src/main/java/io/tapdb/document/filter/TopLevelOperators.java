@@ -20,7 +20,7 @@ final class TopLevelOperators {
     Filter parse(Value argument, FilterParser parser);
   }
 
-  private static final String[] ABSENT = {"$where", "$text"};
+  private static final String[] ABSENT = {"$where"};
 
   static final Map<String, Parser> BY_NAME = all();
 
@@ -35,6 +35,7 @@ final class TopLevelOperators {
     operators.put("$expr", TopLevelOperators::expression);
     operators.put("$jsonSchema", SchemaFilter::parse);
     operators.put("$sampleRate", SampleRate::parse);
+    operators.put("$text", TextFilter::parse);
     operators.put("$comment", (argument, parser) -> null);
     operators.put("$alwaysTrue", (argument, parser) -> always("$alwaysTrue", argument));
     operators.put("$alwaysFalse", (argument, parser) -> always("$alwaysFalse", argument));

@@ -33,6 +33,7 @@ final class ProjectionParser {
   private final List<FieldPath> slicePaths = new ArrayList<>();
   private PositionalProjection positional;
   private boolean picksElements;
+  private boolean showsMetadata;
 
   /** Whether this is an inclusion; null until a field decides it. */
   private Boolean inclusion;
@@ -74,7 +75,7 @@ final class ProjectionParser {
    * Decides for specifications that contain only {@code _id} and operators allowed in both kinds.
    */
   private boolean isInclusionByDefault() {
-    return idIncluded || (slices.isEmpty() && picksElements);
+    return idIncluded || (slices.isEmpty() && picksElements) || (showsMetadata && !inFind);
   }
 
   private void element(String prefix, String name, Value value) {
@@ -191,6 +192,12 @@ final class ProjectionParser {
       slice(prefix, name, object);
     } else if (operator.equals("$elemMatch")) {
       elemMatch(prefix, name, object);
+    } else if (operator.equals("$meta")) {
+      // allowed in both kinds of projections
+      root.add(
+          path(prefix, name),
+          new ProjectionItem.Computed(ExpressionParser.parse(Value.of(object), context)));
+      showsMetadata = true;
     } else if (ExpressionParser.isOperator(operator)) {
       computed(prefix, name, Value.of(object), QueryErrorCode.EXPRESSION_IN_EXCLUSION);
     } else {

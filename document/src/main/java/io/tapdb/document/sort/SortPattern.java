@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.KeyWriter;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
@@ -22,16 +23,23 @@ import java.util.Set;
 public final class SortPattern {
   private static final int MAX_FIELDS = 32;
 
-  /** One field of the pattern. */
-  public record Part(FieldPath path, boolean descending) {}
+  /**
+   * One field of the pattern.
+   *
+   * @param path for metadata its name after a dollar sign, which no index has as a field
+   * @param metadata what is sorted by instead of a field, or null
+   */
+  public record Part(FieldPath path, boolean descending, Metadata metadata) {}
 
   private final List<Part> parts;
   private final KeyTuples tuples;
   private final Collation collation;
+  private final boolean readsMetadata;
 
   private SortPattern(List<Part> parts, Collation collation) {
     this.collation = collation;
     this.parts = List.copyOf(parts);
+    this.readsMetadata = parts.stream().anyMatch(part -> part.metadata() != null);
     this.tuples = new KeyTuples(parts.stream().map(Part::path).toList(), ErrorCode.BAD_VALUE);
   }
 
@@ -55,7 +63,11 @@ public final class SortPattern {
         throw new TapdbException(
             ErrorCode.BAD_VALUE, "$sort key '" + name + "' is given more than once");
       }
-      parts.add(new Part(path(name), isDescending(name, field.value())));
+      Value order = field.value();
+      parts.add(
+          order.isDocument()
+              ? byMetadata(order.doc())
+              : new Part(path(name), isDescending(name, order), null));
     }
     if (parts.isEmpty()) {
       throw new TapdbException(
@@ -90,15 +102,28 @@ public final class SortPattern {
     return path;
   }
 
-  private static boolean isDescending(String name, Value direction) {
-    if (direction.isDocument()) {
-      boolean meta = "$meta".equals(direction.doc().firstName());
+  /** The greatest values come first. */
+  private static Part byMetadata(Doc order) {
+    if (!"$meta".equals(order.firstName())) {
       throw new TapdbException(
-          meta ? QueryErrorCode.SORT_BY_META : QueryErrorCode.SORT_EXPRESSION,
-          meta
-              ? "sorting by $meta is not supported, as asked for '" + name + "'"
-              : "Illegal key in $sort specification: " + name + ": " + direction);
+          QueryErrorCode.SORT_BY_META,
+          "$meta is the only expression supported by $sort, not " + order);
     }
+    if (order.size() > 1) {
+      throw new TapdbException(
+          ErrorCode.FAILED_TO_PARSE, "Cannot have additional keys in a $meta sort specification");
+    }
+    Value name = order.get("$meta");
+    Metadata kind = name.isString() ? Metadata.named(name.string()) : null;
+    if (kind != Metadata.TEXT_SCORE
+        && kind != Metadata.GEO_NEAR_DISTANCE
+        && kind != Metadata.RAND_VAL) {
+      throw new TapdbException(QueryErrorCode.SORT_META_ILLEGAL, "Illegal $meta sort: " + order);
+    }
+    return new Part(FieldPath.of("$" + kind.keyword()), true, kind);
+  }
+
+  private static boolean isDescending(String name, Value direction) {
     if (!direction.isNumber()) {
       throw new TapdbException(
           QueryErrorCode.SORT_EXPRESSION,
@@ -131,8 +156,48 @@ public final class SortPattern {
    */
   public byte[] keyOf(Doc document) {
     Smallest smallest = new Smallest();
-    tuples.of(document, smallest);
+    tuplesOf(document, smallest);
     return smallest.key;
+  }
+
+  /** The values by which a document is sorted, as an array. */
+  public Value valuesOf(Doc document) {
+    Smallest smallest = new Smallest();
+    List<Value> chosen = new ArrayList<>();
+    tuplesOf(
+        document,
+        values -> {
+          byte[] before = smallest.key;
+          smallest.tuple(values);
+          if (smallest.key != before) {
+            chosen.clear();
+            chosen.addAll(Arrays.asList(values));
+          }
+        });
+    DocWriter array = DocWriter.array();
+    chosen.forEach(array::add);
+    return array.buildArray();
+  }
+
+  /** Whether a part is metadata instead of a field. */
+  public boolean readsMetadata() {
+    return readsMetadata;
+  }
+
+  private void tuplesOf(Doc document, KeyTuples.Receiver receiver) {
+    if (!readsMetadata) {
+      tuples.of(document, receiver);
+      return;
+    }
+    tuples.of(
+        document,
+        values -> {
+          for (int i = 0; i < values.length; i++) {
+            Metadata kind = parts.get(i).metadata();
+            values[i] = kind == null ? values[i] : kind.of(document);
+          }
+          receiver.tuple(values);
+        });
   }
 
   private final class Smallest implements KeyTuples.Receiver {
@@ -155,7 +220,13 @@ public final class SortPattern {
   /** The pattern as a document, with directions 1 and -1. */
   public Doc describe() {
     DocWriter writer = new DocWriter();
-    parts.forEach(part -> writer.put(part.path().text(), part.descending() ? -1 : 1));
+    for (Part part : parts) {
+      if (part.metadata() == null) {
+        writer.put(part.path().text(), part.descending() ? -1 : 1);
+      } else {
+        writer.open(part.path().text()).put("$meta", part.metadata().keyword()).close();
+      }
+    }
     return writer.build();
   }
 

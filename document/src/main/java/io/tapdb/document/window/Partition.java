@@ -4,6 +4,7 @@ package io.tapdb.document.window;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.sort.SpilledRows;
@@ -26,7 +27,7 @@ final class Partition implements AutoCloseable {
   private final Variables variables;
   private final List<Reader> readers = new ArrayList<>();
 
-  /** The newest rows. The first {@link #dropped} of them are null. */
+  /** The newest rows, packed with their metadata. The first {@link #dropped} of them are null. */
   private final List<Doc> rows = new ArrayList<>();
 
   private int dropped;
@@ -73,14 +74,18 @@ final class Partition implements AutoCloseable {
         return null;
       }
       return index < firstIndex
-          ? spilled.rowAt(position)
-          : rows.get(dropped + (int) (index - firstIndex));
+          ? Metadata.unpack(spilled.rowAt(position))
+          : Metadata.unpack(held());
+    }
+
+    private Doc held() {
+      return rows.get(dropped + (int) (index - firstIndex));
     }
 
     /** Moves past the row, which must exist. */
     void advance() {
       variables.countStep();
-      position += index < firstIndex ? spilled.lengthAt(position) : row().length();
+      position += index < firstIndex ? spilled.lengthAt(position) : held().length();
       index++;
     }
 
@@ -105,11 +110,12 @@ final class Partition implements AutoCloseable {
   }
 
   private boolean load() {
-    Doc row = ended ? null : source.get();
-    if (row == null) {
+    Doc next = ended ? null : source.get();
+    if (next == null) {
       ended = true;
       return false;
     }
+    Doc row = Metadata.pack(next);
     // rows always get half of the memory, or they would be spilled one by one
     long room = resources.memoryBytes() - Math.min(functionBytes, resources.memoryBytes() / 2);
     if (rowBytes > 0 && rowBytes + row.length() > room) {

@@ -81,8 +81,8 @@ class FilterErrorsTest {
             {$sampleRate: 1.5} | 2 | [0, 1]
             {$sampleRate: NaN} | 2 | [0, 1]
             {a: {$elemMatch: {$sampleRate: 1}}} | 2 | top-level
-            {a: {$near: [0, 0]}} | 2 | $near
-            {a: {$geoWithin: {}}} | 2 | $geoWithin
+            {a: {$near: [0, 0]}} | 5626500 | $near
+            {a: {$geoWithin: {}}} | 2 | geometry
             {a: {$where: "1"}} | 2 | $where cannot be applied to a field
             {a: {$elemMatch: {$expr: true}}} | 2 | $expr can only be applied to the top-level document
             {$expr: {$foo: 1}} | 168 | Unrecognized expression '$foo'

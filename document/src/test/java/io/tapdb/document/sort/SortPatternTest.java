@@ -85,8 +85,9 @@ class SortPatternTest {
             {a: 0} | 15975
             {a: 1.5} | 15975
             {a: "x"} | 15974
-            {a: {$meta: "textScore"}} | 17312
-            {a: {b: 1}} | 15974
+            {a: {$meta: "recordId"}} | 31138
+            {a: {$meta: "textScore", b: 1}} | 9
+            {a: {b: 1}} | 17312
             {a: 1, a: -1} | 2
             {"": 1} | 40352
             {"a..b": 1} | 15998

@@ -7,6 +7,9 @@ import io.tapdb.engine.index.IndexKind;
 import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.index.OrdinaryKind;
 import io.tapdb.engine.index.WildcardKind;
+import io.tapdb.engine.index.geo.PlaneKind;
+import io.tapdb.engine.index.geo.SphereKind;
+import io.tapdb.engine.index.text.TextKind;
 import java.util.List;
 
 /** The kinds of indexes that exist. */
@@ -14,7 +17,13 @@ public final class IndexKinds {
   private static final IndexKind ORDINARY = new OrdinaryKind();
 
   private static final List<IndexKind> ALL =
-      List.of(ORDINARY, new HashedKind(), new WildcardKind());
+      List.of(
+          ORDINARY,
+          new HashedKind(),
+          new WildcardKind(),
+          new TextKind(),
+          new SphereKind(),
+          new PlaneKind());
 
   private IndexKinds() {}
 

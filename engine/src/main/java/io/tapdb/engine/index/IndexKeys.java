@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.index;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
@@ -28,6 +30,9 @@ public record IndexKeys(List<Key> keys, long multikey) {
 
   /** Collects the keys of one document. */
   public static final class Builder {
+    private static final int MAX_BYTES = 64 << 20;
+    private static final int KEY_OVERHEAD = 64;
+
     private final List<IndexField> fields;
     private final Collation collation;
     private final KeyWriter writer = new KeyWriter();
@@ -59,6 +64,17 @@ public record IndexKeys(List<Key> keys, long multikey) {
     /** The size of the keys added so far. */
     long bytes() {
       return bytes;
+    }
+
+    /**
+     * Refuses a document whose keys, each of which may repeat its values, have become too large.
+     */
+    public void checkSize() {
+      if (bytes + (long) KEY_OVERHEAD * keys.size() > MAX_BYTES) {
+        throw new TapdbException(
+            ErrorCode.CANNOT_BUILD_INDEX_KEYS,
+            "the keys of a document in one index may have at most " + MAX_BYTES + " bytes");
+      }
     }
 
     public IndexKeys build(long multikey) {

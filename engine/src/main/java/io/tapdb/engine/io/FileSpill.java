@@ -4,6 +4,7 @@ package io.tapdb.engine.io;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.sort.KeyedDoc;
 import io.tapdb.document.sort.Scratch;
 import io.tapdb.document.sort.Spill;
@@ -50,7 +51,7 @@ public final class FileSpill implements Spill {
   }
 
   private static void write(DataOutputStream out, KeyedDoc row) throws IOException {
-    Doc document = row.document();
+    Doc document = Metadata.pack(row.document());
     out.writeInt(row.key().length);
     out.write(row.key());
     out.writeInt(document.length());
@@ -101,7 +102,7 @@ public final class FileSpill implements Spill {
         in.readFully(key);
         byte[] document = new byte[in.readInt()];
         in.readFully(document);
-        return new KeyedDoc(key, new Doc(document));
+        return new KeyedDoc(key, Metadata.unpack(new Doc(document)));
       } catch (EOFException end) {
         return null;
       } catch (IOException failure) {

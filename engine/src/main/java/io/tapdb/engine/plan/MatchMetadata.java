@@ -3,23 +3,51 @@ package io.tapdb.engine.plan;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.KeyReader;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.filter.And;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.SearchFilters;
+import io.tapdb.document.filter.TextFilter;
+import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.request.KeyRequest;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Adds to each document the record id and index key by which it was found, for queries that show
- * them. It comes before any sort, after which only documents are left.
+ * Attaches to each document the metadata that tells how it was found. It comes before any sort,
+ * after which only documents are left.
+ *
+ * @param wanted the metadata that the query reads
+ * @param sort the order of the query, or null
+ * @param text a {@code $text} inside an {@code $or}, which another branch may have been quicker to
+ *     answer; otherwise null
  */
-public record MatchMetadata(PlanNode input) implements PlanNode {
-  /** No path of a query can lead to a field of that name. */
-  private static final String FIELD = "$foundBy";
-
+public record MatchMetadata(PlanNode input, Set<Metadata> wanted, SortPattern sort, TextFilter text)
+    implements PlanNode {
   private static final String RECORD_ID = "$recordId";
+
+  /** The rows of a query with the metadata that it reads and that they lack. */
+  public static PlanNode over(
+      PlanNode rows, Set<Metadata> wanted, Filter filter, SortPattern sort) {
+    if (wanted.isEmpty()) {
+      return rows;
+    }
+    TextFilter text = wanted.contains(Metadata.TEXT_SCORE) ? SearchFilters.of(filter).text() : null;
+    boolean inBranch =
+        text != null
+            && filter != text
+            && !(filter instanceof And && filter.children().contains(text));
+    return inBranch
+            || wanted.contains(Metadata.RECORD_ID)
+            || wanted.contains(Metadata.INDEX_KEY)
+            || wanted.contains(Metadata.SORT_KEY)
+        ? new MatchMetadata(rows, wanted, sort, inBranch ? text : null)
+        : rows;
+  }
 
   @Override
   public String stage() {
@@ -44,24 +72,31 @@ public record MatchMetadata(PlanNode input) implements PlanNode {
         if (!input().next(row)) {
           return false;
         }
-        row.document =
-            new DocWriter(row.document.length() + 128)
-                .copyAll(row.document)
-                .open(FIELD)
-                .put("id", row.recordId)
-                .put("key", key(row))
-                .close()
-                .build();
+        row.document = annotated(row);
         return true;
       }
     };
   }
 
-  /** The fields of the index with the values of the key; empty if no index was used. */
-  private static Doc key(Row row) {
-    if (row.index == null) {
-      return Doc.EMPTY;
+  private Doc annotated(Row row) {
+    Doc document = row.document;
+    if (text != null && Metadata.TEXT_SCORE.of(document).isMissing() && text.matches(document)) {
+      document = Metadata.TEXT_SCORE.attach(document, Value.of(text.search().score(document)));
     }
+    if (wanted.contains(Metadata.RECORD_ID)) {
+      document = Metadata.RECORD_ID.attach(document, Value.of(row.recordId));
+    }
+    if (wanted.contains(Metadata.INDEX_KEY) && row.index != null) {
+      document = Metadata.INDEX_KEY.attach(document, Value.of(key(row)));
+    }
+    if (wanted.contains(Metadata.SORT_KEY) && sort != null) {
+      document = Metadata.SORT_KEY.attach(document, sort.valuesOf(document));
+    }
+    return document;
+  }
+
+  /** The fields of the index with the values of the key. */
+  private static Doc key(Row row) {
     boolean read = row.key != null && KeyReader.canRestore(row.types);
     KeyReader values = read ? new KeyReader(row.key, row.types) : null;
     DocWriter key = new DocWriter(64);
@@ -73,22 +108,19 @@ public record MatchMetadata(PlanNode input) implements PlanNode {
     return key.build();
   }
 
-  /** The output for a document that has passed this step. */
+  /**
+   * The output of {@code returnKey} and {@code showRecordId} for a document that passed this step.
+   */
   public static Doc shown(Doc found, KeyRequest asked, UnaryOperator<Doc> projection) {
-    Doc by = found.get(FIELD).doc();
     DocWriter shown = new DocWriter(found.length());
     if (asked.keysOnly()) {
-      shown.copyAll(by.get("key").doc());
+      Value key = Metadata.INDEX_KEY.of(found);
+      shown.copyAll(key.isMissing() ? Doc.EMPTY : key.doc());
     } else {
-      DocWriter document = new DocWriter(found.length());
-      FieldCursor field = found.fields();
-      while (field.next()) {
-        if (!field.nameIs(FIELD)) {
-          document.copy(field);
-        }
-      }
-      shown.copyAll(projection.apply(document.build()));
+      shown.copyAll(projection.apply(found));
     }
-    return asked.recordIds() ? shown.put(RECORD_ID, by.get("id")).build() : shown.build();
+    return shown
+        .put(RECORD_ID, asked.recordIds() ? Metadata.RECORD_ID.of(found) : Value.MISSING)
+        .build();
   }
 }

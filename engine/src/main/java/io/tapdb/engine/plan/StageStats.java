@@ -27,8 +27,8 @@ public final class StageStats {
               .putCount("seeks", seeks)
               .putCount("dupsDropped", duplicatesDropped);
       case "COUNT_SCAN" -> into.putCount("keysExamined", keysExamined);
-      case "FETCH", "COLLSCAN" -> into.putCount("docsExamined", docsExamined);
-      case "IDHACK" ->
+      case "FETCH", "COLLSCAN", "TEXT_OR" -> into.putCount("docsExamined", docsExamined);
+      case "IDHACK", "GEO_NEAR_2D", "GEO_NEAR_2DSPHERE" ->
           into.putCount("keysExamined", keysExamined).putCount("docsExamined", docsExamined);
       case "OR", "SORT_MERGE" -> into.putCount("dupsDropped", duplicatesDropped);
       default -> {}

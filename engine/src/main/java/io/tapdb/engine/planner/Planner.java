@@ -150,7 +150,8 @@ public final class Planner {
 
   /** The whole plan over a way of access: with sort, skip and limit. */
   public Candidate candidate(Access access) {
-    PlanNode rows = options.keys().isShown() ? new MatchMetadata(access.rows()) : access.rows();
+    PlanNode rows =
+        MatchMetadata.over(access.rows(), spec.needed().metadata(), spec.filter(), spec.sort());
     PlanNode root =
         access.ordered() ? rows : new SortRows(rows, spec.sort(), spec.wanted(), memory);
     if (spec.skip() > 0) {

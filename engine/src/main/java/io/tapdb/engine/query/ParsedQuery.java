@@ -6,12 +6,14 @@ import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.SearchFilters;
 import io.tapdb.document.projection.Projection;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.plan.CoveredProjection;
@@ -60,18 +62,11 @@ public final class ParsedQuery {
     if (hint.type() == BsonTypes.DOCUMENT && hint.doc().isEmpty()) {
       hint = Value.MISSING;
     }
-    // showing record ids or index keys requires documents to write them into
-    Projection least = request.options().keys().isShown() ? null : projection;
+    Dependencies needed = needed(projection, sort, request.options().keys());
+    SearchRules.checkFind(request.options(), filter, sort, needed);
     QuerySpec spec =
         new QuerySpec(
-            filter,
-            sort,
-            request.skip(),
-            request.limit(),
-            hint,
-            needed(least, sort),
-            context.collation(),
-            null);
+            filter, sort, request.skip(), request.limit(), hint, needed, context.collation(), null);
     return new ParsedQuery(request, filter, sort, projection, spec);
   }
 
@@ -80,6 +75,7 @@ public final class ParsedQuery {
     Dependencies needed = new Dependencies();
     needed.addAll(part.needed());
     addSort(needed, part.sort());
+    SearchFilters.of(part.filter()).checkAvailable(needed.metadata());
     QuerySpec spec =
         new QuerySpec(
             part.filter(),
@@ -93,20 +89,32 @@ public final class ParsedQuery {
     return new ParsedQuery(request, part.filter(), part.sort(), null, spec);
   }
 
-  private static Dependencies needed(Projection projection, SortPattern sort) {
+  private static Dependencies needed(Projection projection, SortPattern sort, KeyRequest keys) {
     Dependencies needed = new Dependencies();
     if (projection == null) {
       needed.addWhole();
-      return needed;
+    } else {
+      needed.addAll(projection.dependencies());
     }
-    needed.addAll(projection.dependencies());
     addSort(needed, sort);
+    if (keys.keysOnly()) {
+      needed.add(Metadata.INDEX_KEY);
+    }
+    if (keys.recordIds()) {
+      needed.add(Metadata.RECORD_ID);
+    }
     return needed;
   }
 
   private static void addSort(Dependencies needed, SortPattern sort) {
     if (sort != null) {
-      sort.parts().forEach(part -> needed.add(part.path().text()));
+      for (SortPattern.Part part : sort.parts()) {
+        if (part.metadata() == null) {
+          needed.add(part.path().text());
+        } else {
+          needed.add(part.metadata());
+        }
+      }
     }
   }
 

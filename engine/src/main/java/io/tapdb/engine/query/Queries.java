@@ -29,6 +29,8 @@ import io.tapdb.engine.planner.SpecialAccess;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
+import io.tapdb.engine.search.GeoAccess;
+import io.tapdb.engine.search.TextAccess;
 import io.tapdb.engine.store.Tables;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -39,7 +41,7 @@ import java.util.random.RandomGenerator;
 /** Runs queries: parses and plans them, and returns cursors, single documents, or explanations. */
 public final class Queries {
   /** The planners of the operators that have their own kinds of indexes. */
-  private static final List<SpecialAccess> SPECIAL = List.of();
+  private static final List<SpecialAccess> SPECIAL = List.of(new TextAccess(), new GeoAccess());
 
   private final PlanCache cache = new PlanCache();
   private final IndexUses uses = new IndexUses();

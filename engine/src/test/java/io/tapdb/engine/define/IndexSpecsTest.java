@@ -54,8 +54,7 @@ class IndexSpecsTest {
             {key: {a: null}} | 67 | must be numbers other than 0, but 'a' is null
             {key: {a: true}} | 67 | must be numbers other than 0, but 'a' is true
             {key: {a: 1, b: {}}} | 67 | must be numbers other than 0, but 'b' is {}
-            {key: {a: "text"}} | 67 | Unknown index plugin 'text' in field 'a'
-            {key: {a: "2dsphere"}} | 67 | Unknown index plugin '2dsphere' in field 'a'
+            {key: {a: "3d"}} | 67 | Unknown index plugin '3d' in field 'a'
             {key: {a: ""}} | 67 | Unknown index plugin '' in field 'a'
             {key: {"": 1}} | 67 | Index keys cannot contain an empty field: ''
             {key: {"a.": 1}} | 67 | Index keys cannot contain an empty field: 'a.'

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.index.geo;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
+import io.tapdb.document.geo.Grid;
+import io.tapdb.document.geo.Locations;
+import io.tapdb.engine.index.FieldValues;
+import io.tapdb.engine.index.IndexField;
+import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.index.KeyPatterns;
+import io.tapdb.engine.index.KeySource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The keys of a geospatial index: every combination of the cells of its geospatial fields and the
+ * values of its other fields. A document without any shape has no keys.
+ *
+ * <p>A shape other than a point marks its field as multikey even if one cell covers it, so a search
+ * of an index that is not multikey need not look into cells that have children.
+ */
+public final class GeoKeys implements KeySource {
+
+  private final List<IndexField> fields = new ArrayList<>();
+  private final List<IndexField> ordinary = new ArrayList<>();
+  private final Grid grid;
+  private final Collation collation;
+
+  GeoKeys(Doc spec, Grid grid) {
+    this.grid = grid;
+    this.collation = KeyPatterns.collationOf(spec);
+    FieldCursor field = spec.get("key").doc().fields();
+    while (field.next()) {
+      if (field.value().isString()) {
+        fields.add(new IndexField(FieldPath.of(field.name()), false, IndexField.Form.DERIVED));
+      } else {
+        fields.add(IndexField.of(field.name(), field.value()));
+        ordinary.add(fields.getLast());
+      }
+    }
+  }
+
+  @Override
+  public List<IndexField> fields() {
+    return fields;
+  }
+
+  public Grid grid() {
+    return grid;
+  }
+
+  /** Whether the field at this position holds cells. */
+  public boolean isGeospatial(int field) {
+    return fields.get(field).form() == IndexField.Form.DERIVED;
+  }
+
+  @Override
+  public IndexKeys of(Doc document) {
+    Combinations combinations = new Combinations();
+    for (int i = 0; i < fields.size(); i++) {
+      if (isGeospatial(i)) {
+        combinations.addCells(i, document);
+      }
+    }
+    return combinations.hasShape ? combinations.withOrdinaryFields(document) : IndexKeys.NONE;
+  }
+
+  /** The keys of one document in the making. */
+  private final class Combinations {
+    private final Map<Integer, List<Value>> cells = new HashMap<>();
+    private final IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation);
+    private final Value[] key = new Value[fields.size()];
+    private boolean hasShape;
+    private long multikey;
+
+    void addCells(int field, Doc document) {
+      List<Value> found = new ArrayList<>(1);
+      boolean extended = false;
+      for (Value shape : Locations.at(fields.get(field).path(), document)) {
+        try {
+          extended |= grid.addKeys(shape, cell -> found.add(Value.of(cell)));
+        } catch (TapdbException invalid) {
+          throw invalid.code() == ErrorCode.BAD_VALUE ? unfit(field, document, invalid) : invalid;
+        }
+      }
+      multikey |= extended || found.size() > 1 ? 1L << field : 0;
+      hasShape |= !found.isEmpty();
+      cells.put(field, found.isEmpty() ? List.of(Value.NULL) : found);
+    }
+
+    IndexKeys withOrdinaryFields(Doc document) {
+      long arrays = FieldValues.expand(ordinary, document, values -> combine(0, values, 0));
+      for (int i = 0; i < fields.size(); i++) {
+        if (!isGeospatial(i)) {
+          multikey |= (arrays & 1) << i;
+          arrays >>>= 1;
+        }
+      }
+      return keys.build(multikey);
+    }
+
+    /** Fills the key from this field on; {@code used} of the ordinary values are in it. */
+    private void combine(int field, Value[] values, int used) {
+      if (field == key.length) {
+        keys.add(key);
+        keys.checkSize();
+      } else if (isGeospatial(field)) {
+        for (Value cell : cells.get(field)) {
+          key[field] = cell;
+          combine(field + 1, values, used);
+        }
+      } else {
+        key[field] = values[used];
+        combine(field + 1, values, used + 1);
+      }
+    }
+  }
+
+  private TapdbException unfit(int field, Doc document, TapdbException reason) {
+    Value id = document.get("_id");
+    return new TapdbException(
+        QueryErrorCode.GEO_KEYS,
+        "Can't extract geo keys from '"
+            + fields.get(field).path()
+            + (id.isMissing() ? "'" : "' of the document with _id " + id)
+            + ": "
+            + reason.getMessage());
+  }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.search;
+
+import io.tapdb.document.aggregate.StageContext;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
+import io.tapdb.document.geo.Grid;
+import io.tapdb.document.geo.KeySpan;
+import io.tapdb.document.geo.Locations;
+import io.tapdb.document.geo.NearQuery;
+import io.tapdb.document.geo.PlaneGrid;
+import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.index.geo.GeoKeys;
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.Stage;
+import java.util.List;
+
+/**
+ * Returns the documents of a geospatial index by their distance from a point, nearest first.
+ *
+ * @param field the position of the searched field in the index
+ * @param filter the other conditions, or null
+ */
+record NearScan(FieldBounds bounds, int field, NearQuery query, Filter filter) implements PlanNode {
+  @Override
+  public IndexEntry index() {
+    return bounds.index();
+  }
+
+  Grid grid() {
+    return ((GeoKeys) index().definition().keys()).grid();
+  }
+
+  /** Whether the keys of a cell can be read without reading the others. */
+  boolean canSeek() {
+    return bounds.canSeek(field)
+        && bounds.withCells(field, List.of(new KeySpan(0, 1))).ranges().bounded() > field;
+  }
+
+  /** The nearest shape of a document, or null if the document does not match. */
+  NearQuery.Nearest measure(Doc document) {
+    return filter == null || filter.matches(document)
+        ? query.nearest(Locations.at(index().fields().get(field).path(), document))
+        : null;
+  }
+
+  @Override
+  public String stage() {
+    return grid() instanceof PlaneGrid ? "GEO_NEAR_2D" : "GEO_NEAR_2DSPHERE";
+  }
+
+  @Override
+  public void describe(DocWriter into) {
+    into.put("keyPattern", index().keyPattern()).put("indexName", index().name());
+    if (filter != null) {
+      into.put("filter", Filters.describe(filter));
+    }
+  }
+
+  @Override
+  public String summary() {
+    return stage() + " " + index().keyPattern();
+  }
+
+  @Override
+  public Stage open(Reader reader) {
+    return new NearestFirst(this, reader, StageContext.DEFAULT_MEMORY_BYTES);
+  }
+}

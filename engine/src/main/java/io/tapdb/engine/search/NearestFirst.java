@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.search;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Metadata;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.geo.Grid;
+import io.tapdb.document.geo.NearQuery;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.RecordIdSet;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.Stage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.LongConsumer;
+
+/**
+ * A running search by distance.
+ *
+ * <p>One queue has the cells that are not read yet, by the least distance that they can hold; the
+ * other has the documents that were found. A document is returned once no cell can hold a nearer
+ * one. A cell with few keys is read, any other is split. So the search widens in a ring that is as
+ * thin as the data is dense, holds only that ring in memory, and reads no further than it is asked.
+ */
+final class NearestFirst extends Stage {
+  /** A cell with more keys than this is split. */
+  private static final int FEW_KEYS = 16;
+
+  /** Documents beyond this size in all are read again when it is their turn. */
+  private static final int KEPT_BYTES = 1 << 20;
+
+  private static final int ENTRY_BYTES = 56;
+
+  private record Unread(Grid.Cell cell, double bound) {}
+
+  /**
+   * A matching document.
+   *
+   * @param row null if it was not kept
+   * @param timestamp that of the snapshot in which it was measured
+   */
+  private record Found(double distance, long recordId, Doc row, long timestamp) {}
+
+  private final NearScan node;
+  private final Reader reader;
+  private final long memoryBytes;
+  private final PriorityQueue<Unread> cells =
+      new PriorityQueue<>(Comparator.comparingDouble(Unread::bound));
+  private final PriorityQueue<Found> found =
+      new PriorityQueue<>(
+          Comparator.comparingDouble(Found::distance).thenComparingLong(Found::recordId));
+  private final RecordIdSet seen = new RecordIdSet();
+  private boolean begun;
+  private long keptBytes;
+  private double reached;
+
+  NearestFirst(NearScan node, Reader reader, long memoryBytes) {
+    super(node, List.of());
+    this.node = node;
+    this.reader = reader;
+    this.memoryBytes = memoryBytes;
+  }
+
+  @Override
+  protected boolean advance(Row row) {
+    if (!begun) {
+      begin();
+    }
+    while (!cells.isEmpty() || !found.isEmpty()) {
+      reader.tick();
+      if (found.isEmpty() || (!cells.isEmpty() && cells.peek().bound <= found.peek().distance)) {
+        read(cells.poll().cell);
+      } else if (take(found.poll(), row)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void begin() {
+    begun = true;
+    if (node.canSeek()) {
+      cells.addAll(inRange(node.grid().roots()));
+    } else {
+      measureAll(node.bounds());
+    }
+  }
+
+  private List<Unread> inRange(List<Grid.Cell> all) {
+    List<Unread> unread = new ArrayList<>(all.size());
+    for (Grid.Cell cell : all) {
+      double bound = node.query().bound(cell);
+      if (!Double.isNaN(bound)) {
+        unread.add(new Unread(cell, bound));
+      }
+    }
+    return unread;
+  }
+
+  private void read(Grid.Cell cell) {
+    FieldBounds whole = node.bounds().withCells(node.field(), List.of(cell.span()));
+    List<Grid.Cell> children = cell.children();
+    List<Unread> quarters = inRange(children);
+    if (children.isEmpty()) {
+      measureAll(whole);
+    } else if (quarters.size() <= 1 || !measureFew(whole)) {
+      cells.addAll(quarters);
+      if (cell.own() != null && reader.isMultikey(node.index())) {
+        measureAll(node.bounds().withCells(node.field(), List.of(cell.own())));
+      }
+    }
+  }
+
+  /** Measures the documents within the bounds, unless they have more than a few keys. */
+  private boolean measureFew(FieldBounds bounds) {
+    FieldBounds leading = bounds.upTo(node.field());
+    List<Long> recordIds = new ArrayList<>();
+    boolean few = scan(leading, recordIds::add, FEW_KEYS);
+    if (few && !recordIds.isEmpty() && leading.boundedFields() < bounds.boundedFields()) {
+      measureAll(bounds);
+    } else if (few) {
+      recordIds.forEach(this::measureOnce);
+    }
+    return few;
+  }
+
+  private void measureAll(FieldBounds bounds) {
+    scan(bounds, this::measureOnce, Long.MAX_VALUE);
+  }
+
+  /** Passes on the records within the bounds; false if it stopped after the most keys. */
+  private boolean scan(FieldBounds bounds, LongConsumer records, long mostKeys) {
+    try (Stage keys = bounds.scan().open(reader)) {
+      Row key = new Row();
+      while (keys.keysExamined() <= mostKeys && keys.next(key)) {
+        records.accept(key.recordId);
+      }
+      stats.keysExamined += keys.keysExamined();
+      return keys.stats().atEnd;
+    }
+  }
+
+  private void measureOnce(long recordId) {
+    if (!reader.isMultikey(node.index()) || seen.add(recordId)) {
+      stats.docsExamined++;
+      offer(recordId, measured(recordId));
+    }
+  }
+
+  /** The document with its distance and its nearest shape, or null if it does not match. */
+  private Doc measured(long recordId) {
+    Doc document = reader.document(recordId);
+    NearQuery.Nearest nearest = document == null ? null : node.measure(document);
+    if (nearest == null) {
+      return null;
+    }
+    Doc row = Metadata.GEO_NEAR_DISTANCE.attach(document, Value.of(nearest.distance()));
+    return Metadata.GEO_NEAR_POINT.attach(row, nearest.shape());
+  }
+
+  private static double distance(Doc row) {
+    return Metadata.GEO_NEAR_DISTANCE.of(row).float64();
+  }
+
+  private void offer(long recordId, Doc row) {
+    // one that has moved behind the search would break the order
+    if (row == null || distance(row) < reached) {
+      return;
+    }
+    boolean keep = keptBytes + row.length() <= KEPT_BYTES;
+    keptBytes += keep ? row.length() : 0;
+    found.add(new Found(distance(row), recordId, keep ? row : null, reader.timestamp()));
+    if (heldBytes() > memoryBytes) {
+      throw new TapdbException(
+          ErrorCode.EXCEEDED_MEMORY_LIMIT,
+          "the search by distance needs more than "
+              + memoryBytes
+              + " bytes; give a maximum distance, or equalities for the fields that precede the"
+              + " geospatial one in the index");
+    }
+  }
+
+  /** Returns the nearest document, unless it has changed its place or no longer matches. */
+  private boolean take(Found next, Row row) {
+    keptBytes -= next.row == null ? 0 : next.row.length();
+    boolean current = next.row != null && next.timestamp == reader.timestamp();
+    Doc document = current ? next.row : measured(next.recordId);
+    if (document == null || distance(document) != next.distance) {
+      offer(next.recordId, document);
+      return false;
+    }
+    reached = next.distance;
+    row.recordId = next.recordId;
+    row.document = document;
+    row.index = null;
+    row.key = null;
+    return true;
+  }
+
+  @Override
+  public long heldBytes() {
+    return (long) ENTRY_BYTES * (cells.size() + found.size()) + keptBytes + seen.heldBytes();
+  }
+}
