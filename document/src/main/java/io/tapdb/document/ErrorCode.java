@@ -83,6 +83,7 @@ public enum ErrorCode implements AnyErrorCode {
   UNRECOVERABLE_ROLLBACK_ERROR(127, "UnrecoverableRollbackError"),
   FAILED_TO_SATISFY_READ_PREFERENCE(133, "FailedToSatisfyReadPreference"),
   READ_CONCERN_MAJORITY_NOT_AVAILABLE_YET(134, "ReadConcernMajorityNotAvailableYet"),
+  INVALID_SSL_CONFIGURATION(140, "InvalidSSLConfiguration"),
   STALE_TERM(135, "StaleTerm"),
   CAPPED_POSITION_LOST(136, "CappedPositionLost"),
   EXCEEDED_MEMORY_LIMIT(146, "ExceededMemoryLimit"),

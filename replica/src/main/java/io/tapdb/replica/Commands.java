@@ -32,6 +32,7 @@ import io.tapdb.replica.command.admin.PlanCacheClearCommand;
 import io.tapdb.replica.command.admin.ProfileCommand;
 import io.tapdb.replica.command.admin.QueueStatus;
 import io.tapdb.replica.command.admin.RequestStatus;
+import io.tapdb.replica.command.admin.RotateCertificatesCommand;
 import io.tapdb.replica.command.admin.ServerStatusCommand;
 import io.tapdb.replica.command.admin.ServerStatusCommand.Section;
 import io.tapdb.replica.command.admin.SessionKiller;
@@ -272,6 +273,7 @@ public final class Commands {
         new SetParameterCommand(node.parameters(), node.log()),
         new GetLogCommand(node.process()),
         new LogRotateCommand(node.process()),
+        new RotateCertificatesCommand(node.process(), node.log()),
         new LogApplicationMessageCommand(node.requestHooks().audit()));
   }
 
@@ -304,8 +306,9 @@ public final class Commands {
 
   private List<Command> set() {
     return List.of(
-        new ReplSetInitiateCommand(member),
-        new ReplSetReconfigCommand(member, node.log(), node.requestHooks().audit()),
+        new ReplSetInitiateCommand(member, node.process().transport()),
+        new ReplSetReconfigCommand(
+            member, node.process().transport(), node.log(), node.requestHooks().audit()),
         new ReplSetGetConfigCommand(member),
         new ReplSetGetStatusCommand(member, facts, data, node.levels(), node.clock()),
         new ReplSetHealthCommand(
@@ -380,9 +383,11 @@ public final class Commands {
     sections.add(new Section("opcountersRepl", true, set::opcountersRepl));
     sections.add(new Section("oplogTruncation", true, store::oplogTruncation));
     sections.add(new Section("queues", true, queues::write));
+    sections.add(new Section("security", true, node.process().transport()::status));
     sections.add(new Section("storageEngine", true, store::storageEngine));
     sections.add(new Section("store", true, store::store));
     sections.add(new Section("transactions", true, transactions::write));
+    sections.add(new Section("transportSecurity", true, node.process().transport()::versions));
     if (member.isInSet()) {
       sections.add(new Section("electionMetrics", true, set::electionMetrics));
       sections.add(new Section("repl", true, set::repl));

@@ -86,6 +86,7 @@ final class NodeAssembly {
                     new RedactingLog(world.log(), parameters.redactClientLogData::get),
                     parameters::logLevels));
     this.files = new MemberFiles(ports.oplogDisk());
+    checkMemberLogin();
     this.failPoints = new FailPoints(ports.random());
     this.data = NodeData.open(ports, settings, files, rules.transactions());
     this.operations = new OperationRegistry(ports.clock(), settings.limits().valueBytes());
@@ -95,6 +96,17 @@ final class NodeAssembly {
             ports.clock(),
             settings.limits().openCursors(),
             settings.limits().cursorBytes());
+  }
+
+  private void checkMemberLogin() throws IOException {
+    if (settings.isMember() && !ports.process().transport().allowsOtherMembers()) {
+      Doc config = files.config();
+      if (config != null && config.get("members").doc().has("1")) {
+        throw new IOException(
+            "with --auth, a member of a set with several members needs --keyFile or x.509; see"
+                + " docs/tls.md");
+      }
+    }
   }
 
   /** The node as it was started: standalone, or as a member of a set. */

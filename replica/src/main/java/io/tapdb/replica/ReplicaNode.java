@@ -21,6 +21,7 @@ import io.tapdb.replica.node.ShutdownSequence;
 import io.tapdb.replica.node.TtlMonitor;
 import io.tapdb.replica.parameter.ClusterParameters;
 import io.tapdb.replica.parameter.FailPoints;
+import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.Dispatcher;
@@ -248,6 +249,11 @@ public final class ReplicaNode implements AutoCloseable {
   /** Present if other machines can use the node without a login. */
   public Optional<Exposure> exposure() {
     return context.exposure();
+  }
+
+  /** The parameters of the node. */
+  public Parameters parameters() {
+    return context.parameters();
   }
 
   /** The fail points for tests. */

@@ -14,6 +14,8 @@ public final class Main {
 
   public static void main(String[] arguments) {
     forgetAddressesSoon();
+    // a connection keeps the certificate that it began with
+    System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     ShutdownHook end = new ShutdownHook();
     end.install();
     int exitCode = commandLine(end).execute(arguments);
@@ -35,6 +37,7 @@ public final class Main {
   /** The command, with invalid options reported in one line. */
   static CommandLine commandLine(ShutdownHook end) {
     CommandLine line = new CommandLine(new StartCommand(end));
+    SecurityFlags.addTo(line.getCommandSpec());
     line.setParameterExceptionHandler(
         (refused, given) -> {
           System.err.println("tapdb: " + reason(refused) + "; see tapdb start --help");

@@ -9,6 +9,7 @@ import io.tapdb.server.config.ConfigFile;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.metrics.MetricsEndpoint;
+import io.tapdb.server.metrics.ScrapeLogin;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.process.NodeProcess;
 import io.tapdb.server.process.Version;
@@ -42,7 +43,6 @@ final class StartCommand implements Callable<Integer> {
   private static final int LOG_WITHOUT_EFFECT = 7310072;
   private static final long NO_METRICS = -1;
   private static final double MOST_RETENTION_HOURS = 1e6;
-  private static final String NOT_YET = "is not available yet in this version of TapDB";
 
   @Spec private CommandSpec spec;
 
@@ -126,18 +126,6 @@ final class StartCommand implements Callable<Integer> {
       description = "serves GET /metrics for Prometheus there; 0 picks any free port")
   private Integer metricsPort;
 
-  @Option(names = "--auth", description = NOT_YET)
-  private boolean auth;
-
-  @Option(names = "--keyFile", paramLabel = "FILE", description = NOT_YET)
-  private Path keyFile;
-
-  @Option(
-      names = {"--tlsMode", "--tlsCertificateKeyFile", "--tlsCAFile"},
-      paramLabel = "…",
-      description = NOT_YET)
-  private String tls;
-
   @Mixin private AuditOptions audit;
 
   StartCommand(ShutdownHook end) {
@@ -191,7 +179,10 @@ final class StartCommand implements Callable<Integer> {
     }
     MetricsEndpoint endpoint =
         MetricsEndpoint.start(
-            process.node().dispatcher(), process.addresses().withPort((int) wanted));
+            process.node().dispatcher(),
+            process.addresses().withPort((int) wanted),
+            process.security().forMetrics(),
+            new ScrapeLogin(process.node().dispatcher(), process.node().access()));
     log.info(
         NodeLog.Component.CONTROL,
         LOG_METRICS,
@@ -223,9 +214,6 @@ final class StartCommand implements Callable<Integer> {
   }
 
   private ServerOptions options(Map<String, String> file) {
-    refuse("--auth", auth);
-    refuse("--keyFile", keyFile != null);
-    refuse(tlsOption(), tls != null);
     Map<String, String> set = new LinkedHashMap<>();
     file.forEach(
         (name, value) -> {
@@ -256,7 +244,8 @@ final class StartCommand implements Callable<Integer> {
         number("--cacheSizeMB", cacheSize, file.get("cacheSizeMB"), 0, 1L << 20),
         engine,
         logFile == null ? null : Path.of(logFile),
-        set);
+        set,
+        SecurityFlags.options(spec, file));
   }
 
   private String setName(String fromFile) {
@@ -295,21 +284,6 @@ final class StartCommand implements Callable<Integer> {
           "--oplogMinRetentionHours must be from 0 to " + MOST_RETENTION_HOURS + ", not " + hours);
     }
     return hours;
-  }
-
-  private void refuse(String option, boolean given) {
-    if (given) {
-      throw new ParameterException(spec.commandLine(), option + " " + NOT_YET);
-    }
-  }
-
-  /** The first TLS option that was given. */
-  private String tlsOption() {
-    return spec.commandLine().getParseResult().originalArgs().stream()
-        .filter(given -> given.startsWith("--tls"))
-        .map(given -> given.replaceFirst("=.*", ""))
-        .findFirst()
-        .orElse("--tls");
   }
 
   private static String choose(String given, String fromFile, String otherwise) {

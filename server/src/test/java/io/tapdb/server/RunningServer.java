@@ -2,6 +2,8 @@
 package io.tapdb.server;
 
 import io.tapdb.replica.ReplicaNode;
+import io.tapdb.server.config.SecurityOptions;
+import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.process.NodeProcess;
@@ -23,6 +25,13 @@ public final class RunningServer implements AutoCloseable {
   /** Starts a node with its data in that folder. */
   public static RunningServer start(Path folder, Map<String, String> parameters)
       throws IOException {
+    return start(folder, parameters, Map.of());
+  }
+
+  /** Starts a node with these settings for logins and TLS. */
+  public static RunningServer start(
+      Path folder, Map<String, String> parameters, Map<SecuritySetting, String> security)
+      throws IOException {
     ServerOptions options =
         new ServerOptions(
             "",
@@ -34,7 +43,8 @@ public final class RunningServer implements AutoCloseable {
             64,
             ServerOptions.ROCKSDB,
             folder.resolve("log"),
-            parameters);
+            parameters,
+            new SecurityOptions(security));
     java.nio.file.Files.createDirectories(folder.resolve("data"));
     return new RunningServer(
         NodeProcess.start(options, List.of(), ServerLog.open(options.logFile())));

@@ -11,6 +11,9 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,13 +66,25 @@ class StartCommandTest {
   }
 
   @Test
-  void whatDoesNotExistYetIsRefusedByName() {
-    assertThat(refused("--dbpath", dbpath(), "--auth")).contains("--auth is not available yet");
-    assertThat(refused("--dbpath", dbpath(), "--keyFile", "k")).contains("--keyFile");
-    for (String option : new String[] {"--tlsMode", "--tlsCertificateKeyFile", "--tlsCAFile"}) {
-      assertThat(refused("--dbpath", dbpath(), option, "x"))
-          .contains(option + " is not available yet");
-    }
+  void securitySettingsThatDoNotFitAreRefusedByName() {
+    Map<String, String> lines =
+        Map.of(
+            "--auth --noauth", "exclude each other",
+            "--noauth --keyFile k", "contradicts --keyFile",
+            "--keyFile absent", "the key file absent does not exist",
+            "--transitionToAuth", "needs --keyFile",
+            "--tlsMode on", "takes one of [disabled, allowTLS, preferTLS, requireTLS], not 'on'",
+            "--tlsMode requireTLS", "needs --tlsCertificateKeyFile",
+            "--tlsMode requireTLS --tlsCertificateKeyFile c", "needs either --tlsCAFile",
+            "--clusterAuthMode x509", "needs --tlsMode",
+            "--auth --clusterIpSourceAllowlist nowhere", "nowhere",
+            "--enableEncryption", "(security.enableEncryption) is not available");
+    lines.forEach(
+        (options, reason) -> {
+          List<String> line = new ArrayList<>(List.of("--dbpath", dbpath()));
+          line.addAll(List.of(options.split(" ")));
+          assertThat(refused(line.toArray(String[]::new))).contains(reason);
+        });
     assertThat(folder.resolve("data")).as("nothing was touched").doesNotExist();
   }
 
@@ -157,12 +172,12 @@ class StartCommandTest {
     assertThat(refused("--config", config("storage: [unclosed"))).contains("not valid YAML");
     assertThat(refused("--config", config("storage:\n  dbPath: /x\n  journal:\n    enabled: no\n")))
         .contains("storage.journal.enabled");
-    assertThat(refused("--config", config("security:\n  authorization: enabled\n")))
+    assertThat(refused("--dbpath", dbpath(), "--config", config("security: {authorization: on}")))
         .contains("security.authorization");
-    assertThat(refused("--config", config("security:\n  keyFile: /k\n")))
-        .contains("security.keyFile");
-    assertThat(refused("--config", config("net:\n  tls:\n    mode: requireTLS\n")))
-        .contains("net.tls.mode");
+    assertThat(
+            refused("--dbpath", dbpath(), "--config", config("security: {enableEncryption: true}")))
+        .contains("security.enableEncryption");
+    assertThat(refused("--config", config("net: {ssl: {PEMKeyFile: /k}}"))).contains("net.tls");
     assertThat(refused("--config", config("- a list\n")))
         .contains("tapdb.conf must consist of keys with values");
     assertThat(refused("--config", config("storage:\n  dbPath:\n")))

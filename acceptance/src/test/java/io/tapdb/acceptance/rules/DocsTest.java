@@ -34,6 +34,7 @@ class DocsTest {
           "JavaScript",
           "ErrorProne",
           "GitHub",
+          "EdDSA",
           "MiB",
           "KiB",
           "GiB",
@@ -55,6 +56,9 @@ class DocsTest {
   /** Error codes have names like those of types. */
   private static final String ERROR_CODES =
       "document/src/main/java/io/tapdb/document/ErrorCode.java";
+
+  private static final String SECURITY_SETTINGS =
+      "server/src/main/java/io/tapdb/server/config/SecuritySetting.java";
 
   /** This page names JavaScript types. */
   private static final String SHELL_PAGE = "docs/shell.md";
@@ -158,6 +162,8 @@ class DocsTest {
         options.addAll(Docs.found(code, "(?:names = |\\{|, )\"(--\\w+)\""));
       }
     }
+    options.addAll(Docs.found(source(SECURITY_SETTINGS), "\"(--\\w+)\""));
+    options.add("--noauth");
     assertThat(options).contains("--dbpath", "--port", "--setParameter");
     assertDescribed("docs/configuration.md", "## Options of start", options);
   }
@@ -180,6 +186,7 @@ class DocsTest {
     Source code = source("server/src/main/java/io/tapdb/server/config/ConfigKeys.java");
     Set<String> keys = Docs.found(code, "\"([a-z]\\w+(?:\\.\\w+)+)\"");
     assertThat(keys).contains("storage.dbPath", "systemLog.destination");
+    keys.addAll(Docs.found(source(SECURITY_SETTINGS), "\"([a-z]\\w+(?:\\.\\w+)+)\""));
     keys.add("setParameter.NAME");
     assertDescribed("docs/configuration.md", "## Configuration file", keys);
   }

@@ -96,7 +96,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Adds a member whose process is not started yet; returns its index. */
   public int newMember() throws IOException {
-    ports.add(freePort());
+    ports.add(freePort(ports));
     processes.add(null);
     direct.add(null);
     return ports.size() - 1;
@@ -126,8 +126,10 @@ public final class TestCluster implements AutoCloseable {
   /**
    * A free port below the ephemeral range, so that no outgoing connection takes it while its member
    * is down.
+   *
+   * @param ports those that are reserved already
    */
-  private int freePort() throws IOException {
+  public static int freePort(List<Integer> ports) throws IOException {
     for (int attempt = 0; attempt < 1000; attempt++) {
       int port = ThreadLocalRandom.current().nextInt(LEAST_PORT, FIRST_OF_CONNECTIONS);
       if (ports.contains(port)) {

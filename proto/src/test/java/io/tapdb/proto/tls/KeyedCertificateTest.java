@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.proto.tls;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,8 +108,7 @@ class KeyedCertificateTest {
           rsa.key(),
           new JcePEMEncryptorBuilder("AES-256-CBC")
               .setProvider(LIBRARY)
-              // as OpenSSL encodes it
-              .build(new String("sécret".getBytes(UTF_8), ISO_8859_1).toCharArray()));
+              .build("sécret".toCharArray()));
     }
     assertRead(text + pem(rsa.certificate()), "sécret", rsa);
   }

@@ -213,6 +213,11 @@ public final class Parameters {
     return parameter;
   }
 
+  /** Adds a parameter that the process defines; to be called before the first request. */
+  public void addOfProcess(Parameter<?> parameter) {
+    add(parameter);
+  }
+
   private <T> Parameter<T> addForTests(Parameter<T> parameter) {
     forTests.put(parameter.name(), parameter);
     return parameter;

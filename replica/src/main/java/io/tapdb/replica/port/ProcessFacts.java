@@ -90,6 +90,11 @@ public interface ProcessFacts {
     return Optional.empty();
   }
 
+  /** Its certificates and keys. */
+  default TransportSecurity transport() {
+    return TransportSecurity.NONE;
+  }
+
   /** Shuts the process down cleanly, soon, with that exit code. */
   void shutDown(int exitCode);
 }

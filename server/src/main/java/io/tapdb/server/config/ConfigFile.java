@@ -82,7 +82,10 @@ public record ConfigFile(Map<String, String> options, List<String> withoutEffect
   }
 
   private static IOException unknown(ConfigSettings settings, String key) {
-    if (ConfigKeys.isMissing(key)) {
+    if (key.startsWith("net.ssl.")) {
+      return settings.refused("sets " + key, key, "; TapDB takes the newer keys below net.tls");
+    }
+    if (ConfigKeys.isMissing(key) && ConfigKeys.similar(key).isEmpty()) {
       return settings.refused("sets " + key, key, ", which TapDB does not support yet");
     }
     return settings.refused(

@@ -47,9 +47,7 @@ final class ConfigKeys {
           Map.entry("systemLog.logAppend", "true"),
           Map.entry("storage.journal.enabled", "true"),
           Map.entry("operationProfiling.mode", "off"),
-          Map.entry("net.tls.mode", "disabled"),
-          Map.entry("net.ssl.mode", "disabled"),
-          Map.entry("security.authorization", "disabled"));
+          Map.entry("net.ssl.mode", "disabled"));
 
   /** Keys, or the beginnings of keys, whose values do not matter to TapDB. */
   private static final List<String> WITHOUT_EFFECT =
@@ -85,7 +83,8 @@ final class ConfigKeys {
 
   /** The option for a key, as on the command line, or the parameter with its prefix. */
   static Optional<String> option(String key) {
-    return Optional.ofNullable(OPTIONS.get(key));
+    return Optional.ofNullable(OPTIONS.get(key))
+        .or(() -> SecuritySetting.byKey(key).map(SecuritySetting::optionName));
   }
 
   /** The only value that is accepted for a key. */
@@ -113,8 +112,14 @@ final class ConfigKeys {
   }
 
   private static Stream<String> known() {
+    List<String> security = Stream.of(SecuritySetting.values()).map(SecuritySetting::key).toList();
     return Stream.of(
-            OPTIONS.keySet(), List.of(ALL_ADDRESSES), FIXED.keySet(), WITHOUT_EFFECT, MISSING)
+            OPTIONS.keySet(),
+            security,
+            List.of(ALL_ADDRESSES),
+            FIXED.keySet(),
+            WITHOUT_EFFECT,
+            MISSING)
         .flatMap(java.util.Collection::stream);
   }
 

@@ -38,8 +38,7 @@ final class PlainSettings {
           Map.entry("quiet", "systemLog.quiet"),
           Map.entry("slowms", "operationProfiling.slowOpThresholdMs"),
           Map.entry("fork", "processManagement.fork"),
-          Map.entry("pidfilepath", "processManagement.pidFilePath"),
-          Map.entry("keyFile", "security.keyFile"));
+          Map.entry("pidfilepath", "processManagement.pidFilePath"));
 
   private PlainSettings() {}
 
@@ -76,7 +75,10 @@ final class PlainSettings {
   }
 
   private static void add(ConfigSettings settings, String option, String value, int line) {
-    String key = KEYS.getOrDefault(option, option);
+    String key =
+        SecuritySetting.byOptionName(option)
+            .map(SecuritySetting::key)
+            .orElse(KEYS.getOrDefault(option, option));
     String meant = value;
     if (option.equals("auth") || option.equals("noauth")) {
       key = "security.authorization";

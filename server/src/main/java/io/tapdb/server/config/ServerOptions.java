@@ -18,6 +18,7 @@ import java.util.Map;
  * @param storageEngine {@code rocksdb} or {@code memory}
  * @param logFile file to append log lines to, or null for standard output
  * @param parameters initial values of server parameters, as text
+ * @param security logins and TLS
  */
 public record ServerOptions(
     String setName,
@@ -29,7 +30,8 @@ public record ServerOptions(
     long cacheMegabytes,
     String storageEngine,
     Path logFile,
-    Map<String, String> parameters) {
+    Map<String, String> parameters,
+    SecurityOptions security) {
   public static final int DEFAULT_PORT = 27017;
   public static final String DEFAULT_BIND_ADDRESS = "127.0.0.1";
   public static final String ROCKSDB = "rocksdb";

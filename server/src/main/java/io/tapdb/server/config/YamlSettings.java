@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -116,8 +117,13 @@ final class YamlSettings {
       throw settings.refused("gives no value for the key " + key, key, "");
     }
     if (value instanceof List<?> list) {
+      if (key.equals(SecuritySetting.MEMBER_ADDRESSES.key())) {
+        return list.stream().map(String::valueOf).collect(Collectors.joining(","));
+      }
       throw settings.refused(
-          "gives a list for the key " + key, key, ", which takes a single value: " + list);
+          "gives a list for the key " + key,
+          key,
+          ", which takes a single value" + (key.endsWith("Password") ? "" : ": " + list));
     }
     return value;
   }

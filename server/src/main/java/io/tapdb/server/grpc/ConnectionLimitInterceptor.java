@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.grpc;
 
-import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.tapdb.proto.v1.ReplicationGrpc;
+import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.CallerLookup;
 import io.tapdb.server.port.PortListener;
-import java.net.SocketAddress;
 
 /**
  * Refuses calls on connections over the limit. Only the called method shows whether a connection
@@ -25,9 +25,10 @@ final class ConnectionLimitInterceptor implements ServerInterceptor {
   @Override
   public <A, B> ServerCall.Listener<A> interceptCall(
       ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
-    SocketAddress from = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+    Caller caller = CallerLookup.of(call);
     String service = call.getMethodDescriptor().getServiceName();
-    if (from == null || port.isCallAllowed(from, ReplicationGrpc.SERVICE_NAME.equals(service))) {
+    if (caller != null
+        && port.isCallAllowed(caller, ReplicationGrpc.SERVICE_NAME.equals(service))) {
       return next.startCall(call, headers);
     }
     call.close(

@@ -3,6 +3,7 @@ package io.tapdb.server.grpc;
 
 import io.grpc.BindableService;
 import io.grpc.Server;
+import io.grpc.ServerInterceptors;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -10,10 +11,14 @@ import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.netty.channel.local.LocalAddress;
 import io.tapdb.proto.v1.TapDbGrpc;
+import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.Limits;
+import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.peer.ReplicationService;
 import io.tapdb.server.port.ByteBudget;
+import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.CallerLookup;
 import io.tapdb.server.port.HandoverChannel;
 import io.tapdb.server.port.PortListener;
 import io.tapdb.server.port.StickyEventLoops;
@@ -35,6 +40,7 @@ public final class GrpcFrontEnd implements AutoCloseable {
   private final HandoverChannel connections;
   private final HealthStatusManager health = new HealthStatusManager();
   private final NettyServerBuilder builder;
+  private final CallConnections calls;
   private Server server;
 
   /**
@@ -51,7 +57,14 @@ public final class GrpcFrontEnd implements AutoCloseable {
     long backlog = Runtime.getRuntime().maxMemory() / 8;
     GrpcContext context = new GrpcContext(dispatcher, limits, new ByteBudget(backlog), workers);
     LargeMessageLimit arrivals = new LargeMessageLimit(limits.requestBytes());
-    connections = new HandoverChannel(connection -> PacedFlowController.of(connection, arrivals));
+    CallerLookup callers = new CallerLookup();
+    connections =
+        new HandoverChannel(
+            socket -> {
+              callers.add(socket);
+              PacedFlowController.of(socket, arrivals, Caller.of(socket));
+            });
+    calls = new CallConnections(connectionIds);
     // calls run on the event loops: a switch to another thread would cost more than most commands
     builder =
         NettyServerBuilder.forAddress(new LocalAddress("tapdb-grpc"))
@@ -66,9 +79,11 @@ public final class GrpcFrontEnd implements AutoCloseable {
             .keepAliveTime(5, TimeUnit.MINUTES)
             .permitKeepAliveWithoutCalls(true)
             .permitKeepAliveTime(5, TimeUnit.SECONDS)
-            .intercept(new PeerAddress())
+            .addTransportFilter(callers)
             .intercept(new ConnectionLimitInterceptor(port))
-            .addService(LenientRequests.of(new TapDbService(context, connectionIds)))
+            .addService(
+                ServerInterceptors.intercept(
+                    LenientRequests.of(new TapDbService(context, CallConnections::current)), calls))
             .addService(health.getHealthService())
             .addService(ProtoReflectionServiceV1.newInstance())
             .addService(olderReflection());
@@ -84,6 +99,11 @@ public final class GrpcFrontEnd implements AutoCloseable {
   /** Also serves the other members of the set; to be called before the start. */
   public void serveMembers(ReplicationService replication) {
     builder.addService(replication.definition());
+  }
+
+  /** Lets calls log in by tokens and certificates; to be called before the start. */
+  public void takeLogins(AccessControl access, NodeLog log) {
+    calls.takeLogins(access, log);
   }
 
   /** Starts the server and returns the channel that takes HTTP/2 connections. */

@@ -3,6 +3,7 @@ package io.tapdb.server.grpc;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.tapdb.server.port.Caller;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +34,7 @@ final class InboundStream {
   private int length;
   private int held;
   private boolean closed;
+  private boolean needsLogin;
 
   /** When the client last sent something or was last allowed to continue. */
   private volatile long busyNanos;
@@ -141,10 +143,13 @@ final class InboundStream {
 
   /** A flag byte, then four bytes of length. */
   private void prefix(byte next) {
+    // how long a compressed message is shows only when it is too late
+    needsLogin |= prefix == 0 && next != 0;
     length = prefix == 0 ? 0 : length << 8 | (next & 0xff);
     if (++prefix == PREFIX_BYTES) {
       prefix = 0;
       messageEnd = received + Math.max(0, length);
+      needsLogin |= Integer.compareUnsigned(length, Caller.BYTES_BEFORE_LOGIN) > 0;
       if (length >= LARGE_BYTES) {
         large.add(new Large(length, messageEnd));
       }
@@ -178,6 +183,16 @@ final class InboundStream {
       held += bytes;
     }
     return !coming.admitted;
+  }
+
+  /** Whether a message has begun that is not taken before a login. */
+  boolean needsLogin() {
+    return needsLogin;
+  }
+
+  /** Bytes that have arrived and that gRPC has not consumed. */
+  long unread() {
+    return received - taken;
   }
 
   private void giveBack() {

@@ -7,10 +7,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameWriter;
 import io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.tapdb.server.port.Caller;
 
 /**
  * HTTP/2 flow control for one connection. By itself, gRPC lets a client send a message to the end
@@ -21,13 +23,23 @@ import io.netty.handler.codec.http2.Http2Stream;
  * <p>Confined to the connection's event loop.
  */
 final class PacedFlowController extends Http2ConnectionAdapter implements Http2LocalFlowController {
+  /** The most that may wait to be read, in all streams together, before a login. */
+  private static final int UNREAD_BEFORE_LOGIN = 1 << 20;
+
   private final Channel channel;
   private final Http2LocalFlowController usual;
   private final Http2Connection.PropertyKey key;
   private final LargeMessageLimit arrivals;
+  private final Caller caller;
+
+  /** Bytes of all streams that gRPC has not read yet. */
+  private long unread;
+
+  private boolean refused;
 
   private PacedFlowController(
-      Channel channel, Http2Connection connection, LargeMessageLimit arrivals) {
+      Channel channel, Http2Connection connection, LargeMessageLimit arrivals, Caller caller) {
+    this.caller = caller;
     this.channel = channel;
     this.usual = connection.local().flowController();
     this.key = connection.newKey();
@@ -35,9 +47,9 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   }
 
   /** Replaces the flow controller of a connection that gRPC serves. */
-  static void of(Channel channel, LargeMessageLimit arrivals) {
+  static void of(Channel channel, LargeMessageLimit arrivals, Caller caller) {
     Http2Connection connection = channel.pipeline().get(Http2ConnectionHandler.class).connection();
-    PacedFlowController window = new PacedFlowController(channel, connection, arrivals);
+    PacedFlowController window = new PacedFlowController(channel, connection, arrivals, caller);
     connection.addListener(window);
     connection.local().flowController(window);
   }
@@ -57,6 +69,23 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     }
     state.received(data, padding);
     usual.receiveFlowControlledFrame(stream, data, padding, endOfStream);
+    unread += data.readableBytes() + padding;
+    if (caller.isLimited() && (state.needsLogin() || unread > UNREAD_BEFORE_LOGIN) && !refused) {
+      refuse();
+    }
+  }
+
+  /** Says why in a GOAWAY frame; the calls of the connection are out of reach from here. */
+  private void refuse() {
+    refused = true;
+    caller.closeSoon();
+    channel
+        .pipeline()
+        .fireExceptionCaught(
+            Http2Exception.connectionError(
+                Http2Error.ENHANCE_YOUR_CALM,
+                "log in first: until then, messages are uncompressed and have at most %d bytes",
+                Caller.BYTES_BEFORE_LOGIN));
   }
 
   @Override
@@ -65,6 +94,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
       return usual.consumeBytes(null, bytes);
     }
     InboundStream state = stream.getProperty(key);
+    unread -= state == null ? 0 : bytes;
     return (state == null || !state.taken(bytes)) && usual.consumeBytes(stream, bytes);
   }
 
@@ -82,6 +112,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   public void onStreamClosed(Http2Stream stream) {
     InboundStream state = stream.removeProperty(key);
     if (state != null) {
+      unread -= state.unread();
       state.close();
     }
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * One {@code Session} stream: pipelined commands in, replies out in the order in which they
@@ -47,6 +48,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   private volatile long replyBytes;
   private final AtomicBoolean asked = new AtomicBoolean(true);
   private volatile boolean clientDone;
+  private volatile Consumer<Connection> beforeReply = any -> {};
 
   SessionStream(
       GrpcContext context, Connection connection, ServerCallStreamObserver<SessionReply> out) {
@@ -61,6 +63,12 @@ final class SessionStream implements StreamObserver<SessionRequest> {
     out.setOnCancelHandler(this::onCancel);
     out.setOnCloseHandler(unread::end);
     out.request(1);
+  }
+
+  /** Sets what looks at the connection before each reply, which may be that to a login. */
+  SessionStream beforeReplies(Consumer<Connection> listener) {
+    beforeReply = listener;
+    return this;
   }
 
   @Override
@@ -132,6 +140,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
 
     @Override
     public void reply(Doc reply) {
+      beforeReply.accept(connection);
       running.remove(call.id(), call.interest());
       context.convert(
           call.json() ? reply.length() : 0, () -> SessionStream.this.reply(call, reply));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.grpc;
 
-import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -14,34 +13,25 @@ import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ReplySink;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** The service of {@code tapdb.proto}, backed by the node's dispatcher. */
 final class TapDbService extends TapDbGrpc.TapDbImplBase {
-  /** Clients in most languages accept at most 4 MiB by default; a single document may be larger. */
-  private static final int SMALL_REPLY_BYTES = 2 << 20;
-
   private final GrpcContext context;
-  private final AtomicLong connectionIds;
+  private final Supplier<CallConnections.Call> calls;
 
   /**
    * The service.
    *
-   * @param connectionIds source of connection ids; every stream, and every call outside one, is a
-   *     connection
+   * @param calls gives the call that is being served
    */
-  TapDbService(GrpcContext context, AtomicLong connectionIds) {
+  TapDbService(GrpcContext context, Supplier<CallConnections.Call> calls) {
+    this.calls = calls;
     this.context = context;
-    this.connectionIds = connectionIds;
   }
 
   private Connection connection() {
-    Context peer = Context.current();
-    Connection made = new Connection(connectionIds.incrementAndGet(), PeerAddress.of(peer));
-    if (!PeerAddress.isJava(peer)) {
-      made.replyBytes(SMALL_REPLY_BYTES);
-    }
-    return made;
+    return calls.get().connection();
   }
 
   @Override
@@ -112,8 +102,10 @@ final class TapDbService extends TapDbGrpc.TapDbImplBase {
 
   @Override
   public StreamObserver<SessionRequest> session(StreamObserver<SessionReply> observer) {
+    CallConnections.Call call = calls.get();
     return new SessionStream(
-        context, connection(), (ServerCallStreamObserver<SessionReply>) observer);
+            context, call.connection(), (ServerCallStreamObserver<SessionReply>) observer)
+        .beforeReplies(call.caller()::noteLogin);
   }
 
   @Override

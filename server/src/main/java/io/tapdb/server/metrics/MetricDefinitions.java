@@ -114,6 +114,11 @@ final class MetricDefinitions {
 
   private static void network(List<MetricDefinition> into) {
     into.add(
+        MetricDefinition.gauge(
+            "tapdb.certificate.days.left",
+            "security.certificateDaysLeft",
+            "days until a certificate of this node, or its authority, expires"));
+    into.add(
         MetricDefinition.gauge("tapdb.connections", "connections.current", "open connections"));
     into.add(
         MetricDefinition.counter(

@@ -3,6 +3,7 @@ package io.tapdb.server.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsExchange;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -12,7 +13,9 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Dispatcher;
+import io.tapdb.server.port.PortListener;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.BindException;
@@ -20,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +61,24 @@ public final class MetricsEndpoint implements AutoCloseable {
           new LinkedBlockingQueue<>(),
           Thread.ofPlatform().name("metrics-", 1).daemon().factory());
 
-  private MetricsEndpoint(Dispatcher dispatcher) {
+  private final Optional<MetricsTls> tls;
+  private final Guard guard;
+
+  /** Decides who may scrape. */
+  @FunctionalInterface
+  public interface Guard {
+    /**
+     * The HTTP status for a request: 200, 401 or 403.
+     *
+     * @param connection its addresses and certificate
+     * @param authorization its header of that name, or null
+     */
+    int status(Connection connection, String authorization);
+  }
+
+  private MetricsEndpoint(Dispatcher dispatcher, Optional<MetricsTls> tls, Guard guard) {
+    this.tls = tls;
+    this.guard = guard;
     this.figures = new NodeMetrics(new StatusSource(dispatcher));
     figures.bindTo(registry);
     bindProcess(registry);
@@ -67,7 +88,7 @@ public final class MetricsEndpoint implements AutoCloseable {
   private void listen(InetSocketAddress address) throws IOException {
     HttpServer server;
     try {
-      server = HttpServer.create(address, 0);
+      server = tls.isPresent() ? tls.get().server(address) : HttpServer.create(address, 0);
     } catch (BindException taken) {
       throw new IOException(
           "cannot listen on "
@@ -99,11 +120,16 @@ public final class MetricsEndpoint implements AutoCloseable {
    *
    * @param dispatcher of the node
    * @param addresses to listen on, all with the same port; 0 picks any free one
+   * @param tls if present, nothing but HTTPS is served
    * @throws IOException if the port is in use
    */
-  public static MetricsEndpoint start(Dispatcher dispatcher, List<InetSocketAddress> addresses)
+  public static MetricsEndpoint start(
+      Dispatcher dispatcher,
+      List<InetSocketAddress> addresses,
+      Optional<MetricsTls> tls,
+      Guard guard)
       throws IOException {
-    MetricsEndpoint endpoint = new MetricsEndpoint(dispatcher);
+    MetricsEndpoint endpoint = new MetricsEndpoint(dispatcher, tls, guard);
     for (InetSocketAddress each : addresses) {
       int port = endpoint.servers.isEmpty() ? each.getPort() : endpoint.port();
       endpoint.listen(new InetSocketAddress(each.getAddress(), port));
@@ -121,6 +147,16 @@ public final class MetricsEndpoint implements AutoCloseable {
         exchange.sendResponseHeaders(NOT_ALLOWED, NO_BODY);
         return;
       }
+      int status =
+          guard.status(
+              connection(exchange), exchange.getRequestHeaders().getFirst("Authorization"));
+      if (status != OK) {
+        exchange
+            .getResponseHeaders()
+            .set("WWW-Authenticate", "Basic realm=\"TapDB\", charset=\"UTF-8\"");
+        exchange.sendResponseHeaders(status, NO_BODY);
+        return;
+      }
       byte[] body = scrape();
       exchange.getResponseHeaders().set("Content-Type", TEXT);
       exchange.sendResponseHeaders(OK, body.length);
@@ -128,6 +164,16 @@ public final class MetricsEndpoint implements AutoCloseable {
         out.write(body);
       }
     }
+  }
+
+  private Connection connection(HttpExchange exchange) {
+    Connection connection =
+        new Connection(Connection.UNNUMBERED, PortListener.address(exchange.getRemoteAddress()));
+    connection.local(PortListener.address(exchange.getLocalAddress()));
+    if (exchange instanceof HttpsExchange encrypted) {
+      connection.certificate(tls.orElseThrow().validPeer().apply(encrypted.getSSLSession()));
+    }
+    return connection;
   }
 
   /** One scrape at a time, because each takes a new snapshot. */

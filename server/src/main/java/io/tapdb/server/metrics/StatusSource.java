@@ -3,6 +3,7 @@ package io.tapdb.server.metrics;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.ReplySink;
@@ -20,6 +21,7 @@ final class StatusSource {
 
   StatusSource(Dispatcher dispatcher) {
     this.dispatcher = dispatcher;
+    connection.identity(Identity.MEMBER);
   }
 
   /** The whole reply of {@code serverStatus}; empty if it does not arrive in time. */
@@ -31,10 +33,15 @@ final class StatusSource {
             .put("mirroredReads", 1)
             .put("oplog", 1)
             .build();
+    return run(dispatcher, connection, "admin", command);
+  }
+
+  /** Runs a command and waits for its reply; empty if that does not arrive in time. */
+  static Doc run(Dispatcher dispatcher, Connection connection, String database, Doc command) {
     CompletableFuture<Doc> answer = new CompletableFuture<>();
     dispatcher.dispatch(
         connection,
-        "admin",
+        database,
         command.toByteArray(),
         new ReplySink() {
           @Override

@@ -18,9 +18,14 @@ final class GrpcPeers implements Peers, AutoCloseable {
   private final LostListeners lost;
 
   /** No connections yet. */
-  GrpcPeers(PeerThreads threads, Names names, Partition partition, Sender.Naming naming) {
+  GrpcPeers(
+      PeerThreads threads,
+      Names names,
+      Partition partition,
+      Sender.Naming naming,
+      PeerContext.Guard guard) {
     this.lost = new LostListeners();
-    this.context = new PeerContext(threads, names, partition, naming, lost);
+    this.context = new PeerContext(threads, names, partition, naming, guard, lost);
   }
 
   /** Sets the listener for lost connections. */
@@ -74,6 +79,11 @@ final class GrpcPeers implements Peers, AutoCloseable {
           }
         });
     members.forEach(member -> link(member).keep());
+  }
+
+  /** Closes every connection, so that it is opened again. */
+  void reconnect() {
+    links.values().forEach(MemberLink::reconnect);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
@@ -18,6 +19,9 @@ import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.server.port.MessageBytes;
+import java.net.InetSocketAddress;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -41,6 +45,8 @@ final class MemberLink implements AutoCloseable {
   private final ManagedChannel channel;
   private final ReplicationStub stub;
   private final AtomicBoolean kept = new AtomicBoolean();
+  private final AtomicBoolean skipsLogin = new AtomicBoolean();
+  private final Set<SocketChannel> sockets = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
   private volatile Watch watch;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -50,9 +56,10 @@ final class MemberLink implements AutoCloseable {
     this.context = context;
     this.channel =
         MemberResolver.channelTo(member, context.names())
+            // TLS is up to OutgoingLogin, because it can be switched on while the node runs
             .usePlaintext()
             .eventLoopGroup(context.threads().loop())
-            .channelType(NioSocketChannel.class)
+            .channelFactory(this::newSocket, InetSocketAddress.class)
             .executor(context.threads().listeners())
             .offloadExecutor(context.threads().waiting())
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
@@ -68,6 +75,26 @@ final class MemberLink implements AutoCloseable {
             .intercept(context.naming())
             .build();
     this.stub = ReplicationGrpc.newStub(channel);
+  }
+
+  private SocketChannel newSocket() {
+    SocketChannel socket = new NioSocketChannel();
+    socket.pipeline().addLast(new OutgoingLogin(member, context, skipsLogin));
+    sockets.add(socket);
+    socket.closeFuture().addListener(ended -> sockets.remove(socket));
+    return socket;
+  }
+
+  /** Breaks the connection, which is then opened again like any that breaks. */
+  void reconnect() {
+    context
+        .threads()
+        .loop()
+        .execute(
+            () ->
+                sockets.stream()
+                    .filter(SocketChannel::isActive)
+                    .forEach(socket -> socket.unsafe().close(socket.unsafe().voidPromise())));
   }
 
   /** Connects now and stays connected. */
@@ -102,6 +129,10 @@ final class MemberLink implements AutoCloseable {
     if (context.partition().isCutOff(member)) {
       deadline.fail();
       return;
+    }
+    if (!kept.get()) {
+      // the operator may have repaired what made the last call fail
+      channel.resetConnectBackoff();
     }
     stub.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS)
         .call(PeerRequest.newBuilder().setCommand(MessageBytes.wrap(command)).build(), deadline);

@@ -2,6 +2,7 @@
 package io.tapdb.server.peer;
 
 import io.tapdb.election.config.HostPort;
+import io.tapdb.server.port.RepeatedWarnings;
 import java.util.function.Consumer;
 
 /**
@@ -9,6 +10,7 @@ import java.util.function.Consumer;
  *
  * @param names resolves their host names
  * @param naming adds this node's port to each call
+ * @param guard how connections are protected
  * @param lost called with a member whose connection broke without a regular close
  */
 record PeerContext(
@@ -16,4 +18,16 @@ record PeerContext(
     Names names,
     Partition partition,
     Sender.Naming naming,
-    Consumer<HostPort> lost) {}
+    Guard guard,
+    Consumer<HostPort> lost) {
+  /** The protection of connections, and where their failures are logged. */
+  record Guard(MemberSecurity security, RepeatedWarnings warnings) {}
+
+  MemberSecurity security() {
+    return guard.security();
+  }
+
+  RepeatedWarnings warnings() {
+    return guard.warnings();
+  }
+}

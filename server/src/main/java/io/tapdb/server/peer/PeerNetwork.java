@@ -5,6 +5,8 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.Dispatcher;
+import io.tapdb.replica.port.NodeLog;
+import io.tapdb.server.port.RepeatedWarnings;
 import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,14 +28,21 @@ public final class PeerNetwork implements AutoCloseable {
    * @param ownPort the port this node serves on, once it does
    * @param onFault called with exceptions that escape a listener
    */
-  public PeerNetwork(IntSupplier ownPort, Consumer<Throwable> onFault) {
-    this(ownPort, onFault, InetAddress::getAllByName);
+  public PeerNetwork(
+      IntSupplier ownPort, Consumer<Throwable> onFault, MemberSecurity security, NodeLog log) {
+    this(ownPort, onFault, InetAddress::getAllByName, security, log);
   }
 
-  PeerNetwork(IntSupplier ownPort, Consumer<Throwable> onFault, Names names) {
+  PeerNetwork(
+      IntSupplier ownPort,
+      Consumer<Throwable> onFault,
+      Names names,
+      MemberSecurity security,
+      NodeLog log) {
     threads = new PeerThreads(onFault);
     partition = new Partition(names);
-    peers = new GrpcPeers(threads, names, partition, new Sender.Naming(ownPort));
+    PeerContext.Guard guard = new PeerContext.Guard(security, new RepeatedWarnings(log));
+    peers = new GrpcPeers(threads, names, partition, new Sender.Naming(ownPort), guard);
   }
 
   /** Outgoing calls and streams. */
@@ -55,6 +64,11 @@ public final class PeerNetwork implements AutoCloseable {
    */
   public void cutOff(Set<HostPort> members, boolean outgoingOnly) {
     partition.cut(members, outgoingOnly);
+  }
+
+  /** Opens all connections to members again, the way that {@link MemberSecurity} says now. */
+  public void reconnect() {
+    peers.reconnect();
   }
 
   PeerThreads threads() {

@@ -14,11 +14,13 @@ import io.tapdb.proto.v1.PeerRequest;
 import io.tapdb.proto.v1.ReplicationGrpc;
 import io.tapdb.proto.v1.WatchReply;
 import io.tapdb.proto.v1.WatchRequest;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
+import io.tapdb.server.port.Caller;
 import io.tapdb.server.port.MessageBytes;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,7 +50,13 @@ public final class ReplicationService extends ReplicationGrpc.ReplicationImplBas
 
   /** The service definition for the gRPC server. */
   public ServerServiceDefinition definition() {
-    return ServerInterceptors.intercept(this, new Sender.Reading());
+    return ServerInterceptors.intercept(this, new Sender.Reading(), new MembersOnly(context));
+  }
+
+  /** Serves the login with which a member begins a connection; see {@link PortListener.Members}. */
+  public void logIn(io.netty.channel.Channel socket, Runnable toGrpc) {
+    long id = connectionIds.incrementAndGet();
+    socket.pipeline().addLast(new IncomingLogin(dispatcher, Caller.of(socket), id, toGrpc));
   }
 
   @Override
@@ -60,12 +68,13 @@ public final class ReplicationService extends ReplicationGrpc.ReplicationImplBas
     if (context.partition().isCutOff(sender)) {
       return;
     }
+    Connection connection = new Connection(connectionIds.incrementAndGet(), sender.text());
+    if (sender.isMember()) {
+      connection.identity(Identity.MEMBER);
+    }
     answer.running =
         dispatcher.dispatch(
-            new Connection(connectionIds.incrementAndGet(), sender.text()),
-            DATABASE,
-            MessageBytes.unwrap(request.getCommand()),
-            answer);
+            connection, DATABASE, MessageBytes.unwrap(request.getCommand()), answer);
   }
 
   /** The single reply to a call. */

@@ -14,6 +14,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.tapdb.server.port.CallerLookup;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.IntSupplier;
@@ -24,12 +25,13 @@ import java.util.function.IntSupplier;
  * @param address its IP address
  * @param remotePort its end of the connection
  * @param port the port it serves on, as it reports it; 0 if it does not
+ * @param isMember whether it has logged in, which it need not where nothing is enforced
  */
-record Sender(InetAddress address, int remotePort, int port) {
+record Sender(InetAddress address, int remotePort, int port, boolean isMember) {
   private static final Metadata.Key<String> HEADER =
       Metadata.Key.of("tapdb-port", Metadata.ASCII_STRING_MARSHALLER);
   private static final Context.Key<Sender> KEY = Context.key("sender");
-  private static final Sender UNKNOWN = new Sender(InetAddress.getLoopbackAddress(), 0, 0);
+  private static final Sender UNKNOWN = new Sender(InetAddress.getLoopbackAddress(), 0, 0, false);
 
   /** The sender of the call that is being served. */
   static Sender current() {
@@ -59,7 +61,8 @@ record Sender(InetAddress address, int remotePort, int port) {
           ? new Sender(
               remote.getAddress(),
               remote.getPort(),
-              sound && !port.isEmpty() ? Integer.parseInt(port) : 0)
+              sound && !port.isEmpty() ? Integer.parseInt(port) : 0,
+              CallerLookup.of(call).isMember())
           : UNKNOWN;
     }
   }

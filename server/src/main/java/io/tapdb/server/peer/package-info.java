@@ -5,6 +5,8 @@
  * address, whose {@code Watch} notices that a process died and whose {@code PortProbe} probes
  * whether a process still listens. Incoming: {@code ReplicationService}. A stream is an {@code
  * OutgoingStream} at the member that opened it and an {@code IncomingStream} at the other, each
- * with an {@code Outbox}. {@code Partition} lets tests cut members off.
+ * with an {@code Outbox}. A connection begins with TLS and a login, as {@code MemberSecurity} says:
+ * {@code OutgoingLogin} at one end, {@code IncomingLogin} and {@code MembersOnly} at the other.
+ * {@code Partition} lets tests cut members off.
  */
 package io.tapdb.server.peer;

@@ -10,6 +10,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -21,8 +23,6 @@ import java.util.function.Consumer;
  * the connection costs no more than one on a port of its own.
  */
 public final class HandoverChannel extends AbstractServerChannel {
-  private static final String REPLAY = "replay";
-
   private final ChannelConfig config = new DefaultChannelConfig(this);
   private final Consumer<Channel> taken;
   private volatile boolean open = true;
@@ -43,35 +43,59 @@ public final class HandoverChannel extends AbstractServerChannel {
   }
 
   /**
-   * Takes over a connection.
-   *
-   * @param connection deregistered, with an empty pipeline and not reading
-   * @param received what was read from it so far; released by the new owner
+   * Takes over a connection; see {@link PortListener.Other}. A handler for TLS stays in place, so
+   * gRPC sees a plain connection.
    */
-  void accept(Channel connection, ByteBuf received) {
-    eventLoop()
-        .execute(
-            () -> {
-              if (!open) {
-                received.release();
-                connection.unsafe().closeForcibly();
-                return;
+  void accept(Channel connection) {
+    connection.config().setAutoRead(false);
+    Replay replay = new Replay(taken);
+    connection.pipeline().addLast(replay);
+    connection
+        .deregister()
+        .addListener(
+            deregistered -> {
+              if (deregistered.isSuccess() && open) {
+                eventLoop().execute(() -> pass(connection, replay));
+              } else {
+                drop(connection, replay);
               }
-              connection.pipeline().addLast(REPLAY, new Replay(received, taken));
-              pipeline().fireChannelRead(connection);
-              pipeline().fireChannelReadComplete();
             });
   }
 
-  /** Passes the received bytes to the other handlers once they are all in place. */
-  private static final class Replay extends ChannelInboundHandlerAdapter {
-    private final ByteBuf received;
-    private final Consumer<Channel> taken;
-    private boolean done;
+  private void pass(Channel connection, Replay replay) {
+    if (open) {
+      pipeline().fireChannelRead(connection);
+      pipeline().fireChannelReadComplete();
+    } else {
+      connection.eventLoop().execute(() -> drop(connection, replay));
+    }
+  }
 
-    Replay(ByteBuf received, Consumer<Channel> taken) {
-      this.received = received;
+  private static void drop(Channel connection, Replay replay) {
+    replay.discard();
+    connection.unsafe().close(connection.unsafe().voidPromise());
+  }
+
+  /**
+   * Holds what arrives until gRPC's handlers are in place, and then passes it to them. Confined to
+   * the connection's event loop.
+   */
+  private static final class Replay extends ChannelInboundHandlerAdapter {
+    private final List<ByteBuf> received = new ArrayList<>();
+    private final Consumer<Channel> taken;
+
+    Replay(Consumer<Channel> taken) {
       this.taken = taken;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object part) {
+      received.add((ByteBuf) part);
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+      // follows the replay
     }
 
     @Override
@@ -82,23 +106,34 @@ public final class HandoverChannel extends AbstractServerChannel {
     }
 
     private void replay(ChannelHandlerContext context) {
-      if (!done) {
-        done = true;
-        taken.accept(context.channel());
-        context.fireChannelRead(received);
-        context.fireChannelReadComplete();
-        context.channel().pipeline().remove(this);
-        context.channel().config().setAutoRead(true);
+      // the registration is reported more than once
+      if (context.isRemoved() || !context.channel().isActive()) {
+        discard();
+        return;
       }
+      taken.accept(context.channel());
+      List<ByteBuf> parts = List.copyOf(received);
+      received.clear();
+      parts.forEach(context::fireChannelRead);
+      context.fireChannelReadComplete();
+      context.pipeline().remove(this);
+      context.channel().config().setAutoRead(true);
+    }
+
+    void discard() {
+      received.forEach(ByteBuf::release);
+      received.clear();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-      if (!done) {
-        done = true;
-        received.release();
-      }
+      discard();
       context.fireChannelInactive();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      var unused = context.close();
     }
   }
 

@@ -3,8 +3,6 @@ package io.tapdb.server.port;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -35,9 +33,6 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class PortListener implements AutoCloseable {
   private static final int BACKLOG = 1024;
 
-  /** Time for a refused client to read the error. */
-  private static final long REFUSAL_MILLIS = 100;
-
   private static final int LOG_REJECTED = 22942;
   private static final int LOG_ACCEPTED = 22943;
   private static final int LOG_ENDED = 22944;
@@ -56,6 +51,7 @@ public final class PortListener implements AutoCloseable {
   private final LogThrottle refusals = new LogThrottle(System::nanoTime);
   private final LogThrottle failures = new LogThrottle(System::nanoTime);
   private volatile NodeLog log = event -> {};
+  private Security security = Security.NONE;
   private ListeningSockets listening;
 
   /**
@@ -71,6 +67,31 @@ public final class PortListener implements AutoCloseable {
     public static Settings of(int threads, int connections, int reserve) {
       return new Settings(threads, connections, reserve, 10_000);
     }
+  }
+
+  /**
+   * How a port is protected.
+   *
+   * @param requiresLogin whether callers are limited until they have logged in
+   */
+  public record Security(Encryption encryption, boolean requiresLogin, Members members) {
+    static final Security NONE =
+        new Security(
+            Encryption.NONE,
+            false,
+            (connection, toGrpc) -> {
+              var unused = connection.close();
+            });
+  }
+
+  /** Takes connections that begin with the login of a member. */
+  public interface Members {
+    /**
+     * Like {@link Other#accept}.
+     *
+     * @param toGrpc adds the handler for the HTTP/2 that follows the login
+     */
+    void logIn(Channel connection, Runnable toGrpc);
   }
 
   /** Creates the event loops; does not listen yet. */
@@ -102,6 +123,12 @@ public final class PortListener implements AutoCloseable {
     log = to;
   }
 
+  /** Sets how the port is protected; to be called before it listens. */
+  public void protect(Security by) {
+    security = by;
+    admission.requireLogin(by.requiresLogin());
+  }
+
   /**
    * Starts to listen.
    *
@@ -113,6 +140,8 @@ public final class PortListener implements AutoCloseable {
    */
   public int listen(List<InetSocketAddress> addresses, HandoverChannel grpc, Other other)
       throws IOException {
+    ProtocolRouter router =
+        new ProtocolRouter(grpc, toClient(other), security, log, settings.firstBytesMillis());
     ServerBootstrap bootstrap =
         new ServerBootstrap()
             .group(acceptor, loops)
@@ -125,16 +154,12 @@ public final class PortListener implements AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel connection) {
-                    if (!count(connection)) {
+                    if (count(connection)) {
+                      Caller.attach(connection, admission);
+                      router.route(connection);
+                    } else {
                       var unused = connection.close();
-                      return;
                     }
-                    connection
-                        .pipeline()
-                        .addLast(
-                            new ProtocolDetector(
-                                grpc, toClient(other), settings.firstBytesMillis()),
-                            new CloseOnError());
                   }
                 });
     KeepAlive.of(bootstrap);
@@ -203,27 +228,17 @@ public final class PortListener implements AutoCloseable {
   /**
    * Whether a call may be served; if not, its connection is closed shortly after.
    *
-   * @param from the remote address
    * @param member whether only members of the set make such calls
    */
-  public boolean isCallAllowed(SocketAddress from, boolean member) {
-    Channel connection = admission.reserved(from);
-    if (connection == null) {
-      return true;
-    }
+  public boolean isCallAllowed(Caller caller, boolean member) {
     if (member) {
-      admission.isMember(connection);
-      return true;
+      caller.claimsMember();
+    } else if (!caller.claimsClient()) {
+      refused(caller.channel());
+      caller.closeSoon();
+      return false;
     }
-    if (admission.isClient(connection)) {
-      return true;
-    }
-    refused(connection);
-    var unused =
-        connection
-            .eventLoop()
-            .schedule(() -> giveUp(connection), REFUSAL_MILLIS, TimeUnit.MILLISECONDS);
-    return false;
+    return true;
   }
 
   private void refused(Channel connection) {
@@ -312,14 +327,6 @@ public final class PortListener implements AutoCloseable {
     return settings.connections();
   }
 
-  /** Ignores errors of connections that break before their protocol is known. */
-  private static final class CloseOnError extends ChannelInboundHandlerAdapter {
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      var unused = context.close();
-    }
-  }
-
   /** Stops listening; open connections continue. */
   public void stopListening() {
     if (listening != null) {
@@ -336,7 +343,7 @@ public final class PortListener implements AutoCloseable {
     acceptor.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
   }
 
-  private static void closeAtOnce(Channel connection) {
+  static void closeAtOnce(Channel connection) {
     try {
       connection
           .eventLoop()

@@ -4,24 +4,19 @@ package io.tapdb.server.port;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.Future;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the first four bytes of a connection and passes it to the front end for its protocol.
- *
- * <p>HTTP/2 begins with {@code PRI }. As the length of a message of the wire protocol that would be
- * 541 million, far above the limit, so the two cannot be confused.
+ * Waits for the first four bytes of a connection and lets them decide which handler follows. It
+ * then removes itself, which passes everything that it has read to that handler.
  */
 final class ProtocolDetector extends ByteToMessageDecoder {
-  private static final int HTTP2 = 0x50524920;
   private static final int NEEDED = 4;
 
-  private final HandoverChannel grpc;
-  private final PortListener.Other other;
+  private final PortListener.Other next;
   private final long millis;
   private boolean decided;
   private Future<?> timeout;
@@ -31,16 +26,14 @@ final class ProtocolDetector extends ByteToMessageDecoder {
    *
    * @param millis time for the connection to send the four bytes; after that it is closed
    */
-  ProtocolDetector(HandoverChannel grpc, PortListener.Other other, long millis) {
-    this.grpc = grpc;
-    this.other = other;
+  ProtocolDetector(PortListener.Other next, long millis) {
+    this.next = next;
     this.millis = millis;
   }
 
   @Override
-  public void channelActive(ChannelHandlerContext context) {
+  public void handlerAdded(ChannelHandlerContext context) {
     timeout = context.executor().schedule(() -> giveUp(context), millis, TimeUnit.MILLISECONDS);
-    context.fireChannelActive();
   }
 
   private static void giveUp(ChannelHandlerContext context) {
@@ -49,9 +42,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 
   @Override
   protected void handlerRemoved0(ChannelHandlerContext context) {
-    if (timeout != null) {
-      timeout.cancel(false);
-    }
+    timeout.cancel(false);
   }
 
   @Override
@@ -60,43 +51,16 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       return;
     }
     decided = true;
-    int first = in.getInt(in.readerIndex());
-    if (first != HTTP2) {
-      handOn(context, first);
-      return;
-    }
-    handOver(context, in);
-  }
-
-  /** On removal, passes the buffered bytes to the next handlers. */
-  private void handOn(ChannelHandlerContext context, int first) {
-    ChannelPipeline handlers = context.pipeline();
-    while (handlers.last() != this) {
-      handlers.removeLast();
-    }
-    other.accept(context.channel(), first);
-    if (context.channel().isOpen()) {
-      handlers.remove(this);
-    }
-  }
-
-  private void handOver(ChannelHandlerContext context, ByteBuf in) {
     Channel connection = context.channel();
-    connection.config().setAutoRead(false);
-    ByteBuf received = in.readRetainedSlice(in.readableBytes());
-    while (connection.pipeline().last() != null) {
-      connection.pipeline().removeLast();
+    next.accept(connection, in.getInt(in.readerIndex()));
+    if (context.pipeline().last() != this) {
+      context.pipeline().remove(this);
     }
-    connection
-        .deregister()
-        .addListener(
-            deregistered -> {
-              if (deregistered.isSuccess()) {
-                grpc.accept(connection, received);
-              } else {
-                received.release();
-                var unused = connection.close();
-              }
-            });
+  }
+
+  /** Connections that break before their protocol is known are not worth a line. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    giveUp(context);
   }
 }

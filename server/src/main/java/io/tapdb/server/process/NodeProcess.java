@@ -9,7 +9,6 @@ import io.tapdb.oplog.OplogSettings;
 import io.tapdb.oplog.io.FileDisk;
 import io.tapdb.replica.ReplicaNode;
 import io.tapdb.replica.health.Exposure;
-import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
@@ -23,6 +22,7 @@ import io.tapdb.server.peer.ReplicationService;
 import io.tapdb.server.port.FreeAddress;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.port.PortListener;
+import io.tapdb.server.security.NodeSecurity;
 import io.tapdb.server.wire.Compressors;
 import io.tapdb.server.wire.WireFrontEnd;
 import java.io.IOException;
@@ -63,6 +63,7 @@ public final class NodeProcess implements AutoCloseable {
 
   private final ListenAddresses addresses;
   private final ServerLog log;
+  private final NodeSecurity security;
   private final DataFolder folder;
   private final WorkerPool workers;
   private final WorkerPool packers;
@@ -77,8 +78,13 @@ public final class NodeProcess implements AutoCloseable {
   private volatile int boundPort;
 
   private NodeProcess(
-      ServerOptions options, ListenAddresses addresses, List<String> arguments, ServerLog log)
+      ServerOptions options,
+      ListenAddresses addresses,
+      List<String> arguments,
+      ServerLog log,
+      NodeSecurity security)
       throws IOException {
+    this.security = security;
     this.addresses = addresses;
     this.log = log;
     this.boundPort = options.port();
@@ -103,8 +109,8 @@ public final class NodeProcess implements AutoCloseable {
     this.packers = new WorkerPool(packers(limits), limits.workerQueue(), this::fault);
     OplogSettings oplog = OplogSettings.ofSize(oplogBytes(options));
     this.port = new PortListener(portSettings(OpenFiles.ofProcess(), limits, oplog));
-    this.process = new RealProcess(options, addresses, arguments, log, port, NodeProcess::exitSoon);
-    this.network = new PeerNetwork(() -> boundPort, this::fault);
+    this.process = new RealProcess(options, addresses, arguments, log, port, security);
+    this.network = new PeerNetwork(() -> boundPort, this::fault, security, log);
     this.node =
         ReplicaNode.open(
             new NodeSettings(
@@ -114,8 +120,8 @@ public final class NodeProcess implements AutoCloseable {
                 options.oplogMinRetentionHours(),
                 options.isVolatile(),
                 limits,
-                options.parameters(),
-                AccessSettings.OFF),
+                security.otherParameters(),
+                security.access()),
             ports(options, process));
     node.failPoints().onDropConnections(network::cutOff);
     port.setConnectionListener(node.log());
@@ -131,6 +137,16 @@ public final class NodeProcess implements AutoCloseable {
             Compressors.load(folder.part("scratch"), log));
     this.replication = network.service(node.dispatcher(), node.streams(), connectionIds);
     grpc.serveMembers(replication);
+  }
+
+  /** Connects the parts that decide who may connect and log in. */
+  private void protect() {
+    security.parameters().forEach(node.parameters()::addOfProcess);
+    security.onNewWayToConnect(network::reconnect);
+    grpc.takeLogins(node.access(), node.log());
+    port.protect(
+        new PortListener.Security(
+            security.encryption(), security.isLoginRequired(), replication::logIn));
   }
 
   /**
@@ -160,6 +176,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void listen(ServerOptions options) throws IOException {
+    protect();
     boundPort = port.listen(addresses.withPort(options.port()), grpc.start(), this::notGrpc);
     process.boundPort(boundPort);
   }
@@ -194,7 +211,8 @@ public final class NodeProcess implements AutoCloseable {
                   + " sync",
           new DocWriter());
     }
-    NodeProcess process = new NodeProcess(options, addresses, arguments, log);
+    NodeSecurity security = new NodeSecurity(options.security(), options.parameters(), log);
+    NodeProcess process = new NodeProcess(options, addresses, arguments, log, security);
     process.node.exposure().ifPresent(process::warnOf);
     try {
       process.listen(options);
@@ -222,6 +240,11 @@ public final class NodeProcess implements AutoCloseable {
   /** The addresses it listens on. */
   public ListenAddresses addresses() {
     return addresses;
+  }
+
+  /** Its certificates and keys. */
+  public NodeSecurity security() {
+    return security;
   }
 
   /** The port it listens on. */
@@ -299,11 +322,6 @@ public final class NodeProcess implements AutoCloseable {
                 .build()));
   }
 
-  /** Shuts down on a thread of its own, so that the reply to the request can still be sent. */
-  private static void exitSoon(int exitCode) {
-    Thread.ofPlatform().name("exit").start(() -> System.exit(exitCode));
-  }
-
   /** Steps down while other members can still be reached. */
   private void leaveSet() {
     CountDownLatch gone = new CountDownLatch(1);
@@ -336,6 +354,7 @@ public final class NodeProcess implements AutoCloseable {
     network.close();
     packers.stop();
     port.close();
+    security.close();
     folder.close();
     log.info(NodeLog.Component.CONTROL, LOG_CLOSED, "Shut down");
   }

@@ -7,6 +7,7 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ProcessFacts;
+import io.tapdb.replica.port.TransportSecurity;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.port.ListenAddresses;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntConsumer;
 
 /** The process that a node runs in. */
 final class RealProcess implements ProcessFacts {
@@ -26,7 +26,7 @@ final class RealProcess implements ProcessFacts {
   private final List<String> arguments;
   private final ServerLog log;
   private final PortListener port;
-  private final IntConsumer shutDown;
+  private final TransportSecurity transport;
   private volatile int boundPort;
 
   /** Facts about this process; the port is set when it is known. */
@@ -36,13 +36,13 @@ final class RealProcess implements ProcessFacts {
       List<String> arguments,
       ServerLog log,
       PortListener port,
-      IntConsumer shutDown) {
+      TransportSecurity transport) {
     this.options = options;
     this.addresses = addresses;
     this.arguments = arguments;
     this.log = log;
     this.port = port;
-    this.shutDown = shutDown;
+    this.transport = transport;
     this.boundPort = options.port();
   }
 
@@ -92,17 +92,16 @@ final class RealProcess implements ProcessFacts {
 
   @Override
   public Doc parsedOptions() {
-    DocWriter shown =
-        new DocWriter()
-            .open("net")
-            .put("bindIp", options.bindAddress())
-            .put("port", boundPort)
-            .close()
-            .open("storage")
-            .put("dbPath", options.dataFolder().toString())
-            .put("engine", options.storageEngine())
-            .put("oplogMinRetentionHours", options.oplogMinRetentionHours())
-            .close();
+    DocWriter shown = new DocWriter();
+    shown.open("net").put("bindIp", options.bindAddress()).put("port", boundPort);
+    options.security().show("net.tls", shown);
+    shown
+        .close()
+        .open("storage")
+        .put("dbPath", options.dataFolder().toString())
+        .put("engine", options.storageEngine())
+        .put("oplogMinRetentionHours", options.oplogMinRetentionHours())
+        .close();
     if (options.logFile() != null) {
       shown
           .open("systemLog")
@@ -111,6 +110,7 @@ final class RealProcess implements ProcessFacts {
           .close();
     }
     showReplication(shown);
+    options.security().show("security", shown);
     if (!options.parameters().isEmpty()) {
       shown.open("setParameter");
       options.parameters().forEach(shown::put);
@@ -219,7 +219,13 @@ final class RealProcess implements ProcessFacts {
   }
 
   @Override
+  public TransportSecurity transport() {
+    return transport;
+  }
+
+  /** Shuts down on a thread of its own, so that the reply to the request can still be sent. */
+  @Override
   public void shutDown(int exitCode) {
-    shutDown.accept(exitCode);
+    Thread.ofPlatform().name("exit").start(() -> System.exit(exitCode));
   }
 }

@@ -18,6 +18,9 @@ final class Inbox {
   private ByteBuf received;
   private boolean counted;
 
+  /** Bytes of a refused message that are still to come. */
+  private int skipped;
+
   /**
    * An empty inbox.
    *
@@ -38,6 +41,11 @@ final class Inbox {
    * @throws MalformedMessage if there is no room for them
    */
   void add(ByteBuf part, ByteBufAllocator memory) throws MalformedMessage {
+    if (skipped > 0) {
+      int dropped = Math.min(skipped, part.readableBytes());
+      part.skipBytes(dropped);
+      skipped -= dropped;
+    }
     if (received == null) {
       received = part;
     } else if (part.readableBytes() <= received.writableBytes()
@@ -111,6 +119,18 @@ final class Inbox {
       throw new MalformedMessage("a message that says it has " + length + " bytes");
     }
     return received.readableBytes() < length ? null : received.readSlice(length);
+  }
+
+  /** The beginning of the next message, which stays; null if fewer bytes have arrived. */
+  ByteBuf peek(int bytes) {
+    return bytes() < bytes ? null : received.slice(received.readerIndex(), bytes);
+  }
+
+  /** Drops the next message, also what has not arrived of it. */
+  void skip(int length) {
+    int here = Math.min(length, received.readableBytes());
+    received.skipBytes(here);
+    skipped = length - here;
   }
 
   /** Number of buffered bytes. */

@@ -11,6 +11,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
+import io.tapdb.server.port.Caller;
 import java.io.IOException;
 
 /**
@@ -36,6 +37,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
 
   private final WireContext context;
   private final Connection connection;
+  private final Caller caller;
   private final Inbox inbox;
   private ChannelHandlerContext channel;
   private Request running;
@@ -46,7 +48,8 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   private boolean unflushed;
   private boolean closed;
 
-  WireConnection(WireContext context, Connection connection) {
+  WireConnection(WireContext context, Connection connection, Caller caller) {
+    this.caller = caller;
     this.context = context;
     this.connection = connection;
     this.inbox = new Inbox(context.limits().messageBytes(), context.unfinished(), this::giveWay);
@@ -139,6 +142,9 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   /** The next request; after a disconnect only those that expect no reply. */
   private Request read() throws MalformedMessage {
     while (true) {
+      if (caller.isLimited()) {
+        return closed ? null : BeforeLogin.next(inbox, context.limits().messageBytes());
+      }
       ByteBuf message = inbox.next();
       if (message == null) {
         return null;
@@ -255,6 +261,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
 
   private void ended(Request request, Doc reply) {
     operation = null;
+    caller.noteLogin(connection);
     try {
       if (closed || request.isUnacknowledged()) {
         running = null;

@@ -7,6 +7,7 @@ import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.port.ByteBudget;
+import io.tapdb.server.port.Caller;
 import io.tapdb.server.port.PortListener;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -54,11 +55,10 @@ public final class WireFrontEnd {
 
   /** Takes over a connection; see {@link PortListener.Other}. */
   public void serve(Channel channel) {
-    Connection connection =
-        new Connection(
-            connectionIds.incrementAndGet(), PortListener.address(channel.remoteAddress()));
+    Caller caller = Caller.of(channel);
+    Connection connection = caller.newConnection(connectionIds.incrementAndGet());
     PortListener.name(channel, connection);
     connection.compressors(compressors);
-    channel.pipeline().addLast(new WireConnection(context, connection));
+    channel.pipeline().addLast(new WireConnection(context, connection, caller));
   }
 }

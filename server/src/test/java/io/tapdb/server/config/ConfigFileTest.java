@@ -166,10 +166,11 @@ class ConfigFileTest {
             Map.entry("dbpath", "/var/lib/mongodb"),
             Map.entry("logpath", "/var/log/mongodb/mongodb.log"),
             Map.entry("bind_ip", "127.0.0.1,10.1.2.3"),
+            Map.entry("auth", "disabled"),
             Map.entry("setParameter.cursorTimeoutMillis", "5"));
     assertThat(old.withoutEffect()).containsExactly("processManagement.fork");
-    assertThatThrownBy(() -> read("dbpath=/x\nauth = true\n"))
-        .hasMessageContaining("security.authorization to enabled in line 2");
+    assertThat(read("auth = true\nkeyFile = /k\n"))
+        .containsOnly(Map.entry("auth", "enabled"), Map.entry("keyFile", "/k"));
     assertThatThrownBy(() -> read("dbpath=/x\nwhat is this\n")).hasMessageContaining("line 2");
   }
 
@@ -177,8 +178,8 @@ class ConfigFileTest {
   void errorsNameTheLineAndTheKeyThatWasMeant() {
     assertThatThrownBy(() -> read("net:\n  port: 1\n  bindIP: 127.0.0.1\n"))
         .hasMessageContaining("unknown key net.bindIP in line 3; did you mean net.bindIp?");
-    assertThatThrownBy(() -> read("storage:\n  dbPath: /x\nsecurity:\n  keyFile: /k\n"))
-        .hasMessageContaining("sets security.keyFile in line 4, which TapDB does not support yet");
+    assertThatThrownBy(() -> read("storage:\n  dbPath: /x\nsecurity:\n  ldap: x\n"))
+        .hasMessageContaining("sets security.ldap in line 4, which TapDB does not support yet");
     assertThatThrownBy(() -> read("net:\n\tport: 1\n"))
         .hasMessageContaining("not valid YAML in line 2")
         .hasMessageContaining("TAB");
@@ -227,8 +228,7 @@ class ConfigFileTest {
 
   @Test
   void fixedSettingsAcceptOnlyTheirSupportedValue() throws IOException {
-    assertThat(read("systemLog: {logAppend: true}\nsecurity: {authorization: disabled}\n"))
-        .isEmpty();
+    assertThat(read("systemLog: {logAppend: true}\nnet: {ssl: {mode: disabled}}\n")).isEmpty();
     assertThatThrownBy(() -> read("systemLog: {logAppend: false}\n"))
         .hasMessageContaining("systemLog.logAppend")
         .hasMessageContaining("only supports true");

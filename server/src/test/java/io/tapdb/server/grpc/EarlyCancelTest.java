@@ -14,11 +14,11 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.server.port.ByteBudget;
+import io.tapdb.server.port.Caller;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Clients that cancel while the long JSON of their request waits to be parsed. */
@@ -51,6 +51,11 @@ class EarlyCancelTest {
     return SessionRequest.newBuilder().setId(id).setRun(LONG).build();
   }
 
+  private static CallConnections.Call newCall() {
+    Caller caller = Caller.unlimited(new io.netty.channel.embedded.EmbeddedChannel());
+    return new CallConnections.Call(caller.newConnection(1), caller);
+  }
+
   @Test
   void aRequestOfASessionIsAnsweredButNotBegun() {
     FakeCall<SessionReply> call = new FakeCall<>();
@@ -80,7 +85,7 @@ class EarlyCancelTest {
 
   @Test
   void nothingStartsForACancelledCall() {
-    TapDbService service = new TapDbService(context, new AtomicLong());
+    TapDbService service = new TapDbService(context, EarlyCancelTest::newCall);
     FakeCall<RunReply> one = new FakeCall<>();
     service.run(LONG, one);
     one.cancel();
@@ -95,7 +100,7 @@ class EarlyCancelTest {
   @Test
   void runningOperationsAreInterrupted() {
     FakeCall<RunReply> call = new FakeCall<>();
-    new TapDbService(context, new AtomicLong()).run(LONG, call);
+    new TapDbService(context, EarlyCancelTest::newCall).run(LONG, call);
     work();
     assertThat(begun.getFirst().isStopped()).isFalse();
     call.cancel();

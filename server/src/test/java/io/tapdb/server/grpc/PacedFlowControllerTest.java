@@ -12,6 +12,7 @@ import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.tapdb.server.port.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +38,7 @@ class PacedFlowControllerTest {
             .frameListener(new Http2EventAdapter())
             .build();
     EmbeddedChannel channel = new EmbeddedChannel(server);
-    PacedFlowController.of(channel, new LargeMessageLimit(1000));
+    PacedFlowController.of(channel, new LargeMessageLimit(1000), Caller.unlimited(channel));
     channel.writeInbound(Http2CodecUtil.connectionPrefaceBuf());
     channel.writeInbound(frame(Http2FrameTypes.SETTINGS, 0, 0));
     for (int stream = 1; stream <= 3; stream += 2) {

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,10 @@ final class MetricsEndpointTest {
       Map<String, Double> scraped = figures(scrape(port));
       Doc after = status(client);
       for (MetricDefinition each : MetricDefinitions.all()) {
+        if (each.path().equals("security.certificateDaysLeft")) {
+          // only a node with TLS has it
+          continue;
+        }
         double low = figure(before, each);
         double high = figure(after, each);
         assertThat(scraped.get(name(each)))
@@ -120,7 +125,9 @@ final class MetricsEndpointTest {
               sink.reply(new DocWriter().put("ok", 1.0).build());
               return null;
             },
-            List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
+            List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+            Optional.empty(),
+            (connection, header) -> 200)) {
       for (int i = 0; i < 3; i++) {
         stalled.add(stall(endpoint.port()));
       }

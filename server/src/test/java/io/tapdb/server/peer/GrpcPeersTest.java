@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.election.config.Member;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Limits;
@@ -110,7 +111,9 @@ class GrpcPeersTest extends PeersContract {
               () -> port,
               fault -> {
                 throw new AssertionError(fault);
-              });
+              },
+              MemberSecurity.NONE,
+              event -> {});
       AtomicLong ids = new AtomicLong();
       grpc =
           new GrpcFrontEnd(listener, this::answer, Limits.ofHeap(256L << 20), ids, Runnable::run);

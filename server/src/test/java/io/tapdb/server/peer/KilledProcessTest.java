@@ -25,7 +25,8 @@ class KilledProcessTest {
   @TempDir private Path folder;
 
   private final BlockingQueue<HostPort> lost = new LinkedBlockingQueue<>();
-  private final PeerNetwork network = new PeerNetwork(() -> 0, Throwable::printStackTrace);
+  private final PeerNetwork network =
+      new PeerNetwork(() -> 0, Throwable::printStackTrace, MemberSecurity.NONE, event -> {});
 
   @AfterEach
   void stop() {

@@ -55,7 +55,8 @@ class MemberNamesTest {
   private final BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
   private final InetAddress here = InetAddress.getLoopbackAddress();
   private volatile InetAddress[] addresses = {here};
-  private final PeerNetwork network = new PeerNetwork(() -> 0, faults::add, this::addresses);
+  private final PeerNetwork network =
+      new PeerNetwork(() -> 0, faults::add, this::addresses, MemberSecurity.NONE, event -> {});
   private RunningServer member;
 
   private InetAddress[] addresses(String host) throws UnknownHostException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.peer.Peers.Probe;
+import io.tapdb.server.port.RepeatedWarnings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,7 +27,12 @@ class PortProbeTest {
 
   private PeerContext context(Names names) {
     return new PeerContext(
-        threads, names, new Partition(names), new Sender.Naming(() -> 0), lost -> {});
+        threads,
+        names,
+        new Partition(names),
+        new Sender.Naming(() -> 0),
+        new PeerContext.Guard(MemberSecurity.NONE, new RepeatedWarnings(event -> {})),
+        lost -> {});
   }
 
   @BeforeEach

@@ -3,6 +3,7 @@ package io.tapdb.server.port;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.process.NodeProcess;
@@ -45,7 +46,8 @@ class HandoverTest {
             8,
             ServerOptions.ROCKSDB,
             null,
-            Map.of());
+            Map.of(),
+            SecurityOptions.NONE);
     ServerLog log = ServerLog.open(folder.resolve("log"));
     try (NodeProcess node = NodeProcess.start(options, List.of(), log)) {
       for (int number = 0; number < CONNECTIONS; number++) {

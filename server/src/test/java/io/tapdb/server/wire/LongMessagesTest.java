@@ -14,6 +14,7 @@ import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.server.port.ByteBudget;
+import io.tapdb.server.port.Caller;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,10 @@ class LongMessagesTest {
 
   private EmbeddedChannel connect(int id) {
     return new EmbeddedChannel(
-        new WireConnection(context, new Connection(id, "127.0.0.1:" + (50_000 + id))));
+        new WireConnection(
+            context,
+            new Connection(id, "127.0.0.1:" + (50_000 + id)),
+            Caller.unlimited(new EmbeddedChannel())));
   }
 
   @AfterEach

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
+import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.process.NodeProcess;
@@ -32,7 +33,8 @@ class SeveralAddressesTest {
             64,
             ServerOptions.ROCKSDB,
             folder.resolve("log"),
-            Map.of());
+            Map.of(),
+            SecurityOptions.NONE);
     return NodeProcess.start(options, List.of(), ServerLog.open(options.logFile()));
   }
 

@@ -8,16 +8,20 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.port.TransportSecurity;
 import java.util.Set;
 
 /** Initiates a new set with this node as its first member. */
 public final class ReplSetInitiateCommand extends SetCommand {
-  public ReplSetInitiateCommand(Membership member) {
+  private final TransportSecurity transport;
+
+  public ReplSetInitiateCommand(Membership member, TransportSecurity transport) {
     super(
         CommandSpec.of("replSetInitiate", "initiates a new set with this node as its first member")
             .needs(Action.REPL_SET_CONFIGURE.onCluster()),
         Set.of(),
         member);
+    this.transport = transport;
   }
 
   /** Without a configuration, or with an empty one, the node is the only member. */
@@ -28,7 +32,7 @@ public final class ReplSetInitiateCommand extends SetCommand {
     if (!some && !given.isDocument() && !given.isNullish() && !given.isNumber()) {
       throw arguments.wrongType("replSetInitiate", given, "object");
     }
-    SetConfig config = some ? config(given.doc()) : null;
+    SetConfig config = some ? reachable(config(given.doc()), transport) : null;
     member().initiate(config, answer(invocation, "info2"));
   }
 }

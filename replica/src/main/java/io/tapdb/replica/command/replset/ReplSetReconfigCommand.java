@@ -16,6 +16,7 @@ import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.TransportSecurity;
 import java.util.Set;
 
 /** Changes the configuration of the set. */
@@ -23,15 +24,18 @@ public final class ReplSetReconfigCommand extends SetCommand {
   private static final int LOG_NO_PORT = 7310502;
   private static final Set<String> FIELDS = Set.of("force");
 
+  private final TransportSecurity transport;
   private final NodeLog log;
   private final Audit audit;
 
-  public ReplSetReconfigCommand(Membership member, NodeLog log, Audit audit) {
+  public ReplSetReconfigCommand(
+      Membership member, TransportSecurity transport, NodeLog log, Audit audit) {
     super(
         CommandSpec.of("replSetReconfig", "changes the configuration of the set")
             .needs(Action.REPL_SET_CONFIGURE.onCluster()),
         FIELDS,
         member);
+    this.transport = transport;
     this.log = log;
     this.audit = audit;
   }
@@ -43,7 +47,7 @@ public final class ReplSetReconfigCommand extends SetCommand {
     if (!given.isDocument()) {
       throw arguments.wrongType("replSetReconfig", given, "object");
     }
-    SetConfig config = config(given.doc());
+    SetConfig config = reachable(config(given.doc()), transport);
     String missing = String.join(". ", MissingPorts.in(given.doc(), present));
     long maxTimeMillis = arguments.number("maxTimeMS", 0);
     // the time limit ends the wait until the configuration is committed, but does not undo the

@@ -17,6 +17,7 @@ import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.member.Refusals;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.port.TransportSecurity;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -84,6 +85,17 @@ abstract class SetCommand extends Command {
     } catch (ConfigRefusedException refused) {
       throw Refusals.of(refused.refusal());
     }
+  }
+
+  /** Refuses a configuration with members to which this node cannot log in. */
+  static SetConfig reachable(SetConfig config, TransportSecurity transport) {
+    if (config.members().size() > 1 && !transport.allowsOtherMembers()) {
+      throw new TapdbException(
+          ErrorCode.INVALID_REPLICA_SET_CONFIG,
+          "with --auth, members have to log in to each other: start this node and the others with"
+              + " the same --keyFile, or with x.509 certificates, before the set gets a second member");
+    }
+    return config;
   }
 
   /** Replies with the result. */

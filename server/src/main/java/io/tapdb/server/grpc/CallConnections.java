@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.grpc;
+
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.tapdb.document.TapdbException;
+import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.NodeLog;
+import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.CallerLookup;
+import io.tapdb.server.port.RepeatedWarnings;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Gives each call of a client its {@link Connection}. A token in the header {@code authorization}
+ * logs it in. Without one, {@code Run} and {@code Stream} are logged in by the client's
+ * certificate, and a {@code Session} logs in by commands.
+ */
+final class CallConnections implements ServerInterceptor {
+  private static final int LOG_PLAIN_TOKEN = 7312230;
+
+  /** Clients in most languages accept at most 4 MiB by default; a single document may be larger. */
+  private static final int SMALL_REPLY_BYTES = 2 << 20;
+
+  private static final String BEARER = "Bearer ";
+  private static final Context.Key<Call> KEY = Context.key("call");
+  private static final Metadata.Key<String> USER_AGENT =
+      Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> AUTHORIZATION =
+      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+  private final AtomicLong connectionIds;
+  private AccessControl access;
+  private RepeatedWarnings warnings;
+
+  /** The connection of a call, and the socket that it came by. */
+  record Call(Connection connection, Caller caller) {}
+
+  /**
+   * Connections that are not logged in.
+   *
+   * @param connectionIds every stream, and every call outside one, is a connection
+   */
+  CallConnections(AtomicLong connectionIds) {
+    this.connectionIds = connectionIds;
+  }
+
+  /** Takes tokens and certificates from now on; called before the first call. */
+  void takeLogins(AccessControl of, NodeLog log) {
+    access = of;
+    warnings = new RepeatedWarnings(log);
+  }
+
+  /** The call that is being served. */
+  static Call current() {
+    return KEY.get();
+  }
+
+  @Override
+  public <A, B> ServerCall.Listener<A> interceptCall(
+      ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
+    Caller caller = CallerLookup.of(call);
+    Connection connection = caller.newConnection(connectionIds.incrementAndGet());
+    String agent = headers.get(USER_AGENT);
+    if (agent == null || !agent.startsWith("grpc-java")) {
+      connection.replyBytes(SMALL_REPLY_BYTES);
+    }
+    Call begun = new Call(connection, caller);
+    try {
+      logIn(begun, headers.get(AUTHORIZATION), call.getMethodDescriptor().getType());
+    } catch (TapdbException refused) {
+      // without access control the header may be meant for a proxy
+      if (access.isEnforced()) {
+        call.close(Status.UNAUTHENTICATED.withDescription(refused.getMessage()), new Metadata());
+        return new ServerCall.Listener<>() {};
+      }
+    }
+    return Contexts.interceptCall(Context.current().withValue(KEY, begun), call, headers, next);
+  }
+
+  private void logIn(Call call, String header, MethodDescriptor.MethodType type) {
+    if (access == null) {
+      return;
+    }
+    if (header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      access.identityByToken(header.substring(BEARER.length()).strip(), call.connection());
+      if (!call.caller().isEncrypted()) {
+        warnings.warn(
+            LOG_PLAIN_TOKEN,
+            "An access token was sent without TLS",
+            call.caller().remote(),
+            "anybody who can read the connection can use the token until it expires");
+      }
+    } else if (type.clientSendsOneMessage() && call.caller().hasCertificate()) {
+      access.identityByCertificate(call.connection());
+    }
+    call.caller().noteLogin(call.connection());
+  }
+}

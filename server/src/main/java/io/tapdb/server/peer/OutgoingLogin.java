@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.peer;
+
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.server.port.ProtocolRouter;
+import io.tapdb.server.port.RepeatedWarnings;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLSession;
+
+/**
+ * Takes a new connection to a member through TLS and the login, and only then lets gRPC see that it
+ * is open. So no call is ever sent to, or answered by, an end that has not proved itself; and to
+ * gRPC a failed login is a connection that never came about, which {@link Watch} does not mistake
+ * for the death of a process.
+ *
+ * <p>Confined to the connection's event loop.
+ */
+final class OutgoingLogin extends ByteToMessageDecoder {
+  private static final int LOG_FAILED = 7312220;
+  private static final int LOG_WITHOUT_LOGIN = 7312221;
+
+  private final HostPort member;
+  private final PeerContext peers;
+  private final AtomicBoolean skipsLogin;
+  private ChannelHandlerContext context;
+  private Future<?> timeout;
+  private MemberSecurity.Proof proof;
+  private boolean awaitsReply;
+  private boolean answered;
+  private boolean ended;
+
+  /**
+   * The beginning of one connection.
+   *
+   * @param skipsLogin whether the next connection to that member goes without a login
+   */
+  OutgoingLogin(HostPort member, PeerContext peers, AtomicBoolean skipsLogin) {
+    this.member = member;
+    this.peers = peers;
+    this.skipsLogin = skipsLogin;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext active) {
+    context = active;
+    timeout =
+        context
+            .executor()
+            .schedule(() -> fail("no answer in time"), LoginFrames.SECONDS, TimeUnit.SECONDS);
+    SslHandler tls = peers.security().tlsTo(member).orElse(null);
+    if (tls == null) {
+      logIn(null);
+      return;
+    }
+    tls.handshakeFuture()
+        .addListener(
+            done -> {
+              if (done.isSuccess()) {
+                logIn(tls.engine().getSession());
+              } else {
+                fail("the TLS handshake failed: " + RepeatedWarnings.reason(done.cause()));
+              }
+            });
+    context.pipeline().addFirst(tls);
+  }
+
+  private void logIn(SSLSession session) {
+    proof = skipsLogin.getAndSet(false) ? null : peers.security().proof(session).orElse(null);
+    if (proof == null) {
+      open();
+      return;
+    }
+    var unused = context.writeAndFlush(Unpooled.copyInt(ProtocolRouter.MEMBER_LOGIN));
+    step(null);
+  }
+
+  /** Deriving a key takes too long for the event loop, which also carries heartbeats. */
+  private void step(Doc reply) {
+    peers
+        .threads()
+        .waiting()
+        .execute(
+            () -> {
+              try {
+                Doc command = proof.next(reply);
+                context.executor().execute(() -> send(command));
+              } catch (RuntimeException failed) {
+                context.executor().execute(() -> refused(RepeatedWarnings.reason(failed)));
+              }
+            });
+  }
+
+  private void send(Doc command) {
+    if (command == null) {
+      open();
+    } else if (!ended) {
+      awaitsReply = true;
+      var unused = context.writeAndFlush(LoginFrames.of(command));
+    }
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext from, ByteBuf in, List<Object> out)
+      throws IOException {
+    if (!awaitsReply) {
+      throw new IOException("the other end does not speak the login of members");
+    }
+    Doc reply = LoginFrames.read(in);
+    if (reply != null) {
+      awaitsReply = false;
+      answered = true;
+      step(reply);
+    }
+  }
+
+  private void refused(String reason) {
+    if (peers.security().isLoginRequired()) {
+      fail("the login failed: " + reason);
+    } else if (!ended) {
+      warnWithoutLogin(reason);
+      open();
+    }
+  }
+
+  private void warnWithoutLogin(String reason) {
+    peers
+        .warnings()
+        .warn(
+            LOG_WITHOUT_LOGIN,
+            "Connecting to a member without a login, as transitionToAuth allows",
+            member.toString(),
+            reason);
+  }
+
+  private void open() {
+    if (!ended) {
+      ended = true;
+      timeout.cancel(false);
+      context.fireChannelActive();
+      context.pipeline().remove(this);
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext from) throws Exception {
+    broke("the other end closed the connection");
+    super.channelInactive(from);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext from, Throwable cause) {
+    if (context == null) {
+      from.fireExceptionCaught(cause);
+    } else {
+      broke(RepeatedWarnings.reason(cause));
+    }
+  }
+
+  /** Members of a version without logins close a connection that begins with one. */
+  private void broke(String reason) {
+    if (context == null || ended) {
+      return;
+    }
+    if (proof == null || answered) {
+      fail(reason);
+    } else if (peers.security().isLoginRequired()) {
+      fail(reason + "; it may require TLS, refuse this node's certificate, or be older than 0.5.0");
+    } else {
+      skipsLogin.set(true);
+      warnWithoutLogin(reason);
+      end(reason);
+    }
+  }
+
+  private void fail(String reason) {
+    if (!ended) {
+      peers.warnings().warn(LOG_FAILED, "Cannot connect to a member", member.toString(), reason);
+      end(reason);
+    }
+  }
+
+  private void end(String reason) {
+    ended = true;
+    timeout.cancel(false);
+    context.fireExceptionCaught(Status.UNAVAILABLE.withDescription(reason).asRuntimeException());
+    var unused = context.close();
+  }
+}

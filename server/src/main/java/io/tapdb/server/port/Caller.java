@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.port;
+
+import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
+import io.tapdb.replica.port.Connection;
+import java.security.cert.X509Certificate;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The other end of an accepted socket: what TLS has shown of it, and whether anybody has logged in
+ * on it. gRPC carries many {@link Connection}s on one socket. Thread-safe.
+ */
+public final class Caller {
+  /** The longest message that is taken before a login, where logins are required. */
+  public static final int BYTES_BEFORE_LOGIN = 64_000;
+
+  private static final AttributeKey<Caller> KEY = AttributeKey.valueOf(Caller.class, "caller");
+
+  /** Time for a refused client to read the error. */
+  private static final long REFUSAL_MILLIS = 100;
+
+  private final Channel channel;
+  private final Admission admission;
+  private final String remote;
+  private final String local;
+  private volatile boolean encrypted;
+  private volatile X509Certificate certificate;
+  private volatile boolean limited;
+  private volatile boolean member;
+
+  private Caller(Channel channel, Admission admission) {
+    this.channel = channel;
+    this.admission = admission;
+    this.remote = PortListener.address(channel.remoteAddress());
+    this.local = PortListener.address(channel.localAddress());
+    this.limited = admission.requiresLogin();
+  }
+
+  static void attach(Channel channel, Admission admission) {
+    channel.attr(KEY).set(new Caller(channel, admission));
+  }
+
+  /** A caller at a socket that no port has accepted, to which no limits apply. */
+  public static Caller unlimited(Channel channel) {
+    return new Caller(channel, new Admission(1, 0));
+  }
+
+  /** The caller at a socket that the port has accepted. */
+  public static Caller of(Channel channel) {
+    return channel.attr(KEY).get();
+  }
+
+  /** Its address and port. */
+  public String remote() {
+    return remote;
+  }
+
+  /** A new connection of this caller, for commands; it is not logged in. */
+  public Connection newConnection(long id) {
+    Connection connection = new Connection(id, remote);
+    connection.local(local);
+    if (certificate != null) {
+      connection.certificate(certificate);
+    }
+    return connection;
+  }
+
+  /** Records the end of the TLS handshake, with the valid certificate that was shown, or null. */
+  void encrypted(X509Certificate shown) {
+    certificate = shown;
+    encrypted = true;
+  }
+
+  public boolean isEncrypted() {
+    return encrypted;
+  }
+
+  /** Whether it has shown a valid certificate. */
+  public boolean hasCertificate() {
+    return certificate != null;
+  }
+
+  /** Whether the limits for callers that have not logged in apply. */
+  public boolean isLimited() {
+    return limited;
+  }
+
+  /** Lifts those limits for good if this connection of the caller has logged in. */
+  public void noteLogin(Connection connection) {
+    if (limited && connection.identity().isLoggedIn()) {
+      limited = false;
+      admission.loggedIn(channel);
+    }
+  }
+
+  /** Records that the whole socket belongs to another member, which has proved that. */
+  public void provedMember() {
+    member = true;
+    limited = false;
+    admission.loggedIn(channel);
+    admission.isMember(channel);
+  }
+
+  public boolean isMember() {
+    return member;
+  }
+
+  /**
+   * Records that the socket carries a call that only members make. It may then stay in their
+   * reserve, unless members have to prove themselves.
+   */
+  void claimsMember() {
+    if (!admission.requiresLogin()) {
+      admission.isMember(channel);
+    }
+  }
+
+  /** Records that the socket carries a client's call; false if there is no room for a client. */
+  boolean claimsClient() {
+    return admission.isClient(channel);
+  }
+
+  Channel channel() {
+    return channel;
+  }
+
+  /** Closes the socket in a moment, when the caller has read why. */
+  public void closeSoon() {
+    var unused =
+        channel
+            .eventLoop()
+            .schedule(
+                // bypasses gRPC, whose own close would take a while
+                () -> channel.unsafe().close(channel.unsafe().voidPromise()),
+                REFUSAL_MILLIS,
+                TimeUnit.MILLISECONDS);
+  }
+}

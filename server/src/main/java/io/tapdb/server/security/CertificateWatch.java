@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.security;
+
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.port.NodeLog;
+import io.tapdb.server.config.SecurityOptions;
+import io.tapdb.server.config.SecuritySetting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps the TLS files of a node current: reads them again on request and when they have changed,
+ * and warns before a certificate expires. Files that cannot be used leave the old ones in force.
+ * Thread-safe.
+ */
+final class CertificateWatch {
+  private static final int LOG_ROTATED = 7312210;
+  private static final int LOG_NOT_ROTATED = 7312211;
+  private static final int LOG_EXPIRES = 7312212;
+  private static final Duration RETRY = Duration.ofMinutes(1);
+  private static final Duration REMINDER = Duration.ofDays(1);
+
+  private final SecurityOptions options;
+  private final LongSupplier warningDays;
+  private final InstantSource clock;
+  private final NodeLog log;
+  private volatile TlsFiles files;
+
+  /** What the files looked like before they were last read. */
+  private List<Object> stamps;
+
+  /** When to read files again that could not be used; a certificate may not be valid yet. */
+  private Instant retryAt = Instant.MAX;
+
+  private Instant remindAt = Instant.MIN;
+
+  CertificateWatch(
+      SecurityOptions options, LongSupplier warningDays, InstantSource clock, NodeLog log)
+      throws IOException {
+    this.options = options;
+    this.warningDays = warningDays;
+    this.clock = clock;
+    this.log = log;
+    stamps = stamps();
+    files = new TlsFiles(options, clock.instant());
+    warnOfExpiry();
+  }
+
+  TlsFiles files() {
+    return files;
+  }
+
+  /** Reads the files again; if that fails, nothing has changed. */
+  synchronized void rotate() throws IOException {
+    List<Object> before = stamps();
+    files = new TlsFiles(options, clock.instant());
+    stamps = before;
+    retryAt = Instant.MAX;
+    remindAt = Instant.MIN;
+    log.info(
+        NodeLog.Component.NETWORK,
+        LOG_ROTATED,
+        "Certificates rotated",
+        describe(files.certificate()));
+    warnOfExpiry();
+  }
+
+  /** Does what is due; called every few seconds. */
+  synchronized void look() {
+    List<Object> present = stamps();
+    boolean changed = !present.equals(stamps);
+    if (changed || clock.instant().isAfter(retryAt)) {
+      try {
+        rotate();
+      } catch (IOException unusable) {
+        stamps = present;
+        retryAt = clock.instant().plus(RETRY);
+        if (changed) {
+          log.warn(
+              NodeLog.Component.NETWORK,
+              LOG_NOT_ROTATED,
+              "TLS files have changed but cannot be used; the old ones stay in force",
+              new DocWriter().put("error", unusable.getMessage()));
+        }
+      }
+    }
+    warnOfExpiry();
+  }
+
+  private List<Object> stamps() {
+    return TlsFiles.FILES.stream().filter(options::has).map(this::stamp).toList();
+  }
+
+  private Object stamp(SecuritySetting file) {
+    try {
+      BasicFileAttributes found =
+          Files.readAttributes(options.file(file), BasicFileAttributes.class);
+      return Arrays.asList(found.fileKey(), found.size(), found.lastModifiedTime());
+    } catch (IOException missing) {
+      return List.of();
+    }
+  }
+
+  /** Whole days until a certificate expires; negative once it has. */
+  long daysLeft(X509Certificate certificate) {
+    long seconds = Duration.between(clock.instant(), TlsFiles.end(certificate)).toSeconds();
+    return Math.floorDiv(seconds, Duration.ofDays(1).toSeconds());
+  }
+
+  boolean expiresSoon(X509Certificate certificate) {
+    return daysLeft(certificate) < warningDays.getAsLong();
+  }
+
+  private void warnOfExpiry() {
+    X509Certificate first = files.firstToExpire();
+    if (expiresSoon(first) && clock.instant().isAfter(remindAt)) {
+      remindAt = clock.instant().plus(REMINDER);
+      log.warn(
+          NodeLog.Component.NETWORK,
+          LOG_EXPIRES,
+          "A certificate of this node expires soon or has expired; replace its file",
+          describe(first));
+    }
+  }
+
+  private DocWriter describe(X509Certificate certificate) {
+    return new DocWriter()
+        .put("subject", certificate.getSubjectX500Principal().getName())
+        .put("issuer", certificate.getIssuerX500Principal().getName())
+        .put("serial", certificate.getSerialNumber().toString(16))
+        .putDate("notAfter", TlsFiles.end(certificate).toEpochMilli())
+        .put("daysLeft", daysLeft(certificate));
+  }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.security;
+
+import java.net.Socket;
+import java.security.cert.CertificateException;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * Checks certificates against authorities and revocation lists. A refusal names the subject and the
+ * issuer, which is what an operator has to know when half of a set has changed its authority.
+ */
+final class CheckedTrust extends X509ExtendedTrustManager {
+  /** Stands for the key exchange where a chain is checked apart from a handshake. */
+  private static final String ANY_EXCHANGE = "UNKNOWN";
+
+  private final X509ExtendedTrustManager authorities;
+  private final List<X509CRL> revoked;
+
+  CheckedTrust(X509ExtendedTrustManager authorities, List<X509CRL> revoked) {
+    this.authorities = authorities;
+    this.revoked = revoked;
+  }
+
+  private interface Check {
+    void run() throws CertificateException;
+  }
+
+  private void check(X509Certificate[] chain, Check byAuthorities) throws CertificateException {
+    try {
+      byAuthorities.run();
+      for (X509Certificate each : chain) {
+        if (revoked.stream().anyMatch(list -> list.isRevoked(each))) {
+          throw new CertificateException("it is revoked");
+        }
+      }
+    } catch (CertificateException refused) {
+      throw new CertificateException(
+          "the certificate of '"
+              + chain[0].getSubjectX500Principal().getName()
+              + "', issued by '"
+              + chain[0].getIssuerX500Principal().getName()
+              + "', is refused: "
+              + reason(refused),
+          refused);
+    }
+  }
+
+  private static String reason(Throwable refused) {
+    return switch (refused) {
+      case java.security.cert.CertificateExpiredException expired -> "it has expired";
+      case java.security.cert.CertificateNotYetValidException early -> "it is not valid yet";
+      case java.security.cert.CertPathBuilderException noPath ->
+          "no authority of this node has signed it";
+      default -> refused.getCause() == null ? refused.getMessage() : reason(refused.getCause());
+    };
+  }
+
+  /** Whether a chain is valid, for a server or a client and whatever its host. */
+  boolean isValid(X509Certificate[] chain, boolean ofServer) {
+    try {
+      if (ofServer) {
+        checkServerTrusted(chain, ANY_EXCHANGE);
+      } else {
+        checkClientTrusted(chain, ANY_EXCHANGE);
+      }
+      return true;
+    } catch (CertificateException invalid) {
+      return false;
+    }
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    check(chain, () -> authorities.checkClientTrusted(chain, type));
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+      throws CertificateException {
+    check(chain, () -> authorities.checkClientTrusted(chain, type, socket));
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+      throws CertificateException {
+    check(chain, () -> authorities.checkClientTrusted(chain, type, engine));
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    check(chain, () -> authorities.checkServerTrusted(chain, type));
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+      throws CertificateException {
+    check(chain, () -> authorities.checkServerTrusted(chain, type, socket));
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+      throws CertificateException {
+    String host = engine.getPeerHost();
+    boolean checksHost = engine.getSSLParameters().getEndpointIdentificationAlgorithm() != null;
+    if (checksHost && host.contains("_")) {
+      // containers have such names, and the JDK matches them with no certificate
+      check(chain, () -> checkServerWithExactName(chain, type, host));
+    } else {
+      check(chain, () -> authorities.checkServerTrusted(chain, type, engine));
+    }
+  }
+
+  private void checkServerWithExactName(X509Certificate[] chain, String type, String host)
+      throws CertificateException {
+    authorities.checkServerTrusted(chain, type);
+    int dnsName = 2;
+    Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
+    if (names == null
+        || names.stream()
+            .noneMatch(
+                name ->
+                    name.get(0).equals(dnsName) && host.equalsIgnoreCase((String) name.get(1)))) {
+      throw new CertificateException("it has no alternative name " + host);
+    }
+  }
+
+  /** None, so that a client shows the certificate that it has, and a refusal can name it. */
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return new X509Certificate[0];
+  }
+}

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.security;
+
+import static io.tapdb.server.config.SecuritySetting.CA_FILE;
+import static io.tapdb.server.config.SecuritySetting.CERTIFICATE_FILE;
+import static io.tapdb.server.config.SecuritySetting.CLUSTER_CA_FILE;
+import static io.tapdb.server.config.SecuritySetting.CLUSTER_FILE;
+import static io.tapdb.server.config.SecuritySetting.CRL_FILE;
+import static io.tapdb.server.config.SecuritySetting.DISABLED_PROTOCOLS;
+import static io.tapdb.server.config.SecuritySetting.INVALID_CERTIFICATES;
+import static io.tapdb.server.config.SecuritySetting.INVALID_HOSTNAMES;
+import static io.tapdb.server.config.SecuritySetting.TLS_MODE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.port.NodeLog;
+import io.tapdb.server.config.SecurityOptions;
+import io.tapdb.server.config.SecuritySetting;
+import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestAuthority.Issued;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSession;
+import javax.security.auth.x500.X500Principal;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Goal: each option decides who gets through a handshake, and files are taken up when they change.
+ * Method: the engines of two nodes talk to each other in memory, and time is set by the test.
+ */
+class TlsFilesTest {
+  @TempDir Path folder;
+  private TestAuthority authority;
+  private Issued node;
+  private Instant now = Instant.now();
+  private final List<NodeLog.Event> log = new ArrayList<>();
+
+  @BeforeEach
+  void issue() throws IOException {
+    authority = TestAuthority.create(folder, "ca");
+    node = authority.request("CN=node,OU=a,O=Shop").hosts("db1", "tap_1").issue("node");
+  }
+
+  private SecurityOptions options(Map<SecuritySetting, Object> more) {
+    Map<SecuritySetting, String> all = new HashMap<>();
+    all.put(TLS_MODE, "requireTLS");
+    all.put(CERTIFICATE_FILE, node.file().toString());
+    all.put(CA_FILE, authority.file().toString());
+    more.forEach((setting, value) -> all.put(setting, value.toString()));
+    return new SecurityOptions(all);
+  }
+
+  private TlsFiles files(Map<SecuritySetting, Object> more) throws IOException {
+    return new TlsFiles(options(more), now);
+  }
+
+  /** The session at the server. */
+  private static SSLSession connect(TlsFiles from, String host, TlsFiles to) throws SSLException {
+    SSLEngine client = from.connecting(new HostPort(host, 1));
+    SSLEngine server = to.accepting();
+    ByteBuffer up = ByteBuffer.allocate(1 << 16);
+    ByteBuffer down = ByteBuffer.allocate(1 << 16);
+    for (int round = 0; round < 20; round++) {
+      step(client, down, up);
+      step(server, up, down);
+    }
+    return server.getSession();
+  }
+
+  private static void step(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
+    engine.unwrap(in.flip(), ByteBuffer.allocate(1 << 16));
+    in.compact();
+    for (Runnable task = engine.getDelegatedTask();
+        task != null;
+        task = engine.getDelegatedTask()) {
+      task.run();
+    }
+    engine.wrap(ByteBuffer.allocate(0), out);
+  }
+
+  @Test
+  void aMemberChecksTheHostThatItConnectsTo() throws IOException {
+    TlsFiles files = files(Map.of());
+    for (String host : List.of("db1", "tap_1")) {
+      assertThat(files.validPeer(connect(files, host, files), false)).isEqualTo(node.certificate());
+    }
+    for (String host : List.of("db2", "tap_2", "127.0.0.1")) {
+      assertThatThrownBy(() -> connect(files, host, files)).hasMessageContaining(host);
+      assertThat(connect(files(Map.of(INVALID_HOSTNAMES, true)), host, files).isValid()).isTrue();
+    }
+  }
+
+  @Test
+  void revokedCertificatesAreRefusedInBothDirections() throws IOException {
+    Issued lost = authority.request("CN=lost").hosts("db1").issue("lost");
+    TlsFiles careful = files(Map.of(CRL_FILE, authority.revoke(lost)));
+    TlsFiles thief = files(Map.of(CERTIFICATE_FILE, lost.file()));
+    assertThatThrownBy(() -> connect(thief, "db1", careful)).hasMessageContaining("it is revoked");
+    assertThatThrownBy(() -> connect(careful, "db1", thief)).hasMessageContaining("it is revoked");
+    assertThat(connect(careful, "db1", careful).isValid()).isTrue();
+  }
+
+  @Test
+  void anotherAuthorityIsNamedUntilItIsListedToo() throws IOException {
+    TestAuthority next = TestAuthority.create(folder, "next");
+    TlsFiles renewed = files(Map.of(CLUSTER_FILE, next.issue("renewed", "CN=renewed").file()));
+    assertThatThrownBy(() -> connect(renewed, "db1", files(Map.of())))
+        .hasMessageContaining("'CN=renewed', issued by 'CN=next,O=Test authorities'")
+        .hasMessageContaining("no authority of this node has signed it");
+    Path both =
+        Files.writeString(
+            folder.resolve("both"),
+            Files.readString(authority.file()) + Files.readString(next.file()));
+    assertThat(connect(renewed, "db1", files(Map.of(CA_FILE, both))).isValid()).isTrue();
+    assertThat(connect(renewed, "db1", files(Map.of(CLUSTER_CA_FILE, next.file()))).isValid())
+        .isTrue();
+
+    TlsFiles lenient = files(Map.of(INVALID_CERTIFICATES, true));
+    assertThat(lenient.validPeer(connect(renewed, "db1", lenient), false)).as("logs in").isNull();
+    assertThat(lenient.validPeer(connect(lenient, "db1", lenient), false)).isNotNull();
+  }
+
+  @Test
+  void disabledVersionsAreNotSpoken() throws IOException {
+    TlsFiles old = files(Map.of(DISABLED_PROTOCOLS, "TLS1_0,TLS1_3"));
+    assertThat(connect(old, "db1", files(Map.of(DISABLED_PROTOCOLS, "none"))).getProtocol())
+        .isEqualTo("TLSv1.2");
+    assertThatThrownBy(() -> connect(old, "db1", files(Map.of(DISABLED_PROTOCOLS, "TLS1_2"))))
+        .isInstanceOf(SSLHandshakeException.class);
+    assertThatThrownBy(() -> options(Map.of(DISABLED_PROTOCOLS, "TLS1_2,TLS1_3")))
+        .hasMessageContaining("leaves neither");
+    assertThatThrownBy(() -> options(Map.of(DISABLED_PROTOCOLS, "SSL3")))
+        .hasMessageContaining("SSL3");
+  }
+
+  @Test
+  void certificatesThatClientsWouldRefuseAreRefusedAtOnce() throws IOException {
+    authority.request("CN=node").expiresIn(Duration.ofDays(-1)).issue("node");
+    assertThatThrownBy(() -> files(Map.of())).hasMessageContaining("valid only from");
+    authority
+        .request("CN=node")
+        .extension("1.3.6.1.5.5.7.1.24", new byte[] {0x30, 3, 2, 1, 5})
+        .issue("node");
+    assertThatThrownBy(() -> files(Map.of())).hasMessageContaining("must-staple");
+  }
+
+  @Test
+  void changedFilesAreTakenUpAndBrokenOnesReportedOnce() throws IOException {
+    CertificateWatch watch = new CertificateWatch(options(Map.of()), () -> 30, () -> now, log::add);
+    watch.look();
+    assertThat(log).isEmpty();
+    Files.writeString(node.file(), "half written");
+    watch.look();
+    now = now.plusSeconds(100);
+    watch.look();
+    assertThat(log).singleElement().asString().contains("cannot be used");
+    assertThat(watch.files().certificate()).isEqualTo(node.certificate());
+    Issued renewed = authority.issue("node", "CN=renewed");
+    watch.look();
+    assertThat(watch.files().certificate()).isEqualTo(renewed.certificate());
+  }
+
+  @Test
+  void theLogWarnsOnceADayFromThirtyDaysBeforeTheEnd() throws IOException {
+    CertificateWatch watch = new CertificateWatch(options(Map.of()), () -> 30, () -> now, log::add);
+    Instant end = TlsFiles.end(node.certificate());
+    for (int hours = 31 * 24; hours > 28 * 24; hours--) {
+      now = end.minus(Duration.ofHours(hours));
+      watch.look();
+    }
+    assertThat(log)
+        .extracting(event -> event.attributes().get("daysLeft").int64())
+        .containsExactly(29L, 28L);
+  }
+
+  @Test
+  void membersAreKnownByOrganisationAttributesOrExtension() throws IOException {
+    MemberRule same = MemberRule.sameOrganisation(new X500Principal("CN=x,OU=a,OU=b,O=Shop"));
+    MemberRule named = MemberRule.withAttributes("OU=b, O=Shop");
+    Map.of(
+            "CN=y,O=Shop,OU=b,OU=a", List.of(true, true),
+            "CN=y,OU=a+OU=b,O=Shop,C=DE", List.of(true, true),
+            "CN=y,OU=a,OU=b,O=Shop,DC=org", List.of(false, true),
+            "CN=y,OU=a,O=Shop", List.of(false, false),
+            "CN=y\\,OU=b,OU=a,O=Shop", List.of(false, false))
+        .forEach(
+            (subject, expected) -> {
+              X509Certificate other = certificate(authority.request(subject));
+              assertThat(List.of(same.matches(other), named.matches(other)))
+                  .as(subject)
+                  .isEqualTo(expected);
+            });
+    assertThatThrownBy(() -> MemberRule.sameOrganisation(new X500Principal("CN=x")))
+        .hasMessageContaining("none of O, OU and DC");
+    for (int length : new int[] {1, 125, 126, 127}) {
+      byte[] value =
+          ("\f" + (char) length + "m".repeat(length)).getBytes(StandardCharsets.US_ASCII);
+      X509Certificate marked =
+          certificate(authority.request("CN=x").extension(MemberRule.EXTENSION, value));
+      assertThat(MemberRule.withExtension("m".repeat(length)).matches(marked)).isTrue();
+      assertThat(MemberRule.withExtension("mm").matches(marked)).isFalse();
+    }
+  }
+
+  private static X509Certificate certificate(TestAuthority.Request request) {
+    try {
+      return request.issue("other").certificate();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+}
