@@ -50,6 +50,10 @@ public final class StoredDocuments {
     return context.language(context.queries().parsing(context.operation())).filter(condition);
   }
 
+  public boolean exists(Namespace collection) {
+    return moment.find(collection) != null;
+  }
+
   /** Whether a collection is missing or has no documents. */
   public boolean isEmpty(Namespace collection) {
     CollectionEntry entry = moment.find(collection);

@@ -50,6 +50,15 @@ public final class NodeUnderTest implements AutoCloseable {
     return process(launcher(), arguments, jvmFlags);
   }
 
+  /** Starts a node process from this class path, with additional environment variables. */
+  public static ChildProcess process(Map<String, String> variables, List<String> arguments)
+      throws IOException {
+    List<String> command = JvmFlags.java(List.of());
+    command.add(Main.class.getName());
+    command.addAll(arguments);
+    return ChildProcess.start(command, variables, READY);
+  }
+
   /** The launcher that is used unless another is named, or an empty string. */
   public static String launcher() {
     return System.getProperty(LAUNCHER, "");

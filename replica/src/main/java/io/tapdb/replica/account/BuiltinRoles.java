@@ -202,6 +202,8 @@ public final class BuiltinRoles {
         on(INTERNAL_DATABASES, RESTORE),
         on(ACCOUNTS, RESTORE),
         on(ACCOUNTS, actions("find remove update")),
+        on(Resource.collection(AccountFields.ADMIN, "tempusers"), actions("find")),
+        on(Resource.collection(AccountFields.ADMIN, "temproles"), actions("find")),
         userAdminAnywhere(),
         on(Resource.ANY, actions("listCollections")),
         on(

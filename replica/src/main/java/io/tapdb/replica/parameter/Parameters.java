@@ -123,6 +123,8 @@ public final class Parameters {
 
   public final Parameter<Set<Mechanism>> authenticationMechanisms =
       add(MechanismsParameter.of("authenticationMechanisms"));
+  public final Parameter<Integer> authSchemaVersion =
+      add(Parameter.shown("authSchemaVersion", 5, Value::of, "no command"));
   public final Parameter<Long> authFailedDelayMs =
       add(Parameter.number("authFailedDelayMs", 0, 0, 5000));
   public final Parameter<Long> accessTokenLifetimeSecs =

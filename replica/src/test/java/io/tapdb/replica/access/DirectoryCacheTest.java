@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.TestNode;
+import io.tapdb.replica.identity.Identity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,14 @@ class DirectoryCacheTest {
           .close();
     }
     assertThat(admin.run("admin", insert.close().build()).get("n").int32()).isEqualTo(count);
+  }
+
+  /** Copies users or roles to where mongorestore puts those of a dump. */
+  private void dump(String kind) {
+    node.connection().identity(Identity.MEMBER);
+    DocWriter insert = new DocWriter().put("insert", "temp" + kind).openArray("documents");
+    node.drain("admin", node.ok("admin", "{find: 'system." + kind + "'}")).forEach(insert::add);
+    admin.run("admin", insert.close().build());
   }
 
   private int count(String database, String collection, String query) {
@@ -102,12 +111,44 @@ class DirectoryCacheTest {
   }
 
   @Test
+  void aDumpAddsMissingUsersOrReplacesAll() {
+    admin.ok("other", "{createUser: 'stays', pwd: 'pw', roles: []}");
+    dump("users");
+    dump("roles");
+    admin.ok("shop", "{dropRole: 'r'}");
+    admin.ok("other", "{dropUser: 'stays'}");
+    admin.ok("shop", "{createUser: 'later', pwd: 'pw', roles: ['dbOwner']}");
+    String merge =
+        "{_mergeAuthzCollections: 1, tempUsersCollection: 'admin.tempusers',"
+            + " tempRolesCollection: 'admin.temproles', db: 'shop', drop: ";
+    TestClient later = TestClient.of(node, "later");
+    assertThat(later.code("admin", merge + "false}")).isEqualTo(13);
+    admin.ok("admin", merge + "false}");
+    assertThat(count("admin", "system.roles", "{}")).isEqualTo(1);
+    assertThat(TestClient.of(node, "app").code("shop", "{find: 'c'}")).isEqualTo(13);
+
+    admin.ok("admin", merge + "true}");
+    TestClient.of(node, "app").ok("shop", "{find: 'c'}");
+    assertThat(later.who()).isEqualTo("nobody");
+    assertThat(count("admin", "system.users", "{}")).isEqualTo(1);
+
+    assertThat(admin.code("admin", merge.replace("tempusers", "typo") + "true}")).isEqualTo(26);
+    admin.ok("admin", "{insert: 'tempusers', documents: [{_id: 1}]}");
+    assertThat(admin.code("admin", merge.replace("'shop'", "''") + "true}")).isEqualTo(2);
+    assertThat(count("admin", "system.users", "{}")).isEqualTo(1);
+  }
+
+  @Test
   void thousandsOfUsersAreChangedInSeveralEntries() {
     copies(5000);
+    dump("users");
     admin.ok("shop", "{dropRole: 'r'}");
     assertThat(count("admin", "system.users", "{roles: []}")).isEqualTo(5001);
     assertThat(count("admin", "system.roles", "{}")).isZero();
     assertThat(admin.ok("shop", "{dropAllUsersFromDatabase: 1}").get("n").int32()).isEqualTo(5001);
     assertThat(node.node().access().directory().current().isEmpty()).isTrue();
+    admin.ok(
+        "admin", "{_mergeAuthzCollections: 1, tempUsersCollection: 'admin.tempusers', db: ''}");
+    assertThat(count("admin", "system.users", "{}")).isEqualTo(5001);
   }
 }

@@ -27,6 +27,8 @@ import java.util.Optional;
 final class ResetFile {
   static final String NAME = "user-reset.json";
 
+  private static final int MOST_BYTES = 1 << 16;
+
   private final Path folder;
   private final Path file;
 
@@ -74,7 +76,7 @@ final class ResetFile {
 
   Optional<UserRequests.Reset> read() throws IOException {
     try {
-      Doc request = Json.parse(Files.readString(file));
+      Doc request = Json.parse(Files.readString(file), MOST_BYTES);
       Value credentials = request.get("credentials");
       Value asked = request.get("askedMillis");
       if (!credentials.isDocument() || !asked.isNumber()) {

@@ -44,8 +44,16 @@ class ParametersTest {
    * @param bad an invalid value
    */
   private record Row(String name, When when, Value usual, Value other, Value bad) {
+    /** The other value as written in a configuration file, where a list is one string. */
+    String inFile() {
+      return other.isArray() ? text(other) : other.toString();
+    }
+
     /** A value as written on a command line. */
     String text(Value value) {
+      if (value.isArray()) {
+        return value.toString().replaceAll("[\\[\\]\" ]", "");
+      }
       return value.isString() ? value.string() : value.toString();
     }
   }
@@ -62,6 +70,7 @@ class ParametersTest {
       enableLocalhostAuthBypass | START | true | false | 'maybe'
       authenticationMechanisms | START | ['MONGODB-X509', 'SCRAM-SHA-1', 'SCRAM-SHA-256'] \
       | ['SCRAM-SHA-256'] | 'PLAIN'
+      authSchemaVersion | NEVER | 5 | 3 | 3
       authFailedDelayMs | ALWAYS | 0 | 100 | 5001
       accessTokenLifetimeSecs | ALWAYS | 900 | 60 | 0
       scramIterationCount | ALWAYS | 10000 | 5000 | 4999
@@ -222,7 +231,7 @@ class ParametersTest {
     Path file = folder.resolve("tapdb.conf");
     String lines =
         settable().stream()
-            .map(row -> "  " + row.name() + ": " + row.other() + "\n")
+            .map(row -> "  " + row.name() + ": " + row.inFile() + "\n")
             .collect(Collectors.joining());
     Files.writeString(file, "setParameter:\n" + lines);
     try (ServerProcess node =
