@@ -13,6 +13,7 @@ public class TapCommandException extends TapException {
   private final int code;
   private final String codeName;
   private final String errmsg;
+  private final transient BsonDocument errInfo;
   private final transient BsonDocument reply;
 
   /**
@@ -26,6 +27,7 @@ public class TapCommandException extends TapException {
     this.code = codeOf(error);
     this.codeName = textOf(error, "codeName");
     this.errmsg = textOf(error, "errmsg");
+    this.errInfo = error.getDocument("errInfo", new BsonDocument());
     this.reply = reply;
     addErrorLabels(labelsOf(reply));
   }
@@ -72,6 +74,11 @@ public class TapCommandException extends TapException {
   /** Returns the server's error message. */
   public final String errmsg() {
     return errmsg;
+  }
+
+  /** Returns the details, such as why a document failed validation; empty if there are none. */
+  public BsonDocument errInfo() {
+    return errInfo;
   }
 
   /** Returns the whole reply. */

@@ -11,7 +11,6 @@ import org.bson.BsonDocument;
 public final class TapWriteConcernException extends TapCommandException {
   private static final long serialVersionUID = 1L;
 
-  private final transient BsonDocument errInfo;
   private final transient TapWriteResult result;
 
   /**
@@ -23,13 +22,14 @@ public final class TapWriteConcernException extends TapCommandException {
    */
   public TapWriteConcernException(BsonDocument error, TapWriteResult result, BsonDocument reply) {
     super(error, reply);
-    this.errInfo = error.getDocument("errInfo", new BsonDocument());
+
     this.result = result;
   }
 
   /** Returns the details, such as {@code wtimeout} and the write concern. */
+  @Override
   public BsonDocument errInfo() {
-    return errInfo;
+    return super.errInfo();
   }
 
   /** Returns the result of the write, or null if the command did not write documents. */

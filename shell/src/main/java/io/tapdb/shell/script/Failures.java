@@ -59,11 +59,11 @@ final class Failures {
             .append("codeName", new BsonString(failure.codeName()))
             .append("reply", failure.reply() == null ? new BsonDocument() : failure.reply());
     info.append("errorLabels", labels(failure));
-    if (failure instanceof TapWriteConcernException concern) {
-      info.append("errInfo", concern.errInfo());
-      if (concern.result() != null) {
-        info.append("result", WriteReports.ofAll(concern.result()));
-      }
+    if (failure instanceof TapWriteConcernException || !failure.errInfo().isEmpty()) {
+      info.append("errInfo", failure.errInfo());
+    }
+    if (failure instanceof TapWriteConcernException concern && concern.result() != null) {
+      info.append("result", WriteReports.ofAll(concern.result()));
     }
     return info;
   }

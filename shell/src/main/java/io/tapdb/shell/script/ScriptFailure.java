@@ -32,6 +32,7 @@ public record ScriptFailure(
     String codeName,
     boolean interrupted,
     List<String> labels) {
+  private static final int INVALID_DOCUMENT = 121;
   private static final int OF_SCRIPT = 139;
   private static final String OF_SCRIPT_NAME = "JSInterpreterFailure";
 
@@ -96,11 +97,16 @@ public record ScriptFailure(
     String codeName = text(error, "codeName", "");
     return new ScriptFailure(
         name,
-        message,
+        code == INVALID_DOCUMENT ? message + reasons(error) : message,
         code,
         codeName.isEmpty() ? STATEMENT_CODES.getOrDefault(code, "Location" + code) : codeName,
         false,
         labels);
+  }
+
+  /** Why a document failed validation, as the end of the message. */
+  private static String reasons(Value error) {
+    return error.hasMember("errInfo") ? ": " + thrown(error.getMember("errInfo")) : "";
   }
 
   /** What the error was caused by, as the end of its message. */

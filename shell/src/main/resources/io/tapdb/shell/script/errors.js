@@ -53,6 +53,11 @@
   };
   /** The error for a reply with `ok: 0`. */
   tap.errorOf = (reply) =>
-    new TapServerError(reply.errmsg, { code: reply.code, codeName: reply.codeName, reply });
+    new TapServerError(reply.errmsg, {
+      code: reply.code,
+      codeName: reply.codeName,
+      ...(reply.errInfo === undefined ? {} : { errInfo: reply.errInfo }),
+      reply,
+    });
   Object.assign(global, { TapServerError, TapBulkWriteError, TapClientError });
 })

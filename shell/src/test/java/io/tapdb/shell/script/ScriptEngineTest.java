@@ -166,6 +166,21 @@ class ScriptEngineTest {
     assertThat(reported.line()).contains("unknown top level operator: $nonsense");
   }
 
+  @Test
+  void aFailedValidationSaysWhy() {
+    engine.eval("db.createCollection('checked', {validator: {n: 1}})", "test");
+    for (String write :
+        List.of("insertOne({n: 2})", "findOneAndReplace({}, {n: 2}, {upsert: true})")) {
+      String caught = "try { db.checked." + write + " } catch (e) { e.errInfo.details.reason }";
+      assertThat(engine.eval(caught, "test")).hasToString("comparison failed");
+      PolyglotException failure =
+          catchThrowableOfType(
+              PolyglotException.class, () -> engine.eval("db.checked." + write, "test"));
+      assertThat(ScriptFailure.of(failure).line())
+          .contains("Document failed validation: {", "\"consideredValue\":2");
+    }
+  }
+
   /** Runs a script with a {@code db} that only records its commands. */
   private static String withNotes(String script) {
     return engine
