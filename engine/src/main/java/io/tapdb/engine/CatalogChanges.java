@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -61,11 +60,7 @@ public final class CatalogChanges {
       Transaction transaction,
       Operation operation,
       WriteListener<Boolean> listener) {
-    if (transaction != null && CreateView.isAsked(options)) {
-      throw new TapdbException(
-          ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
-          "Cannot create a view in a multi-document transaction");
-    }
+
     WriteTask<Boolean> task = creation(namespace, options);
     sets.apply(namespace)
         .writer(transaction)

@@ -44,6 +44,18 @@ final class ClusteredOptions {
     }
   }
 
+  /**
+   * Checks a clustered index in {@code createIndexes}. Tools that copy a collection pass on all
+   * that {@code listIndexes} shows, so the one that exists is accepted.
+   */
+  static void checkPresent(CollectionEntry collection, Doc spec) {
+    if (!collection.isClustered() || !BsonOrder.equal(spec.get("key"), Value.of(KEY))) {
+      throw new TapdbException(
+          ErrorCode.CANNOT_CREATE_INDEX,
+          "a 'clustered' index is on {_id: 1}, and is made by create with the option 'clusteredIndex'");
+    }
+  }
+
   private static Doc index(Value given) {
     if (!given.isDocument()) {
       throw CollectionOptions.wrongType(CollectionEntry.CLUSTERED_INDEX, given, "object");

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.write.PlanBuilder;
@@ -44,6 +45,7 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
 
   private final Namespace namespace;
   private final List<Doc> specs;
+  private final List<Doc> clustered;
   private final UUID newCollection;
 
   /**
@@ -54,13 +56,20 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
    */
   public CreateIndexes(Namespace namespace, List<Doc> specs, UUID newCollection) {
     this.namespace = namespace;
-    this.specs = specs.stream().map(IndexSpecs::check).toList();
+    this.specs = specs.stream().filter(spec -> !isClustered(spec)).map(IndexSpecs::check).toList();
+    this.clustered = specs.stream().filter(CreateIndexes::isClustered).toList();
     this.newCollection = newCollection;
   }
 
   /** The specifications as they would be stored, without unknown options. */
   public static List<Doc> withoutUnknownOptions(List<Doc> specs) {
-    return specs.stream().map(spec -> IndexSpecs.check(spec, true)).toList();
+    return specs.stream()
+        .map(spec -> isClustered(spec) ? spec : IndexSpecs.check(spec, true))
+        .toList();
+  }
+
+  private static boolean isClustered(Doc spec) {
+    return KeyPatterns.isSet(spec, "clustered");
   }
 
   @Override
@@ -70,6 +79,9 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     boolean creates = collection == null;
     if (creates) {
       collection = CreateCollection.create(plan, namespace, Doc.EMPTY, newCollection);
+    }
+    for (Doc spec : clustered) {
+      ClusteredOptions.checkPresent(collection, spec);
     }
     int before = collection.indexes().size();
     List<Doc> missing = missing(collection);

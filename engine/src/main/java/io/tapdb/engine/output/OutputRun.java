@@ -130,9 +130,7 @@ public abstract class OutputRun<R> {
     } catch (RuntimeException failed) {
       fail(failed);
     } catch (StackOverflowError deep) {
-      fail(
-          new IllegalStateException(
-              "writing the results of a pipeline overflowed the stack", deep));
+      fail(new TapdbException(ErrorCode.BAD_VALUE, "the request is nested too deeply to be run"));
     }
   }
 

@@ -58,10 +58,16 @@ class DefinitionsInSetTest {
           .isEqualTo(238);
       assertThat(code(set.primary().run("test", "{create: 'd', validator: {n: 1}" + first(1))))
           .isEqualTo(238);
+      assertThat(code(set.primary().run("test", "{create: 'd', collation: {locale: 'de'}}")))
+          .isEqualTo(238);
       String clustered = "{create: 'd', clusteredIndex: {key: {_id: 1}, unique: true}}";
       assertThat(code(set.primary().run("test", clustered))).isEqualTo(238);
       for (String index :
-          List.of("{a: 'hashed'}", "{'$**': 1}", "{a: 1}, partialFilterExpression: {a: 1}")) {
+          List.of(
+              "{a: 'hashed'}",
+              "{'$**': 1}",
+              "{a: 1}, collation: {locale: 'de'}",
+              "{a: 1}, partialFilterExpression: {a: 1}")) {
         String request = "{createIndexes: 'c', indexes: [{name: 'i', key: " + index + "}]}";
         assertThat(code(set.primary().run("test", request))).as(index).isEqualTo(238);
       }

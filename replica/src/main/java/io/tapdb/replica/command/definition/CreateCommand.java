@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.define.CreateView;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -86,6 +87,11 @@ public final class CreateCommand extends Command {
     }
     Doc options = options(invocation.command());
     VirtualCollections.refuseAsSource(namespace, options);
+    if (invocation.transaction() != null && CreateView.isAsked(options)) {
+      throw new TapdbException(
+          ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
+          "Cannot create a view in a multi-document transaction");
+    }
     DefinitionGate.pass(
         levels,
         invocation,

@@ -37,6 +37,10 @@ public final class ListIndexesCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), Set.of("cursor"));
     Namespace namespace = Targets.collection(invocation, arguments);
     List<Doc> indexes = data.engine().listings().indexesOf(namespace);
+    if (namespace.isViewList()) {
+      // it is listed as a collection, and scripts ask each of those for its indexes
+      indexes = List.of();
+    }
     if (indexes == null) {
       data.engine().listings().refuseView(namespace);
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns does not exist: " + namespace);

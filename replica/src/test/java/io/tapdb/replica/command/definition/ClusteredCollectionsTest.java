@@ -97,6 +97,7 @@ class ClusteredCollectionsTest {
   void listingsShowTheClusteredIndex() {
     node.ok("{create: 'c', " + INDEX + "}");
     node.ok("{createIndexes: 'c', indexes: [{key: {_id: 1}}, {key: {n: 1}}]}");
+    node.ok("{createIndexes: 'c', indexes: " + shown("{listIndexes: 'c'}") + "}");
     node.ok("{dropIndexes: 'c', index: '*'}");
     assertThat(shown("{listIndexes: 'c'}")).isEqualTo("[" + SPEC + ", 'clustered': true}]");
     assertThat(shown("{listCollections: 1}"))
@@ -133,6 +134,7 @@ class ClusteredCollectionsTest {
         5979800 {dropIndexes: 'c', index: {_id: 1}}
         86 {createIndexes: 'c', indexes: [{key: {n: 1}, name: 'byId'}]}
         2 {collMod: 'c', index: {name: 'byId', hidden: true}}
+        67 {createIndexes: 'plain', indexes: [{key: {_id: 1}, unique: true, clustered: true}]}
         72 {convertToCapped: 'c', size: 1000}
         72 {collMod: 'c', expireAfterSeconds: -1}
         14 {collMod: 'c', expireAfterSeconds: 'never'}

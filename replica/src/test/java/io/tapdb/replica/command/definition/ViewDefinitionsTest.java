@@ -39,6 +39,7 @@ class ViewDefinitionsTest {
     assertThat(node.find("{listCollections: 1, nameOnly: true}"))
         .map(each -> each.get("name").string())
         .containsExactly("c", "system.views", "v");
+    assertThat(node.find("{listIndexes: 'system.views'}")).isEmpty();
     assertThat(node.ok("{dbStats: 1}").get("views").int32()).isEqualTo(1);
     node.ok("{aggregate: 'v', pipeline: [{$collStats: {latencyStats: {}}}], cursor: {}}");
   }

@@ -3,6 +3,7 @@ package io.tapdb.replica.command.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,22 @@ class LanguageCornersTest {
     assertThat(node.drain("config", node.ok("config", list))).hasSize(1);
     node.fails(73, list);
     node.fails(40602, pipeline("'c'", "{$limit: 1}, {$listSessions: {}}"));
+  }
+
+  @Test
+  void aPipelineThatIsTooDeepToWriteItsResultsDoesNotEndTheNode() {
+    node.fill("c", 1, 1, "");
+    String stages = "{$skip: 0}";
+    for (int depth = 0; depth < 20; depth++) {
+      stages =
+          "{$unionWith: {coll: 'c', pipeline: ["
+              + stages
+              + "]}}"
+              + ", {$redact: '$$KEEP'}".repeat(998);
+    }
+    Doc reply = node.run("test", pipeline("'c'", stages + ", {$out: 'o'}"));
+    // compiled code may need less stack, and succeed
+    assertThat(TestNode.show(reply, reply.has("code") ? "code" : "ok")).isIn("2", "1.0");
   }
 
   @Test
