@@ -42,6 +42,11 @@ public final class Main implements Callable<Integer> {
               + ")")
   private int steps;
 
+  @Option(
+      names = "--auth",
+      description = "in a set, members and clients log in, and users' rights change during the run")
+  private boolean auth;
+
   @Option(names = "--log", description = "shows what the members of a set write to their logs")
   private boolean log;
 
@@ -65,6 +70,10 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (auth && members == ALONE) {
+      System.err.println("tapdb sim: --auth needs a set: add --members N");
+      return 2;
+    }
     int failed = 0;
     for (long each = seed; each < seed + seeds; each++) {
       try {
@@ -96,6 +105,9 @@ public final class Main implements Callable<Integer> {
     SetSimulation.Settings settings = SetSimulation.Settings.of(each).withMembers(members);
     if (steps > 0) {
       settings = settings.withSeconds(steps);
+    }
+    if (auth) {
+      settings = settings.withAuth();
     }
     if (log) {
       settings = settings.withListener(Main::show);

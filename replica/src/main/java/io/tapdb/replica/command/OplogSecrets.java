@@ -14,10 +14,14 @@ import java.util.Set;
 public final class OplogSecrets {
   static final Resource USERS = Resource.collection("admin", "system.users");
 
-  private static final Value NAMESPACE = Value.of("admin.system.users");
+  private static final Value OF_USERS = Value.of("admin.system.users");
+  private static final Value OF_SET = Value.of("admin.system.version");
 
-  /** The field in a document, and its name in the difference between two documents. */
-  private static final Set<String> HIDDEN = Set.of("credentials", "scredentials");
+  /**
+   * The keys in a user's document and in the difference between two of them, and the secret from
+   * which the salts of unknown users are made up.
+   */
+  private static final Set<String> HIDDEN = Set.of("credentials", "scredentials", "secret");
 
   private OplogSecrets() {}
 
@@ -47,18 +51,23 @@ public final class OplogSecrets {
   }
 
   private static boolean concernsUsers(Doc entry) {
-    if (entry.get("ns").sameBytes(NAMESPACE)) {
+    if (hasSecrets(entry)) {
       return true;
     }
     Value object = entry.get("o");
     Value operations = object.isDocument() ? object.doc().get("applyOps") : Value.MISSING;
     FieldCursor each = (operations.isArray() ? operations.doc() : Doc.EMPTY).fields();
     while (each.next()) {
-      if (each.value().isDocument() && each.value().doc().get("ns").sameBytes(NAMESPACE)) {
+      if (each.value().isDocument() && hasSecrets(each.value().doc())) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean hasSecrets(Doc operation) {
+    Value namespace = operation.get("ns");
+    return namespace.sameBytes(OF_USERS) || namespace.sameBytes(OF_SET);
   }
 
   private static DocWriter copy(Doc from, DocWriter into) {

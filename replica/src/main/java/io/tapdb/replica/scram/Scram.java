@@ -92,7 +92,8 @@ public enum Scram {
         ScramFunctions.serverKey(functions(), salted));
   }
 
-  byte[] salted(String secret, int iterations, byte[] salt) {
+  /** The salted password of a {@link #secret}; takes milliseconds. */
+  public byte[] salted(String secret, int iterations, byte[] salt) {
     // SASLprep leaves printable ASCII as it is, and its tables take time to load
     boolean plain = secret.chars().allMatch(c -> c >= ' ' && c <= '~');
     StringPreparation preparation =

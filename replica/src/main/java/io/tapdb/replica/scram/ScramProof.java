@@ -23,7 +23,7 @@ public final class ScramProof {
   private String expected;
 
   /** Gives the salted password for what the server asks. */
-  interface Salting {
+  public interface Salting {
     byte[] salted(int iterations, byte[] salt);
   }
 
@@ -48,7 +48,8 @@ public final class ScramProof {
     return answer(challenge, (iterations, salt) -> scram.salted(secret, iterations, salt));
   }
 
-  String answer(String challenge, Salting salting) {
+  /** The same for a client that remembers salted passwords. */
+  public String answer(String challenge, Salting salting) {
     String[] attributes = challenge.split(",", -1);
     String both = ScramText.attribute(attributes, 0, 'r');
     byte[] salt = ScramText.decode(ScramText.attribute(attributes, 1, 's'));

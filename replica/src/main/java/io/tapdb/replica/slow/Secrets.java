@@ -100,9 +100,11 @@ public final class Secrets {
     return false;
   }
 
-  /** MongoDB's restore tool passes users through a collection of its own. */
+  /** The users, the secret of the set, and where MongoDB's restore tool puts users first. */
   private static boolean isUsers(String collection) {
-    return collection.equals(USERS) || collection.equals("tempusers");
+    return collection.equals(USERS)
+        || collection.equals("system.version")
+        || collection.equals("tempusers");
   }
 
   /** The command with its collection and database, and with a mask for every other value. */

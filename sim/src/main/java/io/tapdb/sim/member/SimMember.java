@@ -8,6 +8,7 @@ import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.ReplicaNode;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamAcceptor;
@@ -37,8 +38,8 @@ import java.util.function.Consumer;
  * kill; a power failure loses all or some of them.
  */
 public final class SimMember implements Endpoint {
-  private static final Connection READER = new Connection(Integer.MAX_VALUE, "10.0.0.0:1");
 
+  private final Connection inside = new Connection(Integer.MAX_VALUE, "10.0.0.0:1");
   private final int place;
   private final HostPort address;
   private final MemberWorld world;
@@ -64,6 +65,7 @@ public final class SimMember implements Endpoint {
   /** A host on which nothing has run yet, at the next free place of the network. */
   public SimMember(MemberWorld world) {
     this.world = world;
+    inside.identity(Identity.MEMBER);
     this.network = world.network();
     this.settings = world.settings();
     this.place = network.add(this);
@@ -127,7 +129,7 @@ public final class SimMember implements Endpoint {
   public void answerNow(Doc command, ReplySink sink) {
     threads.runAtOnce(
         () -> {
-          var unused = node.dispatcher().dispatch(READER, "test", command.toByteArray(), sink);
+          var unused = node.dispatcher().dispatch(inside, "test", command.toByteArray(), sink);
         });
   }
 

@@ -3,6 +3,7 @@ package io.tapdb.sim.net;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.port.Connection;
 import io.tapdb.sim.time.ProcessRun;
 
 /** A request in progress, with its one reply or failure. */
@@ -61,18 +62,25 @@ final class Call {
       return;
     }
     answerer = run;
-    network.timeline().after(0, run, () -> dispatch(endpoint));
+    network.timeline().after(0, run, () -> connect(endpoint));
   }
 
-  private void dispatch(Endpoint endpoint) {
+  private void connect(Endpoint endpoint) {
+    network
+        .logins()
+        .use(
+            caller,
+            to,
+            request.command(),
+            connection -> dispatch(endpoint, connection),
+            () -> fail("the login failed"));
+  }
+
+  private void dispatch(Endpoint endpoint, Connection connection) {
     var unused =
         endpoint
             .dispatcher()
-            .dispatch(
-                network.connection(caller.owner(), to),
-                request.database(),
-                request.command().toByteArray(),
-                this::reply);
+            .dispatch(connection, request.database(), request.command().toByteArray(), this::reply);
   }
 
   private void reply(Doc reply) {

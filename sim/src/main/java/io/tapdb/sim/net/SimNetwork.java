@@ -41,6 +41,8 @@ public final class SimNetwork {
   private final List<SimStream> streams = new ArrayList<>();
   private final List<Call> calls = new ArrayList<>();
   private long connectionIds;
+  private Connections logins =
+      (caller, to, request, ready, refused) -> ready.accept(connection(caller.owner(), to));
 
   /** How a process ended, as others notice it. */
   public enum Ending {
@@ -88,7 +90,7 @@ public final class SimNetwork {
   }
 
   /** Whether it runs on a host that can be called, rather than being a client. */
-  boolean isMember(ProcessRun caller) {
+  public boolean isMember(ProcessRun caller) {
     return endpoints.get(caller.owner()) != null;
   }
 
@@ -115,7 +117,17 @@ public final class SimNetwork {
     timeline.after(micros, itself, task);
   }
 
-  Connection connection(int from, int to) {
+  /** Has callers log in from now on. */
+  public void logInBy(Connections loggedIn) {
+    logins = loggedIn;
+  }
+
+  Connections logins() {
+    return logins;
+  }
+
+  /** The connection between two places as it is without logins. */
+  public Connection connection(int from, int to) {
     return connections.computeIfAbsent(
         from * NETWORK + to,
         pair -> new Connection(++connectionIds, "10.0.0." + (from + 1) + ":1"));

@@ -147,7 +147,18 @@ final class SimStream {
     }
     acceptor.run = run;
     network.met(opener.run, run);
-    network.timeline().after(0, run, () -> accept(endpoint));
+    network.timeline().after(0, run, () -> logIn(endpoint));
+  }
+
+  private void logIn(Endpoint endpoint) {
+    network
+        .logins()
+        .use(
+            opener.run,
+            acceptor.place,
+            null,
+            any -> accept(endpoint),
+            () -> breakOff("the login failed"));
   }
 
   private void accept(Endpoint endpoint) {

@@ -51,6 +51,8 @@ public final class Coverage {
     IDLE_RESUMED(false),
     HISTORY_LOST(false),
     INVALIDATED(false),
+    RIGHT_REVOKED(false),
+    USER_ROLLED_BACK(false),
     OPERATION(false),
     ACKNOWLEDGED_BY_MAJORITY(false),
     OUTCOME_UNKNOWN(false),

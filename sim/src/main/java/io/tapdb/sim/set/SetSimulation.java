@@ -40,6 +40,7 @@ public final class SetSimulation {
    * @param seconds how long faults are injected
    * @param listener receives what members write to their logs
    * @param upgrade whether members start with version 0.1.0 and are upgraded during the run
+   * @param auth whether members and clients log in, and privileges are enforced
    * @param table receives the rows of a {@link MemberTable}, or null for none
    */
   public record Settings(
@@ -49,36 +50,42 @@ public final class SetSimulation {
       Strategies strategies,
       Consumer<String> listener,
       boolean upgrade,
+      boolean auth,
       Consumer<String> table) {
     /** A run with correct members. */
     public static Settings of(long seed) {
-      return new Settings(seed, 0, SECONDS, Strategies.HONEST, event -> {}, false, null);
+      return new Settings(seed, 0, SECONDS, Strategies.HONEST, event -> {}, false, false, null);
     }
 
     public Settings withMembers(int count) {
-      return new Settings(seed, count, seconds, strategies, listener, upgrade, table);
+      return new Settings(seed, count, seconds, strategies, listener, upgrade, auth, table);
     }
 
     public Settings withSeconds(int count) {
-      return new Settings(seed, members, count, strategies, listener, upgrade, table);
+      return new Settings(seed, members, count, strategies, listener, upgrade, auth, table);
     }
 
     public Settings withStrategies(Strategies other) {
-      return new Settings(seed, members, seconds, other, listener, upgrade, table);
+      return new Settings(seed, members, seconds, other, listener, upgrade, auth, table);
     }
 
     public Settings withListener(Consumer<String> other) {
-      return new Settings(seed, members, seconds, strategies, other, upgrade, table);
+      return new Settings(seed, members, seconds, strategies, other, upgrade, auth, table);
     }
 
     /** Returns these settings with members that are upgraded one by one. */
     public Settings withUpgrade() {
-      return new Settings(seed, members, seconds, strategies, listener, true, table);
+      return new Settings(seed, members, seconds, strategies, listener, true, auth, table);
+    }
+
+    /** Returns these settings with access control. */
+    public Settings withAuth() {
+      return new Settings(seed, members, seconds, strategies, listener, upgrade, true, table);
     }
 
     /** Returns these settings with a table of what happens to the members. */
     public Settings withTable(Consumer<String> rows) {
-      return new Settings(seed, members, seconds, strategies, listener, upgrade, rows);
+      return new Settings(seed, members, seconds, strategies, listener, upgrade, auth, rows);
     }
   }
 
@@ -93,9 +100,7 @@ public final class SetSimulation {
 
   private SetSimulation(Settings settings) {
     this.settings = settings;
-    this.world =
-        new SetWorld(
-            settings.seed(), settings.members(), settings.strategies(), settings.listener());
+    this.world = new SetWorld(settings);
     this.injector = new FaultInjector(world);
     this.table = settings.table() == null ? null : new MemberTable(world.hosts, settings.table());
   }
@@ -125,11 +130,17 @@ public final class SetSimulation {
     if (settings.upgrade()) {
       upgrade.begin();
     }
+    SetAccess access = new SetAccess(this, world);
+    if (settings.auth()) {
+      access.createUsers();
+      access.begin();
+    }
     world.clients.forEach(SimClient::begin);
     world.watchers.begin();
     injector.begin();
     runFor(settings.seconds() * 1000L);
     injector.end();
+    access.rest();
     world.clients.forEach(SimClient::rest);
     world.watchers.rest();
     new RecoveryCheck(this, world).run();
@@ -256,14 +267,15 @@ public final class SetSimulation {
         invariant,
         String.format(
             Locale.ROOT,
-            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s",
+            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s",
             settings.seed(),
             world.timeline.millis(),
             invariant,
             problem,
             settings.seed(),
             settings.members(),
-            settings.seconds() == SECONDS ? "" : " --steps " + settings.seconds()),
+            settings.seconds() == SECONDS ? "" : " --steps " + settings.seconds(),
+            settings.auth() ? " --auth" : ""),
         cause);
   }
 }

@@ -4,6 +4,9 @@ package io.tapdb.sim.set;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.view.CoreView;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.sim.access.Logins;
+import io.tapdb.sim.access.RightsFollowUsers;
 import io.tapdb.sim.client.ClientWorld;
 import io.tapdb.sim.client.DiaryBook;
 import io.tapdb.sim.client.ExactlyOnce;
@@ -25,7 +28,6 @@ import io.tapdb.sim.invariant.RollbackFilesKeepAll;
 import io.tapdb.sim.invariant.StateWatch;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.SimMember;
-import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.time.Timeline;
@@ -47,10 +49,17 @@ final class SetWorld {
   private static final RandomGeneratorFactory<RandomGenerator> RANDOM =
       RandomGeneratorFactory.of("L64X128MixRandom");
 
-  /** Transactions that clients abandon must not hold up others for long. */
+  /** Transactions that clients abandon must not hold up others for long; passwords are cheap. */
   private static final Map<String, String> PARAMETERS =
       Map.of(
-          "syncdelay", "3", "transactionLifetimeLimitSeconds", "4", "transactionWaitMillis", "100");
+          "syncdelay",
+          "3",
+          "transactionLifetimeLimitSeconds",
+          "4",
+          "transactionWaitMillis",
+          "100",
+          "scramSHA256IterationCount",
+          "5000");
 
   final SetPlan plan;
   final RandomGenerator random;
@@ -64,7 +73,7 @@ final class SetWorld {
 
   final SimNetwork network;
   final LogBook book = new LogBook(coverage);
-  final List<Invariant> invariants;
+  final List<Invariant> invariants = new ArrayList<>();
   final CommittedLog committed = new CommittedLog(book);
   final Histories histories = new Histories();
   final MajorityReads reads = new MajorityReads(book);
@@ -75,9 +84,13 @@ final class SetWorld {
   final Operator operator;
   final Watchers watchers;
 
-  SetWorld(long seed, int members, Strategies strategies, Consumer<String> listener) {
+  /** Null without access control. */
+  final Logins logins;
+
+  SetWorld(SetSimulation.Settings settings) {
+    long seed = settings.seed();
     this.random = RANDOM.create(seed);
-    this.plan = SetPlan.draw(random, members);
+    this.plan = SetPlan.draw(random, settings.members());
     this.timeline = new Timeline(RANDOM.create(random.nextLong()), trace);
     RandomGenerator nodes = RANDOM.create(random.nextLong());
     OneVotePerTerm votes = new OneVotePerTerm();
@@ -90,26 +103,13 @@ final class SetWorld {
             nodes,
             trace,
             coverage,
-            MemberWorld.settings(SetPlan.SET_NAME, plan.log(), PARAMETERS),
-            strategies,
-            (member, event) -> logged(listener, member, event));
+            nodeSettings(settings.auth()),
+            settings.strategies(),
+            (member, event) -> logged(settings.listener(), member, event));
     for (int host = 0; host < plan.hosts(); host++) {
       hosts.add(new SimMember(memberWorld));
     }
-    this.invariants =
-        List.of(
-            votes,
-            new OneLeaderPerTerm(coverage),
-            new ConfigsOnlyRise(coverage),
-            new StateWatch(coverage),
-            book,
-            new RollbackFilesKeepAll(book, coverage),
-            new CommitIsOnMajority(book, network),
-            new CommitPointOnlyRises(),
-            new OnlyCommittedIsFlushed(book),
-            new DurableIsOnDisk(),
-            new LeaderHasAllCommitted(book),
-            committed);
+    addInvariants(votes);
     this.diaries = new DiaryBook(plan.clients());
     ClientWorld clientWorld =
         new ClientWorld(
@@ -133,6 +133,37 @@ final class SetWorld {
     this.watchers =
         new Watchers(
             new WatchWorld(timeline, network, RANDOM.create(~seed), coverage, hosts), committed);
+    this.logins = settings.auth() ? requireLogins() : null;
+  }
+
+  private NodeSettings nodeSettings(boolean auth) {
+    NodeSettings open = MemberWorld.settings(SetPlan.SET_NAME, plan.log(), PARAMETERS);
+    return auth ? open.withAccess(Logins.SETTINGS) : open;
+  }
+
+  private void addInvariants(OneVotePerTerm votes) {
+    invariants.addAll(
+        List.of(
+            votes,
+            new OneLeaderPerTerm(coverage),
+            new ConfigsOnlyRise(coverage),
+            new StateWatch(coverage),
+            book,
+            new RollbackFilesKeepAll(book, coverage),
+            new CommitIsOnMajority(book, network),
+            new CommitPointOnlyRises(),
+            new OnlyCommittedIsFlushed(book),
+            new DurableIsOnDisk(),
+            new LeaderHasAllCommitted(book),
+            committed));
+  }
+
+  private Logins requireLogins() {
+    Logins required =
+        new Logins(network, hosts, operator.run().owner(), RANDOM.create(random.nextLong()));
+    network.logInBy(required);
+    invariants.add(new RightsFollowUsers(timeline, coverage, required));
+    return required;
   }
 
   private void logged(Consumer<String> listener, SimMember member, NodeLog.Event event) {

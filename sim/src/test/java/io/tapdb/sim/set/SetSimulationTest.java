@@ -69,7 +69,7 @@ class SetSimulationTest {
     try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
       List<Future<SetSimulation.Outcome>> running =
           seeds.stream()
-              .map(seed -> threads.submit(() -> SetSimulation.run(SetSimulation.Settings.of(seed))))
+              .map(seed -> threads.submit(() -> SetSimulation.run(settings(seed))))
               .toList();
       for (Future<SetSimulation.Outcome> each : running) {
         try {
@@ -84,6 +84,12 @@ class SetSimulationTest {
       throw new AssertionError(violations.size() + " seeds failed", violations.getFirst());
     }
     return outcomes;
+  }
+
+  /** Every fifth seed has access control. */
+  private static SetSimulation.Settings settings(long seed) {
+    SetSimulation.Settings open = SetSimulation.Settings.of(seed);
+    return seed % 5 == 0 ? open.withAuth() : open;
   }
 
   /** One seed in each line; what follows a number sign says what it found. */

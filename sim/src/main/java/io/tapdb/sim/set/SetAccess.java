@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.set;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.sim.access.GuestChanges;
+import io.tapdb.sim.access.Logins;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Access control in a run: the operator creates the users, and then keeps changing one of them. */
+final class SetAccess {
+  private static final long LONGEST_MILLIS = 60_000;
+  private static final int USER_EXISTS = 51_003;
+  private static final int UNAUTHORIZED = 13;
+  private static final String SAFE = "{w: 'majority', j: true, wtimeout: 5000}";
+
+  private final SetSimulation simulation;
+  private final SetWorld world;
+  private final GuestChanges guest;
+  private boolean rests;
+
+  SetAccess(SetSimulation simulation, SetWorld world) {
+    this.simulation = simulation;
+    this.world = world;
+    this.guest =
+        new GuestChanges(
+            world.hosts,
+            world.random,
+            (host, command) -> world.operator.send(host, "admin", command, reply -> {}));
+  }
+
+  /** Creates the first user by the localhost exception, and as that one the user of clients. */
+  void createUsers() {
+    create("root", "'root'");
+    world.logins.rootExists();
+    create("app", "'readWriteAnyDatabase', 'dbAdminAnyDatabase'");
+    // the first replies may have been lost, and a write that a majority has is never rolled back
+    Doc confirm = Json.parse("{updateUser: 'app', customData: {}, writeConcern: " + SAFE + "}");
+    repeat(confirm, reply -> Operator.isOk(reply) && !reply.has("writeConcernError"));
+  }
+
+  /** If a reply was lost, the next attempt finds the user, or the localhost exception closed. */
+  private void create(String user, String roles) {
+    repeat(
+        Logins.createUser(user, roles, SAFE),
+        reply -> Operator.isOk(reply) || isOneOf(reply, USER_EXISTS, UNAUTHORIZED));
+  }
+
+  private static boolean isOneOf(Doc reply, int one, int other) {
+    return reply.has("code")
+        && (reply.get("code").int32() == one || reply.get("code").int32() == other);
+  }
+
+  private void repeat(Doc command, Predicate<Doc> isDone) {
+    List<Doc> replies = new ArrayList<>();
+    long end = world.timeline.millis() + LONGEST_MILLIS;
+    while (replies.isEmpty() || replies.getLast() == null || !isDone.test(replies.getLast())) {
+      if (world.timeline.millis() > end
+          || !simulation.runUntil(LONGEST_MILLIS, () -> world.primary() != null)) {
+        throw simulation.violation("Liveness", command.firstName() + " gets " + replies, null);
+      }
+      int before = replies.size();
+      world.operator.send(world.primary(), "admin", command, replies::add);
+      simulation.runUntil(LONGEST_MILLIS, () -> replies.size() > before);
+    }
+  }
+
+  /** Changes the guest now and then, until {@link #rest}. */
+  void begin() {
+    if (!rests) {
+      guest.change();
+      world.timeline.afterMillis(
+          world.random.nextLong(200, 600), world.operator.run(), this::begin);
+    }
+  }
+
+  void rest() {
+    rests = true;
+  }
+}
