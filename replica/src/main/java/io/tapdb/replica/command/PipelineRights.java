@@ -24,7 +24,6 @@ public final class PipelineRights {
           "$changeStream",
           "$collStats",
           "$currentOp",
-          "$documents",
           "$indexStats",
           "$listLocalSessions",
           "$listSearchIndexes",
@@ -55,19 +54,20 @@ public final class PipelineRights {
   }
 
   private void pipeline(Resource source, Value pipeline) {
-    if (!hasOwnSource(pipeline)) {
+    if (!hasOwnSource(source, pipeline)) {
       request.need(Action.FIND, source);
     }
     stages(source, pipeline);
   }
 
   /** Commands find the first stage by its position or by its index; both have to agree. */
-  private static boolean hasOwnSource(Value pipeline) {
+  private static boolean hasOwnSource(Resource source, Value pipeline) {
     FieldCursor first = (pipeline.isArray() ? pipeline.doc() : Doc.EMPTY).fields();
-    return first.next()
-        && first.nameIs("0")
-        && first.value().isDocument()
-        && SOURCES.contains(String.valueOf(first.value().doc().firstName()));
+    if (!first.next() || !first.nameIs("0")) {
+      return false;
+    }
+    String name = String.valueOf(fields(first.value()).firstName());
+    return name.equals("$documents") ? source.collection().isEmpty() : SOURCES.contains(name);
   }
 
   private void stages(Resource source, Value pipeline) {

@@ -8,8 +8,8 @@ import io.tapdb.replica.TestNode;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Privilege;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The privileges that commands declare. {@code access.txt} lists them all: a change there is a
- * change of who may do what, and is reviewed as such.
+ * The privileges that commands declare. {@code docs/privileges.md} lists them all: a change there
+ * is a change of who may do what, and is reviewed as such.
  */
 class CommandAccessTest {
   private static final Set<Action> CHANGES =
@@ -60,31 +60,27 @@ class CommandAccessTest {
   void everyCommandIsInTheReviewedList() throws IOException {
     List<String> declared = new ArrayList<>();
     for (Command each : node.commands().all()) {
-      declared.add(String.format("%-32s%s", each.name(), show(each.spec().access())));
+      declared.add("| `" + each.name() + "` | " + show(each.spec().access()) + " |");
     }
     assertThat(declared).containsExactlyInAnyOrderElementsOf(reviewed());
   }
 
   private static List<String> reviewed() throws IOException {
-    try (InputStream file = CommandAccessTest.class.getResourceAsStream("access.txt")) {
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-    }
+    Path page = Path.of(System.getProperty("tapdb.root"), "docs", "privileges.md");
+    return Files.readAllLines(page).stream()
+        .dropWhile(line -> !line.equals("## Commands"))
+        .filter(line -> line.startsWith("| `"))
+        .toList();
   }
 
+  /** The two columns of the table. */
   private static String show(Access access) {
     return switch (access) {
-      case Access.AnyClient any -> "any client";
-      case Access.LoggedIn any -> "logged in";
-      case Access.Privileged needed -> {
-        String always = show(needed.always());
-        String dependent = show(needed.dependent());
-        if (always.isEmpty() && dependent.isEmpty()) {
-          yield "logged in";
-        }
-        yield always.isEmpty() || dependent.isEmpty()
-            ? dependent.isEmpty() ? always : "depends: " + dependent
-            : always + "; depends: " + dependent;
-      }
+      case Access.AnyClient any -> "any client |";
+      case Access.LoggedIn any -> "logged in |";
+      case Access.Privileged needed ->
+          (needed.always().isEmpty() ? "logged in" : show(needed.always()))
+              + (needed.dependent().isEmpty() ? " |" : " | " + show(needed.dependent()));
     };
   }
 

@@ -132,6 +132,9 @@ class OwnersTest {
     assertThat(bob.ok("admin", "{currentOp: 1, $ownOps: true}").toString())
         .doesNotContain("shop.a");
     assertThat(bob.batch("admin", sessions)).isEqualTo("[]");
+    String stored = "{aggregate: 'system.sessions', pipeline: [{$listSessions: {}}], cursor: {}}";
+    assertThat(bob.batch("config", stored)).isEqualTo("[]");
+    assertThat(ann.batch("config", stored)).contains("ann@admin");
     assertThat(ann.batch("admin", sessions)).contains("ann@admin");
     assertThat(ann.batch("admin", stage)).contains("idleCursor", "getmore");
 

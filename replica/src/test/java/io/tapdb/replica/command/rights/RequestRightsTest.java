@@ -221,6 +221,20 @@ class RequestRightsTest {
   }
 
   @Test
+  void aViewShowsEachReaderWhatItsRolesSelect() {
+    node.ok("shop", "{insert: 'a', documents: [{_id: 'u'}, {_id: 'v'}]}");
+    node.ok(
+        "shop",
+        "{create: 'own', viewOn: 'a', pipeline: [{$match: {$expr: {$in: ['$_id', '$$USER_ROLES.role']}}}]}");
+    for (String name : List.of("u", "v")) {
+      Caller reader = Caller.user(node, name, "find shop.own");
+      assertThat(reader.batch("shop", "{find: 'own'}")).isEqualTo("[{\"_id\": \"" + name + "\"}]");
+      reader.refused("shop", "{find: 'a'}");
+      reader.refused("shop", "{aggregate: 'own', pipeline: [{$unionWith: 'a'}], cursor: {}}");
+    }
+  }
+
+  @Test
   void expressionsSeeTheRolesOfTheUser() {
     node.ok("shop", "{insert: 'a', documents: [{_id: 1, role: 'u'}, {_id: 2, role: 'v'}]}");
     assertThat(
