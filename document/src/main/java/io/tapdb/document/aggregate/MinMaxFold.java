@@ -23,7 +23,7 @@ final class MinMaxFold implements ValueAccumulator.ValueFold {
   @Override
   public long add(Value value) {
     if (value.isNullish()
-        || (!best.isMissing() && collation.compare(value, best) * direction <= 0)) {
+        || (!best.isMissing() && Integer.signum(collation.compare(value, best)) * direction <= 0)) {
       return 0;
     }
     long before = best.length();

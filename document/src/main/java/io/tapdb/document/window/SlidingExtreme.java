@@ -31,7 +31,7 @@ final class SlidingExtreme extends ValueWindow {
       return;
     }
     while (!candidates.isEmpty()
-        && collation.compare(value, candidates.getLast()) * direction > 0) {
+        && Integer.signum(collation.compare(value, candidates.getLast())) * direction > 0) {
       partition.hold(-bytes(candidates.removeLast()));
     }
     partition.hold(bytes(value));

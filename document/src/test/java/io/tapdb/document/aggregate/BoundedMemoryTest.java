@@ -89,8 +89,9 @@ class BoundedMemoryTest {
   void whatAnExpressionHoldsAtOneTimeIsLimited() {
     String range = "{$range: [0, '$n']}";
     String many = (range + ",").repeat(19) + range;
-    String text = "{$reduce: {input: {$range: [0, 20]}, initialValue: 'x', in: %s}}";
-    String megabyte = text.formatted("{$concat: ['$$value', '$$value']}");
+    String megabyte =
+        "{$reduce: {input: {$range: [0, 20]}, initialValue: 'x',"
+            + " in: {$concat: ['$$value', '$$value']}}}";
     for (String expression :
         List.of(
             "{$range: [0, 1000000]}",

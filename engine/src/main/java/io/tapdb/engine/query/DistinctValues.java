@@ -16,7 +16,7 @@ import java.util.TreeSet;
 final class DistinctValues implements AutoCloseable {
   private static final int MAX_BYTES = 16 << 20;
 
-  /** The memory of a value in the set, beside its key. */
+  /** The memory of a value in the set, besides its key. */
   private static final int OVERHEAD = 56;
 
   private final Set<byte[]> seen = new TreeSet<>(Arrays::compareUnsigned);

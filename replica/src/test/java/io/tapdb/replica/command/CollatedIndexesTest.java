@@ -175,10 +175,10 @@ class CollatedIndexesTest {
           .as(query)
           .isEqualTo(expected.size());
       if (random.nextInt(5) == 0) {
-        String update = "{update: 'c', updates: [{multi: true, u: {$set: {b: %s}}, q: %s}]}";
-        assertThat(node.ok(update.formatted(scalar(), query)).get("n").int32())
-            .as(query)
-            .isEqualTo(expected.size());
+        String update =
+            "{update: 'c', updates: [{multi: true, u: {$set: {b: %s}}, q: %s}]}"
+                .formatted(scalar(), query);
+        assertThat(node.ok(update).get("n").int32()).as(query).isEqualTo(expected.size());
       }
     }
 
