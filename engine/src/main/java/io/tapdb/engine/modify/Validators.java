@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
+import io.tapdb.document.SharedMemory;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ExpressionText;
@@ -63,12 +64,24 @@ public final class Validators {
     return parsed.get(options, this::parseForAll).orElseGet(() -> parse(options, operation));
   }
 
+  private static final class PresentRequest implements Operation {
+    @Override
+    public void checkForInterrupt() {
+      CURRENT.get().checkForInterrupt();
+    }
+
+    @Override
+    public SharedMemory memory() {
+      return CURRENT.get().memory();
+    }
+  }
+
   /** Empty for a validator that has to be parsed for each write. */
   private Optional<Validator> parseForAll(Doc options) {
     Value text = options.get(Validator.OPTION);
     return OF_REQUEST.stream().anyMatch(name -> ExpressionText.mentions(text, name))
         ? Optional.empty()
-        : Optional.of(parse(options, () -> CURRENT.get().checkForInterrupt()));
+        : Optional.of(parse(options, new PresentRequest()));
   }
 
   private Validator parse(Doc options, Operation operation) {

@@ -219,6 +219,21 @@ class CollationCommandsTest {
   }
 
   @Test
+  void textIndexesMustBeSimpleWhileSphereIndexesInherit() {
+    ok("{create: 'c', ?}");
+    assertThat(node.fails(67, "{createIndexes: 'c', indexes: [{key: {t: 'text'}}]}"))
+        .contains("simple");
+    ok("{createIndexes: 'c', indexes: [{key: {t: 'text'}, " + SIMPLE + "}]}");
+    ok("{createIndexes: 'c', indexes: [{key: {s: 1, at: '2dsphere'}}]}");
+    ok("{insert: 'c', documents: [{_id: 1, s: 'A', t: 'tea', at: [1, 1]}]}");
+    String near = "{find: 'c', filter: {s: 'a', at: {$nearSphere: [0, 0]}}";
+    assertThat(values("_id", near + "}")).isEqualTo("[1]");
+    assertThat(values("_id", near + ", " + SIMPLE + "}")).isEqualTo("[]");
+    assertThat(values("_id", "{find: 'c', filter: {s: 'a', $text: {$search: 'tea'}}}"))
+        .isEqualTo("[1]");
+  }
+
+  @Test
   void aViewHasItsOwnCollation() {
     ok("{create: 'c', ?}");
     ok("{insert: 'c', documents: " + NAMES + "}");
