@@ -76,7 +76,7 @@ public final class PartialFilter {
   private static boolean isAllowed(Filter filter) {
     return filter instanceof PathFilter leaf
         && !leaf.isNegated()
-        && OPERATORS.contains(leaf.operator());
+        && (OPERATORS.contains(leaf.operator()) || leaf.geo() != null);
   }
 
   /** Whether two options, which may be missing, evidently choose the same documents. */

@@ -70,7 +70,7 @@ public final class WildcardKeys implements KeySource {
 
   /** The bits are stored, so this must never change. */
   private static long bitOf(String path) {
-    return 1L << (path.hashCode() * 0x9E3779B9 >>> 26);
+    return 1L << ((path.hashCode() * 0x9E3779B9) >>> 26);
   }
 
   private boolean isOrdinary(int field) {

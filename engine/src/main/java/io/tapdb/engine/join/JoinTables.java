@@ -8,6 +8,8 @@ import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.planner.Access;
+import io.tapdb.engine.planner.Candidate;
+import io.tapdb.engine.planner.Planner;
 import io.tapdb.engine.planner.PlanningScope;
 import io.tapdb.engine.planner.Predicates;
 import java.util.Arrays;
@@ -17,7 +19,8 @@ import java.util.UUID;
 
 /**
  * The hash tables of one pipeline. They serve every stage that looks up equal values in another
- * collection, whatever its syntax, because they begin where the planner has found only a scan.
+ * collection, whatever its syntax, because they begin where the planner has found only a scan, or
+ * an index that turns out to be of little help.
  *
  * <p>Of several equalities the one to hash is that whose value changes from lookup to lookup. The
  * tables last for one batch, so an idle cursor holds none and the next batch sees newer writes.
@@ -28,6 +31,7 @@ public final class JoinTables {
 
   private final long maxBytes;
   private final Map<Field, Lookups> lookups = new HashMap<>();
+  private final Map<UUID, IndexedWork> indexed = new HashMap<>();
   private long bytes;
   private long scanned;
 
@@ -70,12 +74,38 @@ public final class JoinTables {
   }
 
   /**
-   * The way through a table for a query that would otherwise scan its collection.
+   * The plan through a table for one lookup.
    *
-   * @param reader lends its snapshot to build a table
-   * @return null if it should scan
+   * @param scans whether the planner has found only a collection scan
+   * @param reader will run the plan, and lends its snapshot to build a table
+   * @return null if the planner's own is better
    */
-  public Access access(PlanningScope scope, Reader reader) {
+  public Candidate plan(Planner planner, boolean scans, Reader reader) {
+    PlanningScope scope = planner.scope();
+    long[] records;
+    if (scans) {
+      records = candidates(scope, reader);
+    } else {
+      IndexedWork work =
+          indexed.computeIfAbsent(scope.collection().uuid(), unused -> new IndexedWork());
+      records =
+          work.justifiesTable(reader) && !planner.needsOwnIndex()
+              ? candidates(scope, reader)
+              : null;
+      if (records == null || records.length >= work.keysPerLookup()) {
+        work.begins(reader);
+        return null;
+      }
+    }
+    if (records == null) {
+      return null;
+    }
+    PlanNode rows = new Fetch(new HashLookup(records), scope.spec().filter());
+    return planner.candidate(new Access("$hash", rows, scope.spec().sort() == null));
+  }
+
+  /** The records that may match; null if there is no table for the query, or none yet. */
+  private long[] candidates(PlanningScope scope, Reader reader) {
     Predicates.Predicate best = null;
     Lookups chosen = null;
     for (Predicates.Predicate each : scope.predicates().all()) {
@@ -96,12 +126,9 @@ public final class JoinTables {
       scanned += Math.max(0, lent.examined() - 1);
       bytes += chosen.table == null ? 0 : chosen.table.bytes();
     }
-    if (chosen == null || chosen.table == null) {
-      return null;
-    }
-    PlanNode records = new HashLookup(chosen.table.candidates(best.intervals()));
-    return new Access(
-        "$hash", new Fetch(records, scope.spec().filter()), scope.spec().sort() == null);
+    return chosen == null || chosen.table == null
+        ? null
+        : chosen.table.candidates(best.intervals());
   }
 
   /** The number of documents read so far to build tables. */
@@ -112,6 +139,7 @@ public final class JoinTables {
   /** Drops all tables. */
   public void clear() {
     lookups.clear();
+    indexed.clear();
     bytes = 0;
   }
 }

@@ -76,6 +76,12 @@ public class Reader implements AutoCloseable {
     alarm = callback;
   }
 
+  /** About how many documents the collection has. */
+  public long records() {
+    number();
+    return moment.snapshot().totals(collection.recordTable()).records();
+  }
+
   /** The number of keys, or documents of a collection scan, that have been examined. */
   public long examined() {
     return rows;

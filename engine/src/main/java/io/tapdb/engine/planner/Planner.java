@@ -66,6 +66,11 @@ public final class Planner {
     return candidates;
   }
 
+  /** Whether the filter has an operator that only its own kind of index can answer. */
+  public boolean needsOwnIndex() {
+    return paths.needsOwnIndex(spec.filter());
+  }
+
   /** The query with its conditions and the indexes that it may use. */
   public PlanningScope scope() {
     return paths.scope();

@@ -11,6 +11,7 @@ import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.planner.PlanCache;
 import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.request.Verbosity;
 import java.time.InstantSource;
@@ -35,8 +36,22 @@ final class Explanation {
     this.verbosity = verbosity;
   }
 
+  /** An entry of the plan cache as a row of {@code $planCacheStats}. */
+  static Doc ofCached(
+      String shape, PlanCache.Entry entry, CollectionEntry collection, String host) {
+    return new DocWriter(256)
+        .put("version", "1")
+        .copyAll(hashes(shape, collection))
+        .put("isActive", true)
+        .put("works", entry.works())
+        .put("cachedPlan", entry.outline())
+        .put("indexFilterSet", false)
+        .put("host", host)
+        .build();
+  }
+
   /** The fields that identify a query shape, and its entry in the plan cache of a collection. */
-  static Doc hashes(String shape, CollectionEntry collection) {
+  private static Doc hashes(String shape, CollectionEntry collection) {
     return new DocWriter(128)
         .put("queryHash", ParsedQuery.hash(shape))
         .put("planCacheShapeHash", ParsedQuery.hash(shape))

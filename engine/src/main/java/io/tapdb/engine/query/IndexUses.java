@@ -3,9 +3,13 @@ package io.tapdb.engine.query;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.plan.PlanNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -32,7 +36,26 @@ final class IndexUses {
     uses.get(new Key(collection.uuid(), index.table()), unused -> new LongAdder()).increment();
   }
 
-  long of(CollectionEntry collection, IndexEntry index) {
+  /** A row of {@code $indexStats} for each index of the collection. */
+  List<Doc> describe(CollectionEntry collection, String host, long since) {
+    List<Doc> shown = new ArrayList<>();
+    for (IndexEntry index : collection.indexes()) {
+      DocWriter row =
+          new DocWriter(256)
+              .put("name", index.name())
+              .put("key", index.keyPattern())
+              .put("host", host)
+              .open("accesses")
+              .put("ops", of(collection, index))
+              .putDate("since", since)
+              .close()
+              .put("spec", index.spec());
+      shown.add(index.building() ? row.put("building", true).build() : row.build());
+    }
+    return shown;
+  }
+
+  private long of(CollectionEntry collection, IndexEntry index) {
     LongAdder count = uses.getIfPresent(new Key(collection.uuid(), index.table()));
     return count == null ? 0 : count.sum();
   }

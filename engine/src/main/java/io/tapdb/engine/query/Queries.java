@@ -3,13 +3,11 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
-import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.join.JoinTables;
 import io.tapdb.engine.plan.CountRows;
@@ -19,7 +17,6 @@ import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.Stage;
-import io.tapdb.engine.planner.Access;
 import io.tapdb.engine.planner.Candidate;
 import io.tapdb.engine.planner.PlanCache;
 import io.tapdb.engine.planner.PlanSelection;
@@ -33,7 +30,6 @@ import io.tapdb.engine.search.GeoAccess;
 import io.tapdb.engine.search.TextAccess;
 import io.tapdb.engine.store.Tables;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -104,17 +100,17 @@ public final class Queries {
   /**
    * The same for a query that is repeated with other values.
    *
-   * @param joins can replace a collection scan; null if the query is no part of a join
+   * @param joins may have a better plan; null if the query is no part of a join
    */
   QueryPlan planToRun(ParsedQuery query, Reader reader, JoinTables joins) {
     Planner planner = planner(query, reader);
     List<Candidate> candidates = planner.candidates();
     Candidate first = candidates.getFirst();
-    Access hashed = joins != null && first.isScan() ? joins.access(planner.scope(), reader) : null;
+    Candidate hashed = joins == null ? null : joins.plan(planner, first.isScan(), reader);
     QueryPlan plan =
-        candidates.size() > 1
+        hashed == null && candidates.size() > 1
             ? selection(query, reader, candidates).toRun(reader)
-            : QueryPlan.of(hashed == null ? first : planner.candidate(hashed));
+            : QueryPlan.of(hashed == null ? first : hashed);
     uses.add(reader.collection(), plan.root());
     return plan;
   }
@@ -125,21 +121,7 @@ public final class Queries {
    * @param host the name of this node
    */
   public List<Doc> indexUses(CollectionEntry collection, String host) {
-    List<Doc> shown = new ArrayList<>();
-    for (IndexEntry index : collection.indexes()) {
-      DocWriter row =
-          new DocWriter(256)
-              .put("name", index.name())
-              .put("key", index.keyPattern())
-              .put("host", host)
-              .open("accesses")
-              .put("ops", uses.of(collection, index))
-              .putDate("since", since)
-              .close()
-              .put("spec", index.spec());
-      shown.add(index.building() ? row.put("building", true).build() : row.build());
-    }
-    return shown;
+    return uses.describe(collection, host, since);
   }
 
   /**
@@ -148,22 +130,9 @@ public final class Queries {
    * @param host the name of this node
    */
   public List<Doc> planCacheStats(CollectionEntry collection, String host) {
-    List<Doc> shown = new ArrayList<>();
-    cache
-        .all(collection)
-        .forEach(
-            (shape, entry) ->
-                shown.add(
-                    new DocWriter(256)
-                        .put("version", "1")
-                        .copyAll(Explanation.hashes(shape, collection))
-                        .put("isActive", true)
-                        .put("works", entry.works())
-                        .put("cachedPlan", entry.outline())
-                        .put("indexFilterSet", false)
-                        .put("host", host)
-                        .build()));
-    return shown;
+    return cache.all(collection).entrySet().stream()
+        .map(each -> Explanation.ofCached(each.getKey(), each.getValue(), collection, host))
+        .toList();
   }
 
   /**

@@ -122,6 +122,16 @@ class IndexKindsTest {
   }
 
   @Test
+  void aPartialFilterMayBeARegion() {
+    String region = "at: {$geoWithin: {$box: [[0, 0], [5, 5]]}}";
+    engine.insert("{_id: 1, a: 1, at: [1, 1]}", "{_id: 2, a: 1, at: [9, 9]}");
+    engine.createIndex("{key: {a: 1}, unique: true, partialFilterExpression: {" + region + "}}");
+    assertThat(engine.plan(TestEngine.query("{a: 1, " + region + "}"))).endsWith("IXSCAN a_1");
+    assertThat(engine.find("{a: 1, " + region + "}")).hasSize(1);
+    assertThat(engine.find("{a: 1}")).hasSize(2);
+  }
+
+  @Test
   void aTransactionSeesItsOwnKeysInEveryKind() {
     engine.createIndex("{key: {a: 'hashed'}}");
     engine.createIndex("{key: {'d.$**': 1}}");

@@ -87,6 +87,18 @@ class JoinsTest {
   }
 
   @Test
+  void anIndexThatServesOnlyTheSortOrAConstantIsGivenUp() {
+    engine.createIndex("{key: {kind: 1}}");
+    for (String stage : List.of("{$match: {kind: 1}}", "{$sort: {_id: -1}}")) {
+      String pipeline = lookup("localField: 'ref', foreignField: 'key', pipeline: [" + stage + "]");
+      assertThat(statistics(pipeline).get("totalDocsExamined").int32())
+          .as(stage)
+          .isLessThan(5 * ROWS);
+      assertJoined(engine.aggregate(pipeline, Value.MISSING));
+    }
+  }
+
+  @Test
   void aCollectionThatIsTooLargeToHashIsScanned() {
     AggregateRequest plain = TestEngine.pipeline(lookup(FORMS.getFirst()), Value.MISSING);
     AggregateRequest tight =
