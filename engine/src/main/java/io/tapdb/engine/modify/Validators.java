@@ -5,16 +5,17 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
-import io.tapdb.document.SharedMemory;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.query.CurrentOperation;
 import io.tapdb.engine.query.DefinitionParsing;
 import io.tapdb.engine.query.Queries;
+import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * Checks the documents that clients write against the validators of their collections. It is asked
@@ -24,14 +25,21 @@ public final class Validators {
   /** The variables that differ between requests, but are constants in a parsed expression. */
   private static final List<String> OF_REQUEST = List.of("$$NOW", "$$CLUSTER_TIME", "$$USER_ROLES");
 
+  /**
+   * A parsed validator. It serves one write at a time, and must notice when that one is killed.
+   *
+   * @param reusable whether it may serve other requests than the one it was parsed for
+   */
+  private record Parsed(Validator validator, CurrentOperation operation, boolean reusable) {}
+
   private final Queries queries;
 
-  /** By the identity of a collection's options, which is new with each change of them. */
-  private final Cache<Doc, Optional<Validator>> parsed =
+  /**
+   * The validators that are not in use, by the identity of a collection's options, which is new
+   * with each change of them. There are as many as writes have ever been checked at the same time.
+   */
+  private final Cache<Doc, Deque<Parsed>> idle =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
-
-  /** A parsed validator serves many requests, and must notice when the present one is killed. */
-  private static final ThreadLocal<Operation> CURRENT = new ThreadLocal<>();
 
   public Validators(Queries queries) {
     this.queries = queries;
@@ -45,9 +53,14 @@ public final class Validators {
    */
   void check(
       CollectionEntry collection, Namespace shown, Doc before, Doc after, WriteContext context) {
-    CURRENT.set(context.operation());
+    Deque<Parsed> pool = idle.get(collection.options(), options -> new ConcurrentLinkedDeque<>());
+    Parsed parsed = pool.pollFirst();
+    if (parsed == null) {
+      parsed = parse(collection.options(), context.operation());
+    }
+    parsed.operation().pass(context.operation());
     try {
-      Validator validator = validator(collection.options(), context.operation());
+      Validator validator = parsed.validator();
       if (validator.admits(before, after)) {
         return;
       }
@@ -56,35 +69,20 @@ public final class Validators {
       }
       context.validation().warn(shown, validator, after);
     } finally {
-      CURRENT.remove();
+      if (parsed.reusable()) {
+        // the request must not stay in memory
+        parsed.operation().pass(Operation.UNSTOPPABLE);
+        pool.addFirst(parsed);
+      }
     }
   }
 
-  private Validator validator(Doc options, Operation operation) {
-    return parsed.get(options, this::parseForAll).orElseGet(() -> parse(options, operation));
-  }
-
-  private static final class PresentRequest implements Operation {
-    @Override
-    public void checkForInterrupt() {
-      CURRENT.get().checkForInterrupt();
-    }
-
-    @Override
-    public SharedMemory memory() {
-      return CURRENT.get().memory();
-    }
-  }
-
-  /** Empty for a validator that has to be parsed for each write. */
-  private Optional<Validator> parseForAll(Doc options) {
+  private Parsed parse(Doc options, Operation first) {
+    CurrentOperation operation = new CurrentOperation(first);
     Value text = options.get(Validator.OPTION);
-    return OF_REQUEST.stream().anyMatch(name -> ExpressionText.mentions(text, name))
-        ? Optional.empty()
-        : Optional.of(parse(options, new PresentRequest()));
-  }
-
-  private Validator parse(Doc options, Operation operation) {
-    return DefinitionParsing.validator(options, queries.parsing(operation));
+    return new Parsed(
+        DefinitionParsing.validator(options, queries.parsing(operation)),
+        operation,
+        OF_REQUEST.stream().noneMatch(name -> ExpressionText.mentions(text, name)));
   }
 }

@@ -6,14 +6,14 @@ import io.tapdb.document.SharedMemory;
 import io.tapdb.document.bson.Value;
 
 /** The operation of the request that a cursor currently serves; the cursor outlives requests. */
-final class CurrentOperation implements Operation {
+public final class CurrentOperation implements Operation {
   private Operation current;
 
-  CurrentOperation(Operation first) {
+  public CurrentOperation(Operation first) {
     this.current = first;
   }
 
-  void pass(Operation next) {
+  public void pass(Operation next) {
     current = next;
   }
 
