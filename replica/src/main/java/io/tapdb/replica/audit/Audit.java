@@ -88,7 +88,7 @@ public final class Audit implements LoginListener {
   public void ended(String name, RunningOperation operation, Doc reply, TapdbException failure) {
     if (failure != null && failure.code() == ErrorCode.UNAUTHORIZED) {
       refused(operation, failure);
-    } else if (trail != null) {
+    } else if (trail != null && !reply.has("help")) {
       for (AuditEvent event : CommandEvents.of(name, operation.database(), operation.command())) {
         write(event, operation.connection(), operation.identity(), code(reply));
       }
@@ -113,8 +113,10 @@ public final class Audit implements LoginListener {
     }
   }
 
+  /** The error code of a reply or of its first failed write, or 0. */
   private static int code(Doc reply) {
-    Value code = reply.get("code");
+    Value errors = reply.get("writeErrors");
+    Value code = (errors.isArray() ? errors.doc().get("0").doc() : reply).get("code");
     return code.isNumber() ? (int) Numbers.toLong(code) : 0;
   }
 

@@ -7,7 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 /**
  * What happened, without who did it and how it ended.
  *
- * @param type the {@code atype} of its line
+ * @param type the kind of event, by which filters select it
  * @param details the {@code param} of its line
  */
 record AuditEvent(String type, Doc details) {

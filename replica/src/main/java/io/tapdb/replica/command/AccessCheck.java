@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
@@ -54,7 +55,8 @@ public record AccessCheck(Identity identity, String database, Doc command) {
 
   /** The collection that the first field names. */
   public Resource collection() {
-    Value name = arguments().first();
+    FieldCursor first = command.fields();
+    Value name = first.next() ? first.value() : Value.MISSING;
     if (name.isString()) {
       return Resource.collection(database, name.string());
     }

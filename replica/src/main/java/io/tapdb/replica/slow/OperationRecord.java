@@ -49,7 +49,9 @@ public final class OperationRecord {
       return operation.database();
     }
     Value target = operation.command().get(first.equals("getMore") ? "collection" : first);
-    return operation.database() + "." + (target.isString() ? target.string() : "$cmd");
+    return operation.database()
+        + "."
+        + (target.isString() && !Secrets.isSecret(first) ? target.string() : "$cmd");
   }
 
   /** The attributes of its log line. */

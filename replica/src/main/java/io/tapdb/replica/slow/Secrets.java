@@ -63,7 +63,8 @@ public final class Secrets {
     return shown.build();
   }
 
-  private static boolean isSecret(String field) {
+  /** Whether the value of that field of a command is never shown. */
+  static boolean isSecret(String field) {
     return FIELDS.contains(field) || field.endsWith("Password");
   }
 

@@ -21,6 +21,7 @@ class SecretsTest {
           List.of(
               "{createUser: 'u', pwd: 'S', roles: []}",
               "{createuser: 'u', pwd: 'S'}",
+              "{pwd: 'S', createUser: 'u'}",
               "{updateUser: 'u', pwd: 'S', customData: {a: '" + padding + "'}}",
               "{saslStart: 1, mechanism: 'PLAIN', payload: 'S'}",
               "{explain: {createUser: 'u', pwd: 'S'}}",

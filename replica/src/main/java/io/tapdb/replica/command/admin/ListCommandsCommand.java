@@ -2,6 +2,7 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.command.Access;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -34,7 +35,7 @@ public final class ListCommandsCommand extends Command {
       reply
           .open(each.name())
           .put("help", each.help())
-          .put("requiresAuth", false)
+          .put("requiresAuth", !(each.access() instanceof Access.AnyClient))
           .put("secondaryOk", !each.writes())
           .put("adminOnly", each.has(CommandSpec.Trait.ADMIN_ONLY));
       if (!each.aliases().isEmpty()) {

@@ -30,6 +30,7 @@ class AuditTest {
       user.ok("shop", "{createIndexes: 'a', indexes: [{key: {n: 1}, name: 'n'}]}");
       user.run("shop", "{dropIndexes: 'a', index: 'none'}");
       user.ok("admin", "{renameCollection: 'shop.a', to: 'shop.b'}");
+      user.ok("shop", "{drop: 'b', help: true}");
       user.ok("shop", "{drop: 'b'}");
       user.refused("stock", "{find: 'c', filter: {n: 1}}");
       user.ok("shop", "{logApplicationMessage: 'done'}");

@@ -96,5 +96,7 @@ class StoredKeysTest {
         .contains(
             "param: {user: u, db: admin, roles: [{role: r, db: admin}]}", "passwordChanged: true")
         .doesNotContain("first", "second", "iterationCount");
+    node.run("admin", "{insert: 'system.users', documents: [{_id: 'admin.u'}]}");
+    assertThat(events.getLast().get("result").int32()).isNotZero();
   }
 }

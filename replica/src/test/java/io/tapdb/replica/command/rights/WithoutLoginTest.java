@@ -34,6 +34,15 @@ class WithoutLoginTest {
   }
 
   @Test
+  void theListOfCommandsSaysWhichNeedALogin() {
+    try (TestNode node = member(AccessSettings.enforced()).start()) {
+      Doc listed = Caller.nobody(node).ok("admin", "{listCommands: 1}");
+      assertThat(TestNode.at(listed, "commands.find.requiresAuth").bool()).isTrue();
+      assertThat(TestNode.at(listed, "commands.ping.requiresAuth").bool()).isFalse();
+    }
+  }
+
+  @Test
   void theExceptionCanBeSwitchedOff() {
     try (TestNode node =
         member(AccessSettings.enforced()).parameter("enableLocalhostAuthBypass", "false").start()) {
