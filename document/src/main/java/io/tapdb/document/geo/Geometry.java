@@ -3,6 +3,7 @@ package io.tapdb.document.geo;
 
 import com.google.common.geometry.S2Cell;
 import com.google.common.geometry.S2CellId;
+import com.google.common.geometry.S2EdgeQuery;
 import com.google.common.geometry.S2EdgeUtil;
 import com.google.common.geometry.S2Loop;
 import com.google.common.geometry.S2Point;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
  * the shortest ways between their vertices. Immutable and thread-safe.
  */
 public final class Geometry {
+  private static final RecentShapes RECENT = new RecentShapes(4 << 20);
+
   private final Position position;
   private final List<S2Point> points;
   private final List<S2Polyline> lines;
@@ -53,9 +56,7 @@ public final class Geometry {
     if (!value.isDocument() && !value.isArray()) {
       throw GeoJson.invalid("geo element must be an array or object: " + value);
     }
-    return Position.isPair(value)
-        ? of(Position.parse(value, true))
-        : GeoJson.parse(value.doc(), false);
+    return Position.isPair(value) ? of(Position.parse(value, true)) : RECENT.parse(value.doc());
   }
 
   /** Like {@link #stored}, but null if the value is not a valid shape. */
@@ -88,6 +89,12 @@ public final class Geometry {
 
   /** The shape for tests against cells, which err only towards touching; not thread-safe. */
   S2Region region() {
+    return new S2ShapeIndexRegion(index());
+  }
+
+  /** A polygon's own index will not do, as it has each hole as an area. */
+  private S2ShapeIndex index() {
+
     S2ShapeIndex built = index;
     if (built == null) {
       built = new S2ShapeIndex();
@@ -100,7 +107,7 @@ public final class Geometry {
       }
       index = built;
     }
-    return new S2ShapeIndexRegion(built);
+    return built;
   }
 
   /** Whether the point's smallest cell, about a centimetre wide, touches this shape. */
@@ -114,10 +121,10 @@ public final class Geometry {
     if (other.points.stream().anyMatch(this::touches) || points.stream().anyMatch(other::touches)) {
       return true;
     }
-    for (S2Polyline line : lines) {
-      if (other.lines.stream().anyMatch(line::intersects) || other.overlaps(line)) {
-        return true;
-      }
+    if (!lines.isEmpty()
+        && (other.lines.stream().anyMatch(this::isCrossedBy)
+            || lines.stream().anyMatch(other::overlaps))) {
+      return true;
     }
     for (S2Polygon polygon : other.polygons) {
       if (polygons.stream().anyMatch(polygon::intersects)) {
@@ -125,6 +132,20 @@ public final class Geometry {
       }
     }
     return other.lines.stream().anyMatch(this::overlaps);
+  }
+
+  /** Asks the index, since comparing all pairs of edges takes minutes for long lines. */
+  private boolean isCrossedBy(S2Polyline line) {
+    S2EdgeQuery edges = new S2EdgeQuery(index());
+    for (int i = 1; i < line.numVertices(); i++) {
+      for (S2EdgeQuery.Edges crossed :
+          edges.getCrossings(line.vertex(i - 1), line.vertex(i)).values()) {
+        if (!crossed.isEmpty()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private boolean overlaps(S2Polyline line) {

@@ -8,11 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Regions and distances, by examples and against the formulas of {@link Globe}. */
@@ -86,6 +90,55 @@ class GeometryTest {
     assertThat(point.matches(value(FRAME))).isTrue();
     assertThat(point.matches(value("[1, 1]"))).isTrue();
     assertThat(point.matches(value("[1, 1.00001]"))).isFalse();
+  }
+
+  private static String circle(String type, double angle, int vertices) {
+    String ring =
+        Globe.ring(
+            IntStream.range(0, vertices)
+                .mapToObj(i -> Globe.from(new Position(10, 50), 2 * Math.PI * i / vertices, angle))
+                .toList());
+    return Globe.geoJson(type, type.equals("Polygon") ? "[" + ring + "]" : ring);
+  }
+
+  @Test
+  void aHoleInALargePolygonIsOutsideOfIt() {
+    String rings =
+        Stream.of(0.1, 0.05)
+            .map(
+                angle ->
+                    value(circle("LineString", angle, 500)).doc().get("coordinates").toString())
+            .collect(Collectors.joining(", ", "[", "]"));
+    String donut = Globe.geoJson("Polygon", rings);
+    String road = Globe.geoJson("LineString", "[[10, 50], [10.1, 50]]");
+    // S2 changes its method once a polygon has been asked often
+    for (int i = 0; i < 30; i++) {
+      assertThat(distance("[10, 50]", donut)).isCloseTo(0.05, within(1e-5));
+      assertThat(distance("[10, 54]", donut)).isZero();
+      assertThat(region("$geometry", road, false).matches(value(donut))).isFalse();
+    }
+  }
+
+  @Test
+  void longLinesMeetOnlyWhereTheyCrossOrShareAVertex() {
+    GeoRegion outer = region("$geometry", circle("LineString", 0.1, 10_000), false);
+    assertThat(outer.matches(value(circle("LineString", 0.09, 10_000)))).isFalse();
+    assertThat(outer.matches(value(Globe.geoJson("LineString", "[[10, 50], [11, 50], [40, 51]]"))))
+        .isTrue();
+    GeoRegion road = region("$geometry", Globe.geoJson("LineString", "[[1, 1], [2, 3]]"), false);
+    assertThat(road.matches(value(Globe.geoJson("LineString", "[[2, 3], [7, 3]]")))).isTrue();
+  }
+
+  @Test
+  void largeShapesAreParsedAgainOnlyAfterOthersHaveTakenTheirPlace() {
+    Doc first = value(circle("Polygon", 0.1, 100)).doc();
+    RecentShapes recent = new RecentShapes(2L * first.length());
+    Geometry parsed = recent.parse(first);
+    assertThat(recent.parse(value(circle("Polygon", 0.2, 100)).doc())).isNotSameAs(parsed);
+    assertThat(recent.parse(first.detached())).isSameAs(parsed);
+    recent.parse(value(circle("Polygon", 0.3, 100)).doc());
+    recent.parse(value(circle("Polygon", 0.4, 100)).doc());
+    assertThat(recent.parse(first)).isNotSameAs(parsed);
   }
 
   @Test
