@@ -29,7 +29,17 @@ public final class PartialFilter {
   private static final int MAX_DEPTH = 4;
 
   private static final Set<String> OPERATORS =
-      Set.of("$eq", "$gt", "$gte", "$lt", "$lte", "$in", "$exists", "$type");
+      Set.of(
+          "$eq",
+          "$gt",
+          "$gte",
+          "$lt",
+          "$lte",
+          "$in",
+          "$exists",
+          "$type",
+          "$geoWithin",
+          "$geoIntersects");
 
   private final Filter filter;
   private final List<String> fields;

@@ -33,14 +33,15 @@ final class AccessPaths {
       QuerySpec spec,
       Predicates predicates,
       List<IndexEntry> indexes,
-      List<SpecialAccess> special) {
+      List<SpecialAccess> special,
+      long memoryBytes) {
     List<IndexEntry> implied = new ArrayList<>(indexes);
     implied.removeIf(
         index ->
             index.isPartial()
                 && !Implication.between(spec.collation(), index.collation())
                     .holds(spec.filter(), index.definition().partial().filter()));
-    this.scope = new PlanningScope(collection, spec, predicates, implied);
+    this.scope = new PlanningScope(collection, spec, predicates, implied, memoryBytes);
     this.indexes = indexes;
     this.special = special;
   }
@@ -53,7 +54,7 @@ final class AccessPaths {
   AccessPaths branch(Filter or, Predicates branch, SortPattern sort) {
     Predicates both = new Predicates(branch, scope.predicates(), or);
     QuerySpec spec = scope.spec().branch(Filters.and(both.conditions()), sort);
-    return new AccessPaths(scope.collection(), spec, both, indexes, special);
+    return new AccessPaths(scope.collection(), spec, both, indexes, special, scope.memoryBytes());
   }
 
   /** The only ways if an operator works only through its own index; otherwise none. */

@@ -56,7 +56,12 @@ public final class Planner {
     this.hint = Hint.of(spec.hint(), collection);
     this.paths =
         new AccessPaths(
-            collection, spec, new Predicates(spec.filter()), hint.allowed(collection), special);
+            collection,
+            spec,
+            new Predicates(spec.filter()),
+            hint.allowed(collection),
+            special,
+            options.sortBytes());
   }
 
   /** All plans worth trying, the most promising first; at least one. */

@@ -13,9 +13,14 @@ import java.util.List;
  * @param predicates the conditions of that filter
  * @param indexes those that may be used: they are finished, not hidden, and hinted if there is a
  *     hint; the filter implies that of a partial one
+ * @param memoryBytes the memory limit of one step of the plan
  */
 public record PlanningScope(
-    CollectionEntry collection, QuerySpec spec, Predicates predicates, List<IndexEntry> indexes) {
+    CollectionEntry collection,
+    QuerySpec spec,
+    Predicates predicates,
+    List<IndexEntry> indexes,
+    long memoryBytes) {
   /** All conjuncts of the filter. */
   public List<Filter> conditions() {
     return predicates.conditions();

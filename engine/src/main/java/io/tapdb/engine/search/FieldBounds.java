@@ -12,6 +12,7 @@ import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.planner.PlanningScope;
 import io.tapdb.engine.planner.Predicates;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +54,7 @@ record FieldBounds(IndexEntry index, List<Intervals> fields) {
   }
 
   /** The same bounds, except for one field. */
-  FieldBounds with(int field, Intervals allowed) {
+  private FieldBounds with(int field, Intervals allowed) {
     List<Intervals> changed = new ArrayList<>(fields);
     changed.set(field, allowed);
     return new FieldBounds(index, changed);
@@ -66,6 +67,13 @@ record FieldBounds(IndexEntry index, List<Intervals> fields) {
       intervals.add(new Interval(Value.of(span.first()), true, Value.of(span.last()), true));
     }
     return with(field, Intervals.of(intervals, false));
+  }
+
+  /** The same bounds, with some terms for one field. */
+  FieldBounds withTerms(int field, Collection<String> terms) {
+    List<Interval> points =
+        terms.stream().map(Value::of).map(term -> new Interval(term, true, term, true)).toList();
+    return with(field, Intervals.of(points, false));
   }
 
   /** The same bounds without those of the fields after this one. */

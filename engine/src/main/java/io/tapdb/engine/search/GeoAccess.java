@@ -46,7 +46,8 @@ public final class GeoAccess implements SpecialAccess {
                         bounds(field.index, scope),
                         field.at,
                         near.query(),
-                        Residual.of(scope, near)))
+                        Residual.of(scope, near),
+                        scope.memoryBytes()))
             .max(
                 Comparator.comparing(NearScan::canSeek)
                     .thenComparingLong(scan -> scan.bounds().boundedFields()))

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.search;
 
-import io.tapdb.document.aggregate.StageContext;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.filter.Filter;
@@ -23,8 +22,10 @@ import java.util.List;
  *
  * @param field the position of the searched field in the index
  * @param filter the other conditions, or null
+ * @param memoryBytes the search fails if it needs more
  */
-record NearScan(FieldBounds bounds, int field, NearQuery query, Filter filter) implements PlanNode {
+record NearScan(FieldBounds bounds, int field, NearQuery query, Filter filter, long memoryBytes)
+    implements PlanNode {
   @Override
   public IndexEntry index() {
     return bounds.index();
@@ -67,6 +68,6 @@ record NearScan(FieldBounds bounds, int field, NearQuery query, Filter filter) i
 
   @Override
   public Stage open(Reader reader) {
-    return new NearestFirst(this, reader, StageContext.DEFAULT_MEMORY_BYTES);
+    return new NearestFirst(this, reader);
   }
 }

@@ -58,11 +58,11 @@ final class NearestFirst extends Stage {
   private long keptBytes;
   private double reached;
 
-  NearestFirst(NearScan node, Reader reader, long memoryBytes) {
+  NearestFirst(NearScan node, Reader reader) {
     super(node, List.of());
     this.node = node;
     this.reader = reader;
-    this.memoryBytes = memoryBytes;
+    this.memoryBytes = node.memoryBytes();
   }
 
   @Override
@@ -171,7 +171,7 @@ final class NearestFirst extends Stage {
     if (row == null || distance(row) < reached) {
       return;
     }
-    boolean keep = keptBytes + row.length() <= KEPT_BYTES;
+    boolean keep = keptBytes + row.length() <= Math.min(KEPT_BYTES, memoryBytes / 4);
     keptBytes += keep ? row.length() : 0;
     found.add(new Found(distance(row), recordId, keep ? row : null, reader.timestamp()));
     if (heldBytes() > memoryBytes) {

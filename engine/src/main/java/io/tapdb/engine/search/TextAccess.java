@@ -4,11 +4,8 @@ package io.tapdb.engine.search;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Metadata;
-import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
-import io.tapdb.document.filter.Interval;
-import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.filter.SearchFilters;
 import io.tapdb.document.filter.TextFilter;
 import io.tapdb.document.text.TextSearch;
@@ -16,14 +13,11 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.text.TextKeys;
 import io.tapdb.engine.plan.Fetch;
-import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.planner.Access;
 import io.tapdb.engine.planner.PlanningScope;
 import io.tapdb.engine.planner.SpecialAccess;
-import java.util.Collection;
 import java.util.List;
-import java.util.function.Function;
 
 /** Answers {@code $text} by the text index of the collection. */
 public final class TextAccess implements SpecialAccess {
@@ -58,17 +52,10 @@ public final class TextAccess implements SpecialAccess {
               + " text index needs equalities on all its prefix fields, a partial one its filter)");
     }
     Filter residual = Residual.of(scope, text);
-    Function<Collection<String>, IndexScan> scans =
-        terms -> bounds.with(keys.termAt(), points(terms)).scan();
-    IndexScan all = scans.apply(search.indexTerms());
     PlanNode found =
         readsScore(scope, residual)
-            ? new TextScores(
-                search,
-                search.indexTerms().stream().<PlanNode>map(t -> scans.apply(List.of(t))).toList(),
-                all,
-                keys.termAt() + 1)
-            : new Fetch(all, null);
+            ? new TextScores(search, bounds, keys.termAt(), scope.memoryBytes())
+            : new Fetch(bounds.withTerms(keys.termAt(), search.indexTerms()).scan(), null);
     PlanNode rows = new TextMatch(found, index, search);
     return List.of(
         new Access(
@@ -89,11 +76,5 @@ public final class TextAccess implements SpecialAccess {
     return scope.spec().needed().metadata().contains(Metadata.TEXT_SCORE)
         || (residual != null
             && Filters.dependencies(residual).metadata().contains(Metadata.TEXT_SCORE));
-  }
-
-  private static Intervals points(Collection<String> terms) {
-    return Intervals.of(
-        terms.stream().map(Value::of).map(term -> new Interval(term, true, term, true)).toList(),
-        false);
   }
 }

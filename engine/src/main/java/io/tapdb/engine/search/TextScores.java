@@ -8,7 +8,6 @@ import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.text.TextSearch;
-import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
@@ -21,14 +20,14 @@ import java.util.List;
  * <p>The scores in the keys of all terms are added up before the first document is read. If the
  * sums would take too much memory, or the data has changed since, a document is scored by its text.
  *
- * @param inputs the scan of each term, in the order of the terms
- * @param allTerms one scan of all terms, for when there are too many sums
- * @param scoreAt the position of the score in a key
+ * @param bounds those of the fields before and after the text
+ * @param termAt the position of the term in a key; its score follows it
+ * @param memoryBytes the limit for the sums
  */
-record TextScores(TextSearch search, List<PlanNode> inputs, IndexScan allTerms, int scoreAt)
+record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memoryBytes)
     implements PlanNode {
-  /** Their table then takes 32 MiB. */
-  private static final int MOST_SUMS = 1 << 20;
+  /** The most that a sum takes, in its table and in that of the scan which drops duplicates. */
+  private static final int SUM_BYTES = 96;
 
   @Override
   public String stage() {
@@ -37,40 +36,39 @@ record TextScores(TextSearch search, List<PlanNode> inputs, IndexScan allTerms, 
 
   @Override
   public void describe(DocWriter into) {
-    // its inputs say everything
+    // its input says everything
+  }
+
+  /** One scan of all terms; it runs in place of a scan for each only if there are too many sums. */
+  @Override
+  public List<PlanNode> inputs() {
+    return List.of(bounds.withTerms(termAt, search.indexTerms()).scan());
   }
 
   @Override
   public Stage open(Reader reader) {
-    return open(reader, MOST_SUMS);
-  }
-
-  Stage open(Reader reader, int mostSums) {
-    return new Scoring(this, reader, mostSums);
+    return new Scoring(this, reader);
   }
 
   private static final class Scoring extends Stage {
     private final TextScores node;
     private final Reader reader;
-    private final int mostSums;
+    private boolean begun;
     private ScoreSums sums;
     private long[] recordIds;
     private int at;
     private long summedAt;
 
-    /** Takes the place of the sums if there are too many. */
-    private Stage unscored;
-
-    Scoring(TextScores node, Reader reader, int mostSums) {
-      super(node, node.inputs.stream().map(term -> term.open(reader)).toList());
+    Scoring(TextScores node, Reader reader) {
+      super(node, List.of(node.inputs().getFirst().open(reader)));
       this.node = node;
       this.reader = reader;
-      this.mostSums = mostSums;
     }
 
     @Override
     protected boolean advance(Row row) {
-      if (sums == null && unscored == null) {
+      if (!begun) {
+        begun = true;
         sum(row);
       }
       while (nextRecord(row)) {
@@ -90,14 +88,16 @@ record TextScores(TextSearch search, List<PlanNode> inputs, IndexScan allTerms, 
     private void sum(Row row) {
       ScoreSums all = new ScoreSums();
       summedAt = reader.timestamp();
-      for (Stage term : inputs()) {
-        while (term.next(row)) {
-          if (all.size() == mostSums) {
-            term.close();
-            unscored = node.allTerms.open(reader);
-            return;
+      long most = node.memoryBytes / SUM_BYTES;
+      for (String term : node.search.indexTerms()) {
+        try (Stage keys = node.bounds.withTerms(node.termAt, List.of(term)).scan().open(reader)) {
+          while (all.size() <= most && keys.next(row)) {
+            all.add(row.recordId, scoreInKey(row));
           }
-          all.add(row.recordId, scoreInKey(row));
+          input().stats().keysExamined += keys.keysExamined();
+        }
+        if (all.size() > most) {
+          return;
         }
       }
       sums = all;
@@ -110,15 +110,15 @@ record TextScores(TextSearch search, List<PlanNode> inputs, IndexScan allTerms, 
         return Double.NaN;
       }
       KeyReader values = new KeyReader(row.key, row.types);
-      for (int i = 0; i < node.scoreAt; i++) {
+      for (int i = 0; i <= node.termAt; i++) {
         values.next(row.index.fields().get(i).descending());
       }
       return Numbers.toDouble(values.next(false));
     }
 
     private boolean nextRecord(Row row) {
-      if (unscored != null) {
-        return unscored.next(row);
+      if (sums == null) {
+        return input().next(row);
       }
       if (at == recordIds.length) {
         return false;
@@ -134,30 +134,9 @@ record TextScores(TextSearch search, List<PlanNode> inputs, IndexScan allTerms, 
     }
 
     @Override
-    public long keysExamined() {
-      return super.keysExamined() + (unscored == null ? 0 : unscored.keysExamined());
-    }
-
-    @Override
     public long heldBytes() {
       long own = sums == null ? 0 : sums.heldBytes() + (long) Long.BYTES * recordIds.length;
-      return own + super.heldBytes() + (unscored == null ? 0 : unscored.heldBytes());
-    }
-
-    @Override
-    public void detach() {
-      super.detach();
-      if (unscored != null) {
-        unscored.detach();
-      }
-    }
-
-    @Override
-    public void close() {
-      super.close();
-      if (unscored != null) {
-        unscored.close();
-      }
+      return own + super.heldBytes();
     }
   }
 }

@@ -260,6 +260,19 @@ class GeoQueryTest {
   }
 
   @Test
+  void partialIndexesServeTheQueriesThatImplyTheirFilter() {
+    fill(1, 2, 3, 40);
+    String west = "g: {$geoWithin: {$box: [[0, -1], [5, 1]]}}";
+    db.index("{g: '2dsphere'}", "partialFilterExpression: {odd: 1}")
+        .index("{odd: 1}", "partialFilterExpression: {" + west + "}");
+    failsWith(291, "not implied", () -> db.ids(NEAR));
+    assertThat(db.ids("{g: {$nearSphere: [9, 0]}, odd: 1}")).containsExactly(3, 1);
+    assertThat(db.plan("{odd: 0, " + west + "}")).contains("odd_1");
+    assertThat(db.ids("{odd: 0, " + west + "}")).containsExactly(2);
+    assertThat(db.ids("{odd: 0}")).containsExactly(2, 40);
+  }
+
+  @Test
   void otherFieldsFollowTheCollationOfTheIndex() {
     db.engine.create("{collation: {locale: 'en', strength: 2}}");
     db.index("{a: 1, g: '2dsphere'}")
