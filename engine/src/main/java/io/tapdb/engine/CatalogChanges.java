@@ -79,8 +79,8 @@ public final class CatalogChanges {
   }
 
   /** Throws what {@link #modify} would fail with now; changes nothing. */
-  public void tryModify(Namespace namespace, Doc changes) {
-    tryOut(namespace, new ModifyCollection(namespace, changes, parser));
+  public void tryModify(Namespace namespace, Doc changes, Operation operation) {
+    tryOut(namespace, new ModifyCollection(namespace, changes, parser, operation));
   }
 
   /** Throws what {@link #createIndexes} would fail with before it builds; changes nothing. */
@@ -182,7 +182,11 @@ public final class CatalogChanges {
   /** Changes options of a collection or index; the result has the old and new values. */
   public void modify(
       Namespace namespace, Doc changes, Operation operation, WriteListener<Doc> listener) {
-    submit(namespace, new ModifyCollection(namespace, changes, parser), operation, listener);
+    submit(
+        namespace,
+        new ModifyCollection(namespace, changes, parser, operation),
+        operation,
+        listener);
   }
 
   /**

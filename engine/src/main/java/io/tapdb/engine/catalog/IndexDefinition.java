@@ -22,6 +22,8 @@ import java.util.List;
  * @param partial the condition for being in the index, or null if there is none
  * @param collation orders the strings in its keys and in its partial filter
  * @param unique whether two documents may not share a key
+ * @param refusesDuplicates whether writes may not add a key that is there: it is unique, or about
+ *     to become so
  * @param sparse whether documents without any of the fields are left out
  * @param hidden whether queries must not use it, although it is maintained and enforced
  */
@@ -33,6 +35,7 @@ public record IndexDefinition(
     PartialFilter partial,
     Collation collation,
     boolean unique,
+    boolean refusesDuplicates,
     boolean sparse,
     boolean hidden) {
 
@@ -44,6 +47,7 @@ public record IndexDefinition(
     IndexKind kind = IndexKinds.of(spec.get("key").doc());
     Value partial = spec.get(PartialFilter.OPTION);
     Collation collation = KeyPatterns.collationOf(spec);
+    boolean unique = isId || KeyPatterns.isSet(spec, "unique");
     return new IndexDefinition(
         name,
         spec,
@@ -51,14 +55,24 @@ public record IndexDefinition(
         isId ? new IdKeys(collation) : kind.keys(spec),
         partial.isMissing() ? null : PartialFilter.of(partial, collation),
         collation,
-        isId || KeyPatterns.isSet(spec, "unique"),
+        unique,
+        unique || KeyPatterns.isSet(spec, "prepareUnique"),
         KeyPatterns.isSet(spec, "sparse"),
         KeyPatterns.isSet(spec, "hidden"));
   }
 
   IndexDefinition withFields(List<IndexField> fields) {
     return new IndexDefinition(
-        name, spec, kind, new Renamed(fields, keys), partial, collation, unique, sparse, hidden);
+        name,
+        spec,
+        kind,
+        new Renamed(fields, keys),
+        partial,
+        collation,
+        unique,
+        refusesDuplicates,
+        sparse,
+        hidden);
   }
 
   private record Renamed(List<IndexField> fields, KeySource source) implements KeySource {

@@ -3,6 +3,7 @@ package io.tapdb.engine.define;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -15,6 +16,7 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.image.PreImages;
+import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WritePlan;
 import io.tapdb.engine.write.WriteTask;
@@ -28,16 +30,19 @@ public final class ModifyCollection implements WriteTask<Doc> {
   private final Namespace namespace;
   private final Doc changes;
   private final DefinitionParser parser;
+  private final Operation operation;
 
   /**
    * Creates the request.
    *
    * @param changes the fields of the command that say what to change
    */
-  public ModifyCollection(Namespace namespace, Doc changes, DefinitionParser parser) {
+  public ModifyCollection(
+      Namespace namespace, Doc changes, DefinitionParser parser, Operation operation) {
     this.namespace = namespace;
     this.changes = changes;
     this.parser = parser;
+    this.operation = operation;
   }
 
   @Override
@@ -50,6 +55,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
     if (collection == null) {
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns does not exist: " + namespace);
     }
+    boolean dryRun = isDryRun();
     DocWriter command = new DocWriter().put("collMod", namespace.collection());
     DocWriter answer = new DocWriter();
     DocWriter before = new DocWriter().put("options", collection.options());
@@ -60,8 +66,11 @@ public final class ModifyCollection implements WriteTask<Doc> {
         case "index" -> {
           IndexEntry index = index(collection, field.value());
           before.put("index", index.spec());
-          command.put("index", changed(index, field.value().doc(), answer));
+          Doc asked = field.value().doc();
+          UniqueConversion unique = new UniqueConversion(collection, index, moment, operation);
+          command.put("index", unique.apply(changed(index, asked, answer), asked, answer));
         }
+        case "dryRun" -> {}
         case "cappedSize" -> options.put("size", capped(collection, field.value()));
         case "cappedMax" -> options.put("max", capped(collection, field.value()));
         case ViewEntry.VIEW_ON, ViewEntry.PIPELINE ->
@@ -85,7 +94,19 @@ public final class ModifyCollection implements WriteTask<Doc> {
     }
     PlanBuilder plan = new PlanBuilder(moment);
     plan.define(namespace.database(), collection.uuid(), command.build(), before.build());
-    return new Planned<>(plan.build(), answer.build());
+    return dryRun
+        ? new Planned<>(PlanBuilder.nothing(moment), Doc.EMPTY)
+        : new Planned<>(plan.build(), answer.build());
+  }
+
+  private boolean isDryRun() {
+    boolean asked = KeyPatterns.isSet(changes, "dryRun");
+    Value index = changes.get("index");
+    if (asked && !(index.isDocument() && index.doc().has(UniqueConversion.UNIQUE))) {
+      throw new TapdbException(
+          ErrorCode.INVALID_OPTIONS, "'dryRun' is only for making an index unique");
+    }
+    return asked;
   }
 
   private Doc changedOptions(Doc present, Doc changed) {
@@ -129,12 +150,14 @@ public final class ModifyCollection implements WriteTask<Doc> {
     if (index.isId()) {
       throw new TapdbException(
           hidden.isMissing() ? ErrorCode.INVALID_OPTIONS : ErrorCode.BAD_VALUE,
-          "the index on _id can be neither hidden nor make documents expire");
+          "the index on _id can be neither hidden nor make documents expire, and is always unique");
     }
     DocWriter spec = new DocWriter();
     FieldCursor field = index.spec().fields();
     while (field.next()) {
-      if (!asked.has(field.name()) || field.nameIs("name")) {
+      boolean replaced =
+          asked.has(field.name()) && (field.nameIs("hidden") || field.nameIs("expireAfterSeconds"));
+      if (!replaced && !field.nameIs(UniqueConversion.PREPARE)) {
         spec.copy(field);
       }
     }
@@ -158,11 +181,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
     while (field.next()) {
       switch (field.name()) {
         case "name", "keyPattern" -> {}
-        case "expireAfterSeconds", "hidden" -> changes = true;
-        case "unique", "prepareUnique" ->
-            throw new TapdbException(
-                ErrorCode.INVALID_OPTIONS,
-                "the option '" + field.name() + "' of collMod.index is not supported");
+        case "expireAfterSeconds", "hidden", "unique", "prepareUnique" -> changes = true;
         default ->
             throw new TapdbException(
                 ErrorCode.IDL_UNKNOWN_FIELD,
@@ -176,7 +195,8 @@ public final class ModifyCollection implements WriteTask<Doc> {
     }
     if (!changes) {
       throw new TapdbException(
-          ErrorCode.INVALID_OPTIONS, "collMod.index has no expireAfterSeconds or hidden field");
+          ErrorCode.INVALID_OPTIONS,
+          "collMod.index has no expireAfterSeconds or hidden field, nor unique or prepareUnique");
     }
   }
 

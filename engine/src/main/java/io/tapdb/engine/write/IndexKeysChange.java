@@ -30,7 +30,9 @@ final class IndexKeysChange {
       } else {
         IndexKeys.Key key = after.get(now);
         if (order > 0) {
-          changes.add(KeyChange.add(index.table(), key.bytes(), key.types(), index.unique()));
+          changes.add(
+              KeyChange.add(
+                  index.table(), key.bytes(), key.types(), index.definition().refusesDuplicates()));
         } else if (!Arrays.equals(before.get(old).types(), key.types())) {
           // the same value as another numeric type: no other document can have it
           changes.add(KeyChange.add(index.table(), key.bytes(), key.types(), false));

@@ -212,7 +212,7 @@ class DefinitionsTest {
             {index: {name: "ab", expireAfterSeconds: 1}} | 67 | TTL indexes are single-field indexes
             {index: {name: "_id_", hidden: true}} | 2 | can be neither hidden nor make documents expire
             {index: {name: "_id_", expireAfterSeconds: 1}} | 72 | can be neither hidden nor make documents expire
-            {index: {name: "ab", unique: true}} | 72 | the option 'unique' of collMod.index is not supported
+            {index: {name: "ab", unique: true}} | 72 | Cannot make index unique with 'prepareUnique=false'. Run collMod to set it first.
             {index: {name: "ab", foo: true}} | 40415 | BSON field 'collMod.index.foo' is an unknown field.
             {cappedSize: 5000} | 72 | Collection must be capped
             {cappedMax: 5000} | 72 | Collection must be capped

@@ -70,7 +70,7 @@ public final class CollModCommand extends Command {
         invocation,
         namespace,
         changes,
-        () -> data.engine().catalogChanges().tryModify(namespace, changes),
+        () -> data.engine().catalogChanges().tryModify(namespace, changes, invocation.operation()),
         () -> modify(invocation, namespace, changes));
   }
 

@@ -15,7 +15,15 @@ import java.util.Set;
  */
 final class DefinitionNeeds {
   private static final Set<String> EARLIER_COLLECTION_OPTIONS =
-      Set.of("capped", "size", "max", "idIndex", "cappedSize", "cappedMax", PreImages.OPTION);
+      Set.of(
+          "capped",
+          "size",
+          "max",
+          "idIndex",
+          "cappedSize",
+          "cappedMax",
+          "dryRun",
+          PreImages.OPTION);
 
   private static final Set<String> EARLIER_INDEX_OPTIONS =
       Set.of("v", "name", "ns", "background", "unique", "sparse", "hidden", "expireAfterSeconds");
