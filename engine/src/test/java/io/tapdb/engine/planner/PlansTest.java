@@ -47,13 +47,16 @@ class PlansTest {
 
   @BeforeEach
   void fill() {
-    String document =
-        "{_id: %d, a: %d, b: %d, t: %d, tags: [%d, 20], d: {e: %d}, items: [{k: %d, v: %d}, {k: 9, v: 9}]}";
-    engine.insert(
-        IntStream.range(0, 1000)
-            .mapToObj(
-                i -> Json.parse(document.formatted(i, i % 10, i % 7, i, i % 11, i, i % 5, i % 8)))
-            .toList());
+    engine.insert(IntStream.range(0, 1000).mapToObj(PlansTest::document).toList());
+  }
+
+  private static Doc document(int i) {
+    return Json.parse(
+        """
+        {_id: %d, a: %d, b: %d, t: %d, tags: [%d, 20], d: {e: %d},
+         items: [{k: %d, v: %d}, {k: 9, v: 9}]}
+        """
+            .formatted(i, i % 10, i % 7, i, i % 11, i, i % 5, i % 8));
   }
 
   private static FindRequest query(String filter) {
