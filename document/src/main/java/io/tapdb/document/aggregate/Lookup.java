@@ -89,7 +89,7 @@ final class Lookup implements Stage {
             .noneMatch(name -> ExpressionText.mentions(arguments.pipeline(), name));
   }
 
-  /** Whether the stage unwinds the array that this one fills anew for each row. */
+  /** Whether the stage unwinds the array that this one fills again for each row. */
   boolean fills(Unwind unwind) {
     return unwind.path().text().equals(arguments.as().text()) && !isConstant();
   }

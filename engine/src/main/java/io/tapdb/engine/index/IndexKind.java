@@ -39,7 +39,7 @@ public interface IndexKind {
   default void complete(Doc given, DocWriter spec) {}
 
   /**
-   * Refuses a new index that cannot exist beside another one of its collection.
+   * Refuses a new index that cannot exist next to another one of its collection.
    *
    * @param spec the new index, of this kind, as it would be stored
    * @param other a stored specification of any kind

@@ -43,7 +43,7 @@ final class WildcardPaths {
     WildcardPaths paths = new WildcardPaths();
     paths.collect("", projection);
     if (!projection.isEmpty()) {
-      // refuses colliding paths, and inclusions beside exclusions
+      // refuses colliding paths, and inclusions next to exclusions
       Projection.stage(
           projection, new ParseContext(Operation.UNSTOPPABLE, 0, new SplittableRandom(0)));
     }

@@ -50,7 +50,7 @@ final class AccessPaths {
     return scope;
   }
 
-  /** The finder for one branch of an {@code $or}, together with the conditions beside that. */
+  /** The finder for one branch of an {@code $or}, together with the conditions next to that. */
   AccessPaths branch(Filter or, Predicates branch, SortPattern sort) {
     Predicates both = new Predicates(branch, scope.predicates(), or);
     QuerySpec spec = scope.spec().branch(Filters.and(both.conditions()), sort);

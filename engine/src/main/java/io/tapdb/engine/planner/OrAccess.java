@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Plans an {@code $or} with an index for each branch. The conditions beside it are pushed into
+ * Plans an {@code $or} with an index for each branch. The conditions next to it are pushed into
  * every branch, so that a compound index can be bounded by both.
  */
 final class OrAccess {
@@ -29,7 +29,7 @@ final class OrAccess {
   private static final int MAX_MERGED = 200;
 
   /**
-   * Every branch gets a copy of the conditions beside it; beyond so many copies, none is planned.
+   * Every branch gets a copy of the conditions next to it; beyond so many copies, none is planned.
    */
   private static final int MAX_COPIES = 500_000;
 

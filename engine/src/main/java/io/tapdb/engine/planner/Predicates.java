@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class Predicates {
   /**
-   * One condition.
+   * One condition on one path.
    *
    * @param path its path
    * @param intervals the allowed keys
@@ -52,7 +52,7 @@ public final class Predicates {
     collect(filter);
   }
 
-  /** The conditions of a branch, followed by those beside it. */
+  /** The conditions of a branch, followed by those next to it. */
   Predicates(Predicates branch, Predicates around, Filter choice) {
     all.addAll(branch.all);
     all.addAll(around.all);
