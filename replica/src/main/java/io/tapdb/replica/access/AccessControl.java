@@ -55,7 +55,7 @@ public final class AccessControl {
     this.proofs = new Proofs(settings, parameters, cache, random);
     this.tokens = new Tokens(cache, proofs, ports.clock(), random);
     this.changes = new AccountChanges(data, cache, ports.workers());
-    this.logins = new Logins(this, proofs, reports, parameters);
+    this.logins = new Logins(this, proofs, reports);
   }
 
   public AccessSettings settings() {

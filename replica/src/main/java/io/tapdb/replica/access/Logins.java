@@ -17,12 +17,12 @@ import io.tapdb.replica.account.User;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Mechanism;
 import io.tapdb.replica.identity.QualifiedName;
-import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.scram.Scram;
 import io.tapdb.replica.scram.ScramExchange;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.Set;
 
 /**
  * The conversations in which clients log in. Each method takes a command and returns the fields of
@@ -39,7 +39,6 @@ public final class Logins {
   private final AccessControl access;
   private final Proofs proofs;
   private final LoginReports reports;
-  private final Parameters parameters;
 
   /** The client has its challenge. */
   private record Challenged(Attempt attempt, ScramExchange exchange, boolean skipsEmptyExchange)
@@ -48,11 +47,10 @@ public final class Logins {
   /** The client is logged in, and is going to send one more empty message. */
   private record Closing() implements Connection.Conversation {}
 
-  Logins(AccessControl access, Proofs proofs, LoginReports reports, Parameters parameters) {
+  Logins(AccessControl access, Proofs proofs, LoginReports reports) {
     this.access = access;
     this.proofs = proofs;
     this.reports = reports;
-    this.parameters = parameters;
   }
 
   /** Answers {@code saslStart}; it replaces a conversation that is under way. */
@@ -70,6 +68,7 @@ public final class Logins {
         speculative);
   }
 
+  /** Returns null only for a speculative attempt with a mechanism that is not offered. */
   private DocWriter start(Attempt begun, Doc command) {
     abandon(begun.connection());
     Attempt attempt = begun;
@@ -82,6 +81,10 @@ public final class Logins {
       attempt = attempt.as(claimed(exchange.user(), attempt.user().database()));
       if (!Proofs.isMember(attempt.user())) {
         proofs.checkEnabled(scram.mechanism());
+      }
+      if (attempt.speculative() && !offered(attempt.user()).contains(scram)) {
+        // the driver has guessed, and would go on with any challenge instead of guessing again
+        return null;
       }
       String challenge =
           exchange.challenge(proofs.challenged(attempt.user(), scram), access.random());
@@ -219,30 +222,33 @@ public final class Logins {
     String named = database.isString() ? database.string() : AccountFields.EXTERNAL;
     Attempt attempt = attempt(connection, named, command, true);
     try {
-      return (isSasl ? start(attempt, command) : authenticate(attempt, command)).build();
+      DocWriter fields = isSasl ? start(attempt, command) : authenticate(attempt, command);
+      return fields == null ? null : fields.build();
     } catch (TapdbException reported) {
       return null;
     }
   }
 
-  /** The mechanisms of the user {@code DATABASE.NAME}; an unknown one has those of a new user. */
+  /** The names of the mechanisms of the user {@code DATABASE.NAME}. */
   private Value mechanismsOf(String id) {
     int dot = id.indexOf('.');
-    QualifiedName name = claimed(id.substring(dot + 1), id.substring(0, Math.max(dot, 0)));
     DocWriter names = DocWriter.array();
-    if (Proofs.isMember(name)) {
-      return names.add(Mechanism.SCRAM_SHA_256.toString()).buildArray();
-    }
-    User user = access.directory().current().user(name);
-    for (Scram scram : Scram.values()) {
-      if (parameters.authenticationMechanisms.get().contains(scram.mechanism())
-          && (user == null
-              || user.credentials().isEmpty()
-              || user.credentials().containsKey(scram))) {
-        names.add(scram.mechanism().toString());
-      }
-    }
+    offered(claimed(id.substring(dot + 1), id.substring(0, Math.max(dot, 0))))
+        .forEach(scram -> names.add(scram.mechanism().toString()));
     return names.buildArray();
+  }
+
+  /** What a user can log in with; an unknown one has the mechanisms of a new user. */
+  private Set<Scram> offered(QualifiedName name) {
+    if (Proofs.isMember(name)) {
+      return Set.of(Scram.SHA_256);
+    }
+    Set<Scram> scrams = access.usualScrams();
+    User user = access.directory().current().user(name);
+    if (user != null && !user.credentials().isEmpty()) {
+      scrams.retainAll(user.credentials().keySet());
+    }
+    return scrams;
   }
 
   /** The payload as text; old clients send it as a string in base64. */

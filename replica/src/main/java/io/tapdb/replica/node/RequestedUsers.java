@@ -15,6 +15,7 @@ import io.tapdb.replica.account.User;
 import io.tapdb.replica.account.UserEdits;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.QualifiedName;
+import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.RunningOperation;
@@ -78,7 +79,8 @@ public final class RequestedUsers {
   }
 
   private void whenLeading(Runnable task) {
-    if (node.member().view().isWritable()) {
+    Membership member = node.member();
+    if (member.isInSet() ? member.view().isWritable() : member.formerSet().isEmpty()) {
       task.run();
     } else {
       later(task);
@@ -168,12 +170,17 @@ public final class RequestedUsers {
       return "the password has been reset since this was asked for";
     }
     UserEdits users = new UserEdits(edit, access.random());
-    if (users.has(reset.user())) {
-      users.reset(reset.user(), reset.credentials(), reset.asRoot());
-    } else if (reset.asRoot()) {
-      users.create(reset.user(), rootFields(reset.credentials()));
-    } else {
-      return "the user does not exist; tapdb user reset --root creates it";
+    try {
+      if (users.has(reset.user())) {
+        users.reset(reset.user(), reset.credentials(), reset.asRoot());
+      } else if (reset.asRoot()) {
+        users.create(reset.user(), rootFields(reset.credentials()));
+      } else {
+        return "the user does not exist; tapdb user reset --root creates it";
+      }
+    } catch (TapdbException refused) {
+      // it would fail in the same way each time
+      return refused.getMessage();
     }
     long at = Math.max(node.clock().millis(), reset.askedMillis());
     edit.put(AuthSchema.STORED, new DocWriter().put("_id", id).putDate("at", at).build());

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,22 @@ class LoginTest {
       Doc reply = client().ok("admin", "{hello: 1, speculativeAuthenticate: " + wrong + "}");
       assertThat(reply.has("speculativeAuthenticate")).as(wrong).isFalse();
     }
+  }
+
+  @Test
+  void helloDoesNotFollowAGuessOfAMechanismThatTheUserLacks() {
+    start();
+    admin.ok("shop", "{updateUser: 'app', mechanisms: ['SCRAM-SHA-1']}");
+    Predicate<String> isChallenged =
+        user -> {
+          DocWriter guess = TestClient.start(Scram.SHA_256, "n,,n=" + user + ",r=x", true);
+          DocWriter hello =
+              new DocWriter()
+                  .put("hello", 1)
+                  .put("speculativeAuthenticate", guess.put("db", "shop").build());
+          return client().run("admin", hello.build()).has("speculativeAuthenticate");
+        };
+    assertThat(isChallenged).rejects("app").accepts("none");
   }
 
   @Test
