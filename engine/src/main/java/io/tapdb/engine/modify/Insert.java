@@ -39,7 +39,8 @@ public final class Insert implements WriteTask<InsertResult> {
     this.ordered = ordered;
     this.context = context;
     this.newCollection = context.uuids().get();
-    long timestamp = context.updating().timestamp();
+    long timestamp =
+        context.validation().keepsEmptyTimestamps() ? 0 : context.updating().timestamp();
     for (int i = 0; i < given.size(); i++) {
       try {
         documents.add(

@@ -30,6 +30,7 @@ public final class ValidationRequest {
   private record Subject(Namespace namespace, ByteBuffer id) {}
 
   private final boolean bypasses;
+  private final boolean keepsEmptyTimestamps;
   private int reported;
   private Map<Subject, Warning> warnings = Map.of();
 
@@ -39,7 +40,21 @@ public final class ValidationRequest {
    * @param bypasses whether validators are ignored
    */
   public ValidationRequest(boolean bypasses) {
+    this(bypasses, false);
+  }
+
+  /**
+   * The same for an insert that may restore a dump.
+   *
+   * @param keepsEmptyTimestamps whether {@code Timestamp(0, 0)} is stored as it is
+   */
+  public ValidationRequest(boolean bypasses, boolean keepsEmptyTimestamps) {
     this.bypasses = bypasses;
+    this.keepsEmptyTimestamps = keepsEmptyTimestamps;
+  }
+
+  public boolean keepsEmptyTimestamps() {
+    return keepsEmptyTimestamps;
   }
 
   public boolean bypasses() {

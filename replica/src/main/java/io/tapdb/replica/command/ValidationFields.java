@@ -15,9 +15,13 @@ final class ValidationFields {
   private ValidationFields() {}
 
   static ValidationRequest of(Doc command) {
-    Value bypass = command.get("bypassDocumentValidation");
     return new ValidationRequest(
-        bypass.sameBytes(Value.TRUE) || (bypass.isNumber() && Numbers.toDouble(bypass) != 0));
+        isSet(command.get("bypassDocumentValidation")),
+        isSet(command.get("bypassEmptyTsReplacement")));
+  }
+
+  private static boolean isSet(Value flag) {
+    return flag.sameBytes(Value.TRUE) || (flag.isNumber() && Numbers.toDouble(flag) != 0);
   }
 
   static void log(Invocation ended, NodeLog log) {

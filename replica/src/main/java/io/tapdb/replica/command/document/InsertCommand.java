@@ -38,7 +38,7 @@ public final class InsertCommand extends Command {
           .build();
 
   private static final Set<String> FIELDS =
-      Set.of("documents", "ordered", "bypassDocumentValidation");
+      Set.of("documents", "ordered", "bypassDocumentValidation", "bypassEmptyTsReplacement");
 
   private final WriteParts parts;
 
