@@ -266,7 +266,7 @@ class UserChecksTest {
   void check27ANewUserLogsInAtASecondaryAtOnce() {
     int secondary = 1 - set.primary();
     try (MongoClient client = connect(secondary, "fresh", "pw", "?directConnection=true")) {
-      run(set.client("ua"), "admin", "{createUser: 'fresh', pwd: 'pw', roles: []}");
+      create("fresh", "pw", "");
       assertThat(run(client, "admin", "{connectionStatus: 1}").toJson()).contains("fresh");
     }
   }
