@@ -9,6 +9,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.Workers;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -90,6 +91,7 @@ public final class AccountChanges {
     private final boolean ofMany;
     private final Change change;
     private final WriteListener<Integer> done;
+    private final AtomicBoolean hasTurn = new AtomicBoolean(true);
     private int dropped;
 
     Job(Operation operation, boolean ofMany, Change change, WriteListener<Integer> done) {
@@ -101,8 +103,14 @@ public final class AccountChanges {
 
     @Override
     public void run() {
-      if (!data.use(() -> data.engine().system().edit(operation, ofMany, this::round, this))) {
-        failed(NodeData.closedForNow());
+      try {
+        if (!data.use(() -> data.engine().system().edit(operation, ofMany, this::round, this))) {
+          failed(NodeData.closedForNow());
+        }
+      } catch (RuntimeException unforeseen) {
+        // the node may survive it, and then the changes that wait must not wait for ever
+        passTurn();
+        done.failed(unforeseen);
       }
     }
 
@@ -118,14 +126,20 @@ public final class AccountChanges {
     }
 
     private void finish(OpTime at) {
+      passTurn();
       cache.refresh();
-      startNext();
       done.committed(dropped, at);
+    }
+
+    private void passTurn() {
+      if (hasTurn.getAndSet(false)) {
+        startNext();
+      }
     }
 
     @Override
     public void failed(RuntimeException failure) {
-      startNext();
+      passTurn();
       done.failed(failure);
     }
   }

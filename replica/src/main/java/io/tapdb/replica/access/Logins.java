@@ -115,6 +115,12 @@ public final class Logins {
     }
   }
 
+  /** Whether the login under way is that of a member, which tries its keys one after the other. */
+  public static boolean isOfMember(Connection connection) {
+    return connection.conversation() instanceof Challenged challenged
+        && Proofs.isMember(challenged.attempt().user());
+  }
+
   /** Answers {@code saslContinue}. A conversation ends with its first failure. */
   public DocWriter proceed(Connection connection, Doc command) {
     Connection.Conversation conversation = connection.swapConversation(null);

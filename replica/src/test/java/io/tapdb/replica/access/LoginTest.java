@@ -227,6 +227,7 @@ class LoginTest {
     Doc first = client.run("shop", TestClient.start(Scram.SHA_256, proof.first(), true).build());
     Pending failed = client.begin("shop", TestClient.next(proof.answer(payload(first), "wrong")));
     assertThat(TestClient.of(node, "app").who()).isEqualTo("app@shop");
+    assertThat(memberLogin("other", "key")).isEqualTo("__system@local");
     node.threads().advance(1999);
     assertThat(failed.isDone()).isFalse();
     node.threads().advance(1);

@@ -13,7 +13,7 @@ public final class Main {
       names = {"-h", "--help"},
       usageHelp = true,
       description = "shows this text")
-  private boolean help;
+  boolean help;
 
   private Main() {}
 

@@ -90,18 +90,19 @@ public final class LoginCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     awaitUsers(access, invocation);
+    long delay =
+        Logins.isOfMember(invocation.connection()) ? 0 : parameters.authFailedDelayMs.get();
     DocWriter reply;
     try {
       reply = step.apply(invocation);
     } catch (TapdbException failure) {
-      refuse(invocation, failure);
+      refuse(invocation, failure, delay);
       return;
     }
     invocation.reply(reply);
   }
 
-  private void refuse(Invocation invocation, TapdbException failure) {
-    long delay = parameters.authFailedDelayMs.get();
+  private void refuse(Invocation invocation, TapdbException failure, long delay) {
     if (failure.code() != ErrorCode.AUTHENTICATION_FAILED) {
       invocation.fail(failure);
     } else if (!access.settings().authorization() && access.directory().current().isEmpty()) {
