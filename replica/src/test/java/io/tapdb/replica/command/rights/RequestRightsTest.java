@@ -175,10 +175,13 @@ class RequestRightsTest {
     node.ok(
         "admin",
         "{configureFailPoint: 'failCommand', mode: {times: 1}, data: {failCommands: ['bulkWrite'], errorCode: 91}}");
-    String time =
-        "$clusterTime: {clusterTime: {$timestamp: {t: %d, i: 1}}, signature: {hash: {$binary: {base64: 'AAAAAAAAAAAAAAAAAAAAAAAAAAA=', subType: '00'}}, keyId: {$numberLong: '0'}}}";
     long later = node.clock().millis() / 1000 + 5000;
-    String generic = "lsid: {id: " + UUID + "}, " + time.formatted(later);
+    String time =
+        "$clusterTime: {clusterTime: {$timestamp: {t: "
+            + later
+            + ", i: 1}}, signature: {keyId: {$numberLong: '0'},"
+            + " hash: {$binary: {base64: 'AAAAAAAAAAAAAAAAAAAAAAAAAAA=', subType: '00'}}}}";
+    String generic = "lsid: {id: " + UUID + "}, " + time;
     String bulk =
         "{bulkWrite: 1, nsInfo: [{ns: 'shop.a'}, {ns: 'shop.b'}], ops: [{insert: 0, document: {}},"
             + " {insert: 1, document: {n: 'private'}}]";
