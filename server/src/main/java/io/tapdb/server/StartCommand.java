@@ -148,7 +148,7 @@ final class StartCommand implements Callable<Integer> {
       end.setNode(process);
       serveMetrics(process, file.options(), log);
       if (log.isToFile()) {
-        System.out.println(log.lastLine());
+        System.out.println(log.lastLine(NodeProcess.READY));
       }
     } catch (IOException | TapdbException refused) {
       System.err.println("tapdb: " + explain(refused));

@@ -74,7 +74,7 @@ class MemberChecksTest {
         orders.insertOne(new Document("_id", written.get()));
         written.incrementAndGet();
         // leaves the processors to members that start
-        LockSupport.parkNanos(10_000_000);
+        LockSupport.parkNanos(50_000_000);
       }
     }
 

@@ -11,6 +11,7 @@ import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.election.core.Event;
 import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ProcessFacts;
@@ -24,6 +25,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
@@ -192,9 +194,13 @@ public final class ServerLog implements NodeLog {
     }
   }
 
-  /** The last line. */
-  public String lastLine() {
-    return recent.kept().newest().getLast();
+  /** The newest line with a message, or else the newest of all. */
+  public String lastLine(String message) {
+    List<String> lines = recent.kept().newest();
+    return lines.reversed().stream()
+        .filter(line -> line.contains(message))
+        .findFirst()
+        .orElse(lines.getLast());
   }
 
   /** The most recent lines, or only the startup warnings. */

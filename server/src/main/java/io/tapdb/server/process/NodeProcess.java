@@ -38,6 +38,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A node as a process: data folder, log, threads, port and shutdown. */
 public final class NodeProcess implements AutoCloseable {
+  /** The message of the log line that says that the node serves. */
+  public static final String READY = "Waiting for connections";
+
   private static final int LOG_STARTING = 4615611;
   private static final int LOG_READY = 23016;
   private static final int LOG_SHUTDOWN = 7310050;
@@ -223,7 +226,7 @@ public final class NodeProcess implements AutoCloseable {
     log.info(
         NodeLog.Component.NETWORK,
         LOG_READY,
-        "Waiting for connections",
+        READY,
         new DocWriter()
             .put("port", process.boundPort)
             .put("startMillis", (System.nanoTime() - begun) / 1_000_000));
