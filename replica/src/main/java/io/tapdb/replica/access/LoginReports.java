@@ -46,7 +46,7 @@ final class LoginReports {
     tell(attempt, 0);
   }
 
-  /** Reports a failure with its true reason, and returns what the client is told. */
+  /** Reports a failure with its true reason, and returns the error for the client. */
   TapdbException failed(Attempt attempt, TapdbException reason) {
     int code = reason.code().code();
     log.info(

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 
 /** The documents in {@code admin.system.version} that come with the first user or role. */
 public final class AuthSchema {
-  /** The collection that stores them, beside the feature level. */
+  /** The collection that stores them, next to the feature level. */
   public static final Namespace STORED = new Namespace("admin", "system.version");
 
   /** The version of the documents' shape; tools refuse dumps without it. */

@@ -117,10 +117,7 @@ final class HeapMember implements DirectPeers.Party {
     network.add(this);
   }
 
-  /** Starts on what the disks hold. */
-  void open() {
-    threads = new SteppedThreads(clock);
-    NodePorts ports = ports();
+  private void openData(NodePorts ports) {
     try {
       data =
           NodeData.open(
@@ -139,6 +136,13 @@ final class HeapMember implements DirectPeers.Party {
     } catch (IOException refused) {
       throw new UncheckedIOException(refused);
     }
+  }
+
+  /** Starts on what the disks hold. */
+  void open() {
+    threads = new SteppedThreads(clock);
+    NodePorts ports = ports();
+    openData(ports);
     data.onDurable(durable -> {});
     progress = new Progress();
     progress.opened(positions(), new Position(data.engine().flushed(), 0));

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 final class AccountRights {
   private AccountRights() {}
 
-  /** For a new user or role, beside the privilege to create it. */
+  /** For a new user or role, besides the privilege to create it. */
   static void create(AccessCheck request) {
     grant(request);
     Value restrictions = request.command().get(AccountFields.RESTRICTIONS);

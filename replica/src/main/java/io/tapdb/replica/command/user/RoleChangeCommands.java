@@ -75,36 +75,35 @@ final class RoleChangeCommands {
   private List<Command> ofParts() {
     return List.of(
         command(
-            granting("grantPrivilegesToRole", "gives a role more privileges"),
+            granting(CommandSpec.of("grantPrivilegesToRole", "gives a role more privileges")),
             Set.of(PRIVILEGES),
             (call, arguments) ->
                 writes.role(
                     call, (edits, role) -> edits.grantPrivileges(role, somePrivileges(call)))),
         command(
-            revoking("revokePrivilegesFromRole", "takes privileges from a role"),
+            revoking(CommandSpec.of("revokePrivilegesFromRole", "takes privileges from a role")),
             Set.of(PRIVILEGES),
             (call, arguments) ->
                 writes.role(
                     call, (edits, role) -> edits.revokePrivileges(role, somePrivileges(call)))),
         command(
-            granting("grantRolesToRole", "lets a role inherit from more roles"),
+            granting(CommandSpec.of("grantRolesToRole", "lets a role inherit from more roles")),
             Set.of(UserFields.ROLES),
             (call, arguments) ->
                 writes.role(call, (edits, role) -> edits.grantRoles(role, someRoles(call)))),
         command(
-            revoking("revokeRolesFromRole", "takes inherited roles from a role"),
+            revoking(CommandSpec.of("revokeRolesFromRole", "takes inherited roles from a role")),
             Set.of(UserFields.ROLES),
             (call, arguments) ->
                 writes.role(call, (edits, role) -> edits.revokeRoles(role, someRoles(call)))));
   }
 
-  private static CommandSpec.Builder granting(String name, String help) {
-    return CommandSpec.of(name, help).mayNeed(AccountRights::grant, Action.GRANT_ROLE.onDatabase());
+  private static CommandSpec.Builder granting(CommandSpec.Named command) {
+    return command.mayNeed(AccountRights::grant, Action.GRANT_ROLE.onDatabase());
   }
 
-  private static CommandSpec.Builder revoking(String name, String help) {
-    return CommandSpec.of(name, help)
-        .mayNeed(AccountRights::revoke, Action.REVOKE_ROLE.onDatabase());
+  private static CommandSpec.Builder revoking(CommandSpec.Named command) {
+    return command.mayNeed(AccountRights::revoke, Action.REVOKE_ROLE.onDatabase());
   }
 
   /** The privileges to grant or revoke. There must be some, as for {@code someRoles}. */
