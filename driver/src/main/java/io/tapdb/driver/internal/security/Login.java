@@ -83,7 +83,9 @@ public final class Login {
     if (needsNoLogin(hello)) {
       return done();
     }
-    if (hello.isDocument("speculativeAuthenticate")) {
+    boolean isWrongGuess =
+        hello.isArray("saslSupportedMechs") && strongest(hello) != early.mechanism();
+    if (hello.isDocument("speculativeAuthenticate") && !isWrongGuess) {
       return prove(early, hello.getDocument("speculativeAuthenticate"));
     }
     ScramExchange exchange =

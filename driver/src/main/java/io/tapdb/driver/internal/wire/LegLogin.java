@@ -4,6 +4,7 @@ package io.tapdb.driver.internal.wire;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapNetworkException;
+import io.tapdb.driver.TapTimeoutException;
 import io.tapdb.driver.internal.bson.CommandWriter;
 import io.tapdb.driver.internal.security.Credential;
 import io.tapdb.driver.internal.security.Login;
@@ -72,6 +73,7 @@ final class LegLogin {
   /** Whether a failure is due to the server's state, so that a later login may succeed. */
   static boolean isPassing(Throwable failure) {
     return failure instanceof TapNetworkException
+        || failure instanceof TapTimeoutException
         || (failure instanceof TapCommandException refusal
             && (ErrorCodes.isPassing(refusal)
                 || refusal.errorLabels().contains("SystemOverloadedError")));
