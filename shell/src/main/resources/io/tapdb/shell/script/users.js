@@ -35,7 +35,7 @@
         this.getMongo()._client,
         authDb,
         byCertificate ? name ?? null : text(name, 'The name of a user'),
-        byCertificate ? null : text(pwd ?? global.passwordPrompt(), 'A password'),
+        byCertificate ? null : text(pwd ?? host.askPassword(), 'A password'),
         mechanism ?? null);
       return { ok: 1 };
     },

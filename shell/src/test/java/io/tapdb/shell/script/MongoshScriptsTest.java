@@ -91,6 +91,35 @@ class MongoshScriptsTest {
         .isEqualTo("{\"qty\":5}1");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "c.find(upper).collation(collation).toArray().length",
+        "c.find(upper, {}, options).count()",
+        "c.findOne(upper, {}, options).n",
+        "c.countDocuments(upper, options)",
+        "c.count(upper, options)",
+        "c.distinct('n', upper, options).length",
+        "c.aggregate([{$match: upper}], options).toArray().length",
+        "c.updateMany(upper, {$inc: {n: 1}}, options).modifiedCount",
+        "c.replaceOne(upper, {}, options).matchedCount",
+        "c.deleteOne(upper, options).deletedCount",
+        "c.findOneAndDelete(upper, options).n",
+        "c.bulkWrite([{deleteMany: {filter: upper, collation}}]).deletedCount",
+        "c.createIndex({name: 1}, options); c.getIndexes()[1].collation.strength",
+        "db.createView('any', 'names', [], options); db.any.countDocuments(upper)"
+      })
+  void aCollationReachesTheServer(String script) {
+    String start =
+        """
+        var c = db.names, collation = {locale: 'en', strength: 1};
+        var options = {collation}, upper = {name: 'ANN'};
+        c.deleteMany({});
+        c.insertOne({name: 'ann', n: 1});
+        """;
+    assertThat(value(start + script)).isEqualTo("1");
+  }
+
   @Test
   void noMessageQuotesTheShellItself() {
     assertThat(failureOf("for (const each of db.stock) { print(each) }"))
