@@ -51,10 +51,11 @@
       <groupId>site.ycsb</groupId>
       <artifactId>core</artifactId>
     </dependency>
+    <!-- also issues the certificates of a benchmark -->
     <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-testkit</artifactId>
-      <scope>test</scope>
+      <scope>compile</scope>
     </dependency>
   </dependencies>
 

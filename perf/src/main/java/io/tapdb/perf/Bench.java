@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf;
 
+import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.query.QueryBenchmark;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Command;
       StartupBenchmark.class,
       PartsBenchmark.class,
       WireBenchmark.class,
+      AccessBenchmark.class,
       IdleBenchmark.class
     })
 public final class Bench {

@@ -157,6 +157,17 @@ class BenchTest {
 
   @Test
   @Tag("soak")
+  void setsWithAndWithoutLoginsAreCompared() throws IOException {
+    assertThat(run("access", "--trial", "--warm-up=0.2", "--pairs=2", "--seconds=0.3"))
+        .extracting(finding -> finding.getString("name"))
+        .contains(
+            "point reads with login and rights: by processor time",
+            "point reads with login, rights and TLS: by rate",
+            "writes next to logins: by processor time");
+  }
+
+  @Test
+  @Tag("soak")
   void streamsAreMeasuredNextToWrites() throws IOException {
     List<Document> findings =
         run(

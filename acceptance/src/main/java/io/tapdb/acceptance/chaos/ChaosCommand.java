@@ -2,6 +2,7 @@
 package io.tapdb.acceptance.chaos;
 
 import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.perf.set.SetAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,9 @@ public final class ChaosCommand implements Callable<Integer> {
   @Option(names = "--minutes", description = "duration of the faults (default: 5)")
   private double minutes = 5;
 
+  @Option(names = "--auth", description = "members and clients have to log in")
+  private boolean auth;
+
   @Option(names = "--keep", description = "keeps data and logs even after a success")
   private boolean keep;
 
@@ -55,13 +59,20 @@ public final class ChaosCommand implements Callable<Integer> {
     String line =
         String.format(
             Locale.ROOT,
-            "perf/bench chaos --seed %d --shape %s --minutes %s",
+            "perf/bench chaos --seed %d --shape %s --minutes %s%s",
             seed,
             shape.name().toLowerCase(Locale.ROOT),
-            minutes);
+            minutes,
+            auth ? " --auth" : "");
     System.out.println(line);
     Outcome outcome =
-        new ChaosRun(seed, shape, Duration.ofMillis((long) (minutes * 60_000)), folder).run();
+        new ChaosRun(
+                seed,
+                shape,
+                Duration.ofMillis((long) (minutes * 60_000)),
+                folder,
+                auth ? SetAccess.withLogins(folder) : SetAccess.OPEN)
+            .run();
     outcome.summary().forEach(System.out::println);
     if (outcome.problems().isEmpty()) {
       System.out.println(

@@ -16,6 +16,7 @@ import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.perf.node.SmallDisk;
+import io.tapdb.perf.set.SetAccess;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class ChaosRun {
   private final SetKind kind;
   private final Duration length;
   private final Path folder;
+  private final SetAccess access;
   private final int electionMillis;
   private final List<String> problems = new ArrayList<>();
   private PrintWriter log;
@@ -56,11 +58,12 @@ final class ChaosRun {
    *
    * @param folder for data and logs
    */
-  ChaosRun(long seed, SetKind kind, Duration length, Path folder) {
+  ChaosRun(long seed, SetKind kind, Duration length, Path folder, SetAccess access) {
     this.seed = seed;
     this.kind = kind;
     this.length = length;
     this.folder = folder;
+    this.access = access;
     this.electionMillis = ELECTION_MILLIS.get(random(0).nextInt(ELECTION_MILLIS.size()));
   }
 
@@ -99,7 +102,7 @@ final class ChaosRun {
   }
 
   private Outcome run(SmallDisk disk) throws IOException, InterruptedException {
-    try (TestCluster set = TestCluster.start(folder, shape());
+    try (TestCluster set = TestCluster.start(folder, shape(), access);
         TapClient client = set.connect(OPTIONS);
         CausalSessions diaries = new CausalSessions(client);
         Watchers watchers = new Watchers(set, client)) {

@@ -27,15 +27,17 @@ class ChaosRunTest {
 
   @Test
   void aSetKeepsItsGuaranteesUnderFaults() {
-    assertThat(run(SEED, "--minutes=0.25", "--shape=pss")).isZero();
+    assertThat(run(SEED, "--minutes=0.25", "--shape=pss", "--auth")).isZero();
   }
 
   @Test
   @Tag("soak")
   void setsOfAllShapesKeepThemForAnHour() {
-    long seed = RandomGenerator.getDefault().nextLong(1, 1_000_000);
+    RandomGenerator random = RandomGenerator.getDefault();
+    long seed = random.nextLong(1, 1_000_000);
     for (SetKind kind : SetKind.values()) {
-      assertThat(run(seed, "--minutes=20", "--shape=" + kind)).as("%s", kind).isZero();
+      String auth = "--auth=" + random.nextBoolean();
+      assertThat(run(seed, "--minutes=20", "--shape=" + kind, auth)).as("%s", kind).isZero();
     }
   }
 }

@@ -58,6 +58,16 @@ public final class PairedRatio {
     }
   }
 
+  /** Compares the median with the lowest ratio that is wanted, in the same way. */
+  public void judgeAtLeast(Targets targets, String target, double bound) {
+    String wanted = String.format(Locale.ROOT, "at least %.2f", bound);
+    if (median() >= bound || most() < bound) {
+      targets.judge(target, wanted, median() >= bound, toString());
+    } else {
+      targets.inconclusive(target, wanted, this + "; run more pairs");
+    }
+  }
+
   /** The result as a finding of a report. */
   public Document toDocument(String name) {
     return new Document("name", name)

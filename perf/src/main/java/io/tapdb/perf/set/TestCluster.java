@@ -46,8 +46,10 @@ public final class TestCluster implements AutoCloseable {
   private final List<TapClient> direct = new ArrayList<>();
   private final Set<Integer> frozen = ConcurrentHashMap.newKeySet();
   private final String launcher;
+  private final SetAccess access;
 
-  private TestCluster(Path folder, SetShape shape, String launcher) {
+  private TestCluster(Path folder, SetShape shape, String launcher, SetAccess access) {
+    this.access = access;
     this.folder = folder;
     this.shape = shape;
     this.launcher = launcher;
@@ -64,7 +66,16 @@ public final class TestCluster implements AutoCloseable {
    * @param launcher path of its launcher
    */
   public static TestCluster start(Path folder, SetShape shape, String launcher) throws IOException {
-    TestCluster set = begin(folder, shape, launcher);
+    return initiated(begin(new TestCluster(folder, shape, launcher, SetAccess.OPEN)));
+  }
+
+  /** Starts a set with logins or TLS. */
+  public static TestCluster start(Path folder, SetShape shape, SetAccess access)
+      throws IOException {
+    return initiated(begin(new TestCluster(folder, shape, NodeUnderTest.launcher(), access)));
+  }
+
+  private static TestCluster initiated(TestCluster set) {
     try {
       set.initiate();
       return set;
@@ -76,14 +87,12 @@ public final class TestCluster implements AutoCloseable {
 
   /** Starts the processes of a set that is not initiated yet. */
   public static TestCluster begin(Path folder, SetShape shape) throws IOException {
-    return begin(folder, shape, NodeUnderTest.launcher());
+    return begin(new TestCluster(folder, shape, NodeUnderTest.launcher(), SetAccess.OPEN));
   }
 
-  private static TestCluster begin(Path folder, SetShape shape, String launcher)
-      throws IOException {
-    TestCluster set = new TestCluster(folder, shape, launcher);
+  private static TestCluster begin(TestCluster set) throws IOException {
     try {
-      for (int i = 0; i < shape.members(); i++) {
+      for (int i = 0; i < set.shape.members(); i++) {
         set.newMember();
       }
       set.startAll();
@@ -158,6 +167,11 @@ public final class TestCluster implements AutoCloseable {
             .append("settings", shape.settings());
     admin(0, new Document("replSetInitiate", config));
     await("a primary that takes writes", () -> primary() >= 0);
+    if (access.needsLogin()) {
+      admin(primary(), access.createUser());
+      awaitHealthy();
+      awaitEqual();
+    }
   }
 
   public String host(int member) {
@@ -187,6 +201,7 @@ public final class TestCluster implements AutoCloseable {
     arguments.addAll(List.of("--logpath", log(member).toString()));
     arguments.addAll(List.of(more));
     arguments.addAll(shape.options());
+    arguments.addAll(access.options());
     return arguments;
   }
 
@@ -225,14 +240,14 @@ public final class TestCluster implements AutoCloseable {
     for (int i = 0; i < ports.size(); i++) {
       hosts.add(host(i));
     }
-    return "tapdb://" + String.join(",", hosts) + "/test?replicaSet=rs0" + options;
+    return access.uri(String.join(",", hosts) + "/test?replicaSet=rs0" + options);
   }
 
   /** A client of one member, whatever its state; the caller does not close it. */
   public synchronized TapClient direct(int member) {
     if (direct.get(member) == null) {
       String uri = "/test?directConnection=true&serverSelectionTimeoutMS=10000";
-      direct.set(member, TapClient.connect("tapdb://" + host(member) + uri));
+      direct.set(member, TapClient.connect(access.ofControl(host(member) + uri)));
     }
     return direct.get(member);
   }
