@@ -3,6 +3,7 @@
 # An image of TapDB, from the archive that ./tapdb package makes:
 #   docker build -f dist/Dockerfile -t tapdb target/packages
 #   docker run -d --name tapdb -p 127.0.0.1:27017:27017 -v tapdb:/data tapdb
+# Clients have to log in; docs/installing.md shows how to create the first user.
 FROM debian:12-slim
 ADD tapdb-*-linux-*.tar.gz /opt/
 RUN useradd --system --user-group --uid 999 --home-dir /data --no-create-home --shell /usr/sbin/nologin tapdb \
@@ -13,4 +14,4 @@ VOLUME /data
 EXPOSE 27017
 HEALTHCHECK --start-period=60s CMD /opt/tapdb-*/service/ping 127.0.0.1 27017
 ENTRYPOINT ["tapdb"]
-CMD ["start", "--dbpath", "/data", "--bind_ip", "0.0.0.0"]
+CMD ["start", "--dbpath", "/data", "--bind_ip", "0.0.0.0", "--auth"]

@@ -27,13 +27,17 @@ stop_service() {
   grep ^WARNING /service.log || true
 }
 
-count() { tapdb shell "$uri" --quiet --eval 'print("documents: " + db.stock.countDocuments())'; }
+count() { TAPDB_PASSWORD=secret tapdb shell "$uri&authSource=admin" -u admin --quiet --eval 'print("documents: " + db.stock.countDocuments())'; }
 
 say install
 dpkg --force-unsafe-io --install /package
 sed -i "s/port: .*/port: $port/" /etc/tapdb.conf
 start_service
-tapdb shell "$uri" --quiet --eval 'db.stock.insertOne({_id: "apple"}); db.adminCommand({getCmdLineOpts: 1}).parsed'
+tapdb shell "$uri" --quiet --eval 'db.stock.findOne()' 2>&1 || true
+# the line that the configuration shows
+echo secret | eval "$(sed -n 's/^# *tapdb shell /tapdb shell "$uri" /p' /etc/tapdb.conf)"
+tapdb shell "$uri&authSource=admin" -u admin -p secret --quiet \
+  --eval 'db.stock.insertOne({_id: "apple"}); db.adminCommand({getCmdLineOpts: 1}).parsed'
 stop_service
 
 say upgrade
@@ -50,3 +54,14 @@ ls -d /usr/bin/tapdb /usr/lib/tapdb /etc/tapdb.conf /var/lib/tapdb/base 2>&1 || 
 say purge
 dpkg --purge tapdb
 ls -d /etc/tapdb.conf /var/lib/tapdb/base 2>&1 || true
+
+say upgrade of a version whose configuration is an unchanged conffile
+mkdir -p /old/DEBIAN /old/etc
+chmod 755 /old/DEBIAN
+printf '%s\n' 'Package: tapdb' 'Version: 0.0.1' 'Architecture: all' 'Maintainer: TapDB' 'Description: old' >/old/DEBIAN/control
+echo /etc/tapdb.conf >/old/DEBIAN/conffiles
+echo '# open as before' >/old/etc/tapdb.conf
+dpkg-deb --build /old /old.deb
+dpkg --force-unsafe-io --install /old.deb
+dpkg --force-unsafe-io --install /package
+cat /etc/tapdb.conf

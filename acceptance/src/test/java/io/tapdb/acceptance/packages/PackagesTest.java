@@ -105,10 +105,16 @@ class PackagesTest {
   @Test
   void theArchiveRunsWithoutJava() throws Exception {
     String port = Integer.toString(freePort());
-    String uri = "tapdb://127.0.0.1:" + port + "/shop?serverSelectionTimeoutMS=60000";
     Files.writeString(home.resolve("stock.ndjson"), "{\"_id\": 1, \"name\": \"pêche\"}\n");
 
-    tapdb("cluster", "start", "--dir", "set", "--members", "1", "--base-port", port);
+    tapdb("cluster", "start", "--dir", "set", "--members", "1", "--base-port", port, "--auth");
+    String password = Files.readString(home.resolve("set/password")).strip();
+    String uri =
+        "tapdb://root:"
+            + password
+            + "@127.0.0.1:"
+            + port
+            + "/shop?authSource=admin&serverSelectionTimeoutMS=60000";
     try {
       assertThat(tapdb("import", uri, "--collection", "stock", "--file", "stock.ndjson"))
           .contains("1 documents imported");
@@ -116,6 +122,7 @@ class PackagesTest {
           "print(db.stock.findOne().name, new Date(0).toLocaleTimeString('de',"
               + " {timeZone: 'Asia/Tokyo'}))";
       assertThat(tapdb("shell", uri, "--quiet", "--eval", script)).isEqualTo("pêche 09:00:00\n");
+      assertThat(tapdb("cluster", "status", "--dir", "set")).contains("PRIMARY");
     } finally {
       tapdb("cluster", "stop", "--dir", "set");
     }
@@ -144,7 +151,7 @@ class PackagesTest {
     String[] steps = run.output().split("== ");
     assertThat(steps[1])
         .startsWith("install")
-        .contains("port: " + port, "dbPath: '/var/lib/tapdb'");
+        .contains("\"Unauthorized\"", "port: " + port, "dbPath: '/var/lib/tapdb'");
     assertThat(steps[2]).isEqualTo("stopped with 0\n");
     assertThat(steps[3]).startsWith("upgrade").contains("  port: " + port, "documents: 1\n");
     assertThat(steps[4]).isEqualTo("stopped with 0\n");
@@ -158,5 +165,6 @@ class PackagesTest {
         .contains("The data are still in /var/lib/tapdb")
         .containsPattern("cannot access '?/etc/tapdb.conf")
         .contains("\n/var/lib/tapdb/base\n");
+    assertThat(steps[7]).endsWith("\n# open as before\n");
   }
 }
