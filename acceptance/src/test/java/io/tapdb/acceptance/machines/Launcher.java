@@ -35,7 +35,7 @@ final class Launcher {
           start) shift; main=io.tapdb.server.Main; set -- "$@" --oplogSize 990 --cacheSizeMB 64 ;;
           *) main=io.tapdb.shell.Main ;;
         esac
-        JAVA_HOME='%s' exec '%s/tapdb' java -Xmx256m -XX:TieredStopAtLevel=1 -cp '%s' $main "$@"
+        JAVA_HOME='%s' exec '%s/tapdb' java -Xmx256m -XX:TieredStopAtLevel=1 -Dtapdb.launcher="$0" -cp '%s' $main "$@"
         """
         .formatted(
             System.getProperty("java.home"),

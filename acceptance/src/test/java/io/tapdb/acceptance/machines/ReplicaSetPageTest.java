@@ -22,6 +22,7 @@ class ReplicaSetPageTest {
   private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/replica-set.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
   private static final String ON = "# on ";
+  private static final String FIRST = "10.0.0.11";
 
   /** What the page tells its reader to wait for: every member is in its final state. */
   private static final String SETTLED =
@@ -30,7 +31,7 @@ class ReplicaSetPageTest {
       ;for (;;) {
         const states = rs.status().members.map(member => member.stateStr);
         const steady = states.every(state => ["PRIMARY", "SECONDARY", "ARBITER"].includes(state));
-        if (steady && states.includes("PRIMARY")) {
+        if (steady && db.hello().isWritablePrimary) {
           print("now " + states.sort().join(" "));
           break;
         }
@@ -55,7 +56,9 @@ class ReplicaSetPageTest {
           script.append(block.group(2)).append(SETTLED);
         } else {
           type(machines, script);
-          block.group(2).lines().forEach(line -> enter(machines, line));
+          for (String line : block.group(2).lines().toList()) {
+            enter(machines, line);
+          }
         }
       }
       type(machines, script);
@@ -63,18 +66,23 @@ class ReplicaSetPageTest {
     assertThat(said).endsWith("now PRIMARY SECONDARY SECONDARY SECONDARY");
   }
 
-  private void enter(Machines machines, String line) {
+  private void enter(Machines machines, String line) throws IOException, InterruptedException {
     if (line.startsWith(ON)) {
       machine = line.substring(ON.length());
     } else if (line.startsWith("./tapdb shell")) {
       shell = line;
-    } else {
-      try {
-        machines.startUntil("Waiting for connections", machine, line);
-      } catch (IOException ended) {
-        throw new AssertionError(ended);
+    } else if (line.startsWith("./tapdb start")) {
+      if (!machine.equals(FIRST)) {
+        run(machines, "cp -p ../" + FIRST + "/keyfile .");
       }
+      machines.startUntil("Waiting for connections", machine, line);
+    } else {
+      run(machines, line);
     }
+  }
+
+  private void run(Machines machines, String line) throws IOException, InterruptedException {
+    assertThat(machines.run(machine, line)).as(line).startsWith("0 ");
   }
 
   /** Types what has come together since the last command line, which saves starts of the shell. */
@@ -83,7 +91,8 @@ class ReplicaSetPageTest {
     if (!script.isEmpty()) {
       Path file = folder.resolve("typed.js");
       Files.writeString(file, script);
-      said = machines.run(machine, shell + " --quiet " + file);
+      Path passwords = Files.writeString(folder.resolve("passwords"), "secret\nsecret\n");
+      said = machines.run(machine, shell + " --quiet " + file + " <" + passwords);
       assertThat(said).as("%s", script).startsWith("0 ");
       script.setLength(0);
     }

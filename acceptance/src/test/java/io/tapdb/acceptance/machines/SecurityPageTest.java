@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.machines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Goal: an operator who has only docs/security.md gets a set with roles and TLS. Method: its blocks
+ * are typed into one bash, on a machine of its own whose ports are free.
+ */
+class SecurityPageTest {
+  private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/security.md");
+  private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
+  private static final String PASSWORD = "pass@word:of/the page";
+
+  /** Stops at the first failure, and leaves no node behind. */
+  private static final String START =
+      """
+      set -e
+      trap 'kill -9 $(jobs -p) 2>/dev/null || ./tapdb cluster stop --dir set' EXIT
+      export TAPDB_PASSWORD='%s'
+      """
+          .formatted(PASSWORD);
+
+  @TempDir private Path folder;
+
+  @Test
+  @Tag("soak")
+  @Timeout(900)
+  void everyBlockOfThePageDoesWhatItSays() throws IOException, InterruptedException {
+    assertThat(type(Files.readString(PAGE)))
+        .contains("as app: Unauthorized", "as nobody: Unauthorized")
+        .contains("\"authenticate\"", "\"authCheck\"")
+        .contains("3 documents imported into admin.system.users", "restored: apple")
+        .doesNotContain(PASSWORD);
+  }
+
+  private String type(String page) throws IOException, InterruptedException {
+    Optional<Machines> started = Machines.start(1, folder);
+    assumeTrue(started.isPresent(), "this user may not create network namespaces (unshare, ip)");
+    try (Machines machines = started.get()) {
+      Path script = Files.writeString(folder.resolve("typed.sh"), script(page));
+      String said = machines.run("10.0.0.11", "bash " + script);
+      assertThat(said).startsWith("0 ");
+      return said;
+    }
+  }
+
+  /** JavaScript is the input of the shell before it, with a password after each prompt. */
+  private static String script(String page) {
+    StringBuilder script = new StringBuilder(START);
+    for (MatchResult block : BLOCK.matcher(page).results().toList()) {
+      if (block.group(1).equals("js")) {
+        script.setLength(script.length() - 1);
+        String typed = block.group(2).replaceAll(".*passwordPrompt.*\n", "$0" + PASSWORD + "\n");
+        script.append(" <<'TYPED'\n").append(typed).append("TYPED\n");
+      } else {
+        // a busy machine needs longer to start three members
+        script.append(
+            block
+                .group(2)
+                .replace("?replicaSet=rs0", "?replicaSet=rs0&serverSelectionTimeoutMS=120000"));
+      }
+    }
+    return script.toString();
+  }
+}
