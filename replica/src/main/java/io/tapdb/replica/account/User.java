@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.scram.Credential;
 import io.tapdb.replica.scram.Scram;
@@ -37,6 +38,10 @@ public record User(
    */
   public static User parse(Doc stored) {
     QualifiedName name = AccountFields.storedName(stored, "user");
+    if (name.equals(Identity.MEMBER.name())) {
+      // or its password would log in as a member
+      throw AccountFields.bad("the name " + name + " is reserved for members of the set");
+    }
     Value all = stored.get("credentials");
     Map<Scram, Credential> credentials = new TreeMap<>();
     for (Scram scram : Scram.values()) {

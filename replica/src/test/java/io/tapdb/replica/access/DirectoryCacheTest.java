@@ -7,6 +7,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.TestNode;
 import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.scram.Credential;
+import io.tapdb.replica.scram.Scram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -150,5 +152,20 @@ class DirectoryCacheTest {
     admin.ok(
         "admin", "{_mergeAuthzCollections: 1, tempUsersCollection: 'admin.tempusers', db: ''}");
     assertThat(count("admin", "system.users", "{}")).isEqualTo(5001);
+  }
+
+  @Test
+  void aStoredUserWithTheNameOfMembersDoesNotLogInAsOne() {
+    Credential keys =
+        Scram.SHA_1.credential(Scram.SHA_1.secret("__system", "pw"), 5000, new byte[16]);
+    admin.ok(
+        "admin",
+        "{insert: 'system.users', documents: [{_id: 'local.__system', user: '__system', db: 'local', roles: [], credentials: {'SCRAM-SHA-1': "
+            + keys.toDoc()
+            + "}}]}");
+    TestClient client = new TestClient(node);
+    assertThat(TestClient.code(client.login(Scram.SHA_1, "local", "__system", "pw").getLast()))
+        .isEqualTo(18);
+    assertThat(client.who()).isEqualTo("nobody");
   }
 }
