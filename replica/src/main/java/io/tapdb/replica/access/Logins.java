@@ -226,6 +226,10 @@ public final class Logins {
       return null;
     }
     String named = database.isString() ? database.string() : AccountFields.EXTERNAL;
+    if (named.contains(".")) {
+      // c in a.b would get the made-up salt of b.c in a, and so tell whether that user exists
+      return null;
+    }
     Attempt attempt = attempt(connection, named, command, true);
     try {
       DocWriter fields = isSasl ? start(attempt, command) : authenticate(attempt, command);

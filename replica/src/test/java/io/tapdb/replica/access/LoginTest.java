@@ -135,6 +135,15 @@ class LoginTest {
   }
 
   @Test
+  void helloGivesNoSaltForAnotherSplitOfAUsersId() {
+    start();
+    DocWriter guess = TestClient.start(Scram.SHA_256, "n,,n=b,r=x", true).put("db", "shop.a");
+    Doc hello =
+        new DocWriter().put("hello", 1).put("speculativeAuthenticate", guess.build()).build();
+    assertThat(client().run("admin", hello).has("speculativeAuthenticate")).isFalse();
+  }
+
+  @Test
   void helloNamesTheMechanismsOfAUserAndTheUsualOnesOfAnyOtherName() {
     start();
     admin.ok("shop", "{createUser: 'a.b', pwd: 'pw', roles: [], mechanisms: ['SCRAM-SHA-1']}");
