@@ -15,6 +15,7 @@ public final class OplogSecrets {
   static final Resource USERS = Resource.collection("admin", "system.users");
 
   private static final Value OF_USERS = Value.of("admin.system.users");
+  private static final Value OF_RESTORE = Value.of("admin.tempusers");
   private static final Value OF_SET = Value.of("admin.system.version");
 
   /**
@@ -67,7 +68,9 @@ public final class OplogSecrets {
 
   private static boolean hasSecrets(Doc operation) {
     Value namespace = operation.get("ns");
-    return namespace.sameBytes(OF_USERS) || namespace.sameBytes(OF_SET);
+    return namespace.sameBytes(OF_USERS)
+        || namespace.sameBytes(OF_RESTORE)
+        || namespace.sameBytes(OF_SET);
   }
 
   private static DocWriter copy(Doc from, DocWriter into) {

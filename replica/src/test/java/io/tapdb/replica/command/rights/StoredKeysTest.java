@@ -25,6 +25,7 @@ class StoredKeysTest {
     node.ok("admin", "{createUser: 'u', pwd: 'first', roles: ['r']}");
     node.ok("admin", "{updateUser: 'u', pwd: 'second'}");
     node.ok("admin", "{dropRole: 'r'}");
+    node.ok("admin", "{insert: 'tempusers', documents: [{credentials: {storedKey: 'restored'}}]}");
     node.ok(
         "admin",
         "{update: 'system.users', updates: [{q: {}, u: {$set: {'credentials.SCRAM-SHA-1.iterationCount': 6000}}}]}");
