@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.access.AccessControl;
@@ -94,10 +95,25 @@ public final class LocalhostException {
     if (!closed.isEmpty()) {
       return "; the localhost exception does not apply: " + closed;
     }
+    if (changesAnyMember(spec, invocation.command()) && mayLag()) {
+      return "; the localhost exception allows it on the primary only, which knows all users";
+    }
     if (isFirstAccount) {
       new AccessCheck(FOUNDER, invocation.database(), invocation.command()).against(spec.access());
     }
     return null;
+  }
+
+  /** Whether the request is a change that members other than the primary carry out too. */
+  private static boolean changesAnyMember(CommandSpec spec, Doc command) {
+    return spec.name().equals("replSetResizeOplog")
+        || (spec.name().equals("replSetReconfig")
+            && Arguments.lenient(command).flag("force", false));
+  }
+
+  /** Whether the set may have users that this member has not replicated yet. */
+  private boolean mayLag() {
+    return member.view().config().isPresent() && !member.view().isWritable();
   }
 
   private static boolean needsOnly(Set<Action> actions, CommandSpec spec) {

@@ -81,8 +81,7 @@ final class AccountWrites {
   }
 
   private void one(Invocation invocation, Consumer<DocumentEdit> change) {
-    boolean byException =
-        access.isEnforced() && !access.identity(invocation.connection()).isLoggedIn();
+    boolean byException = access.isEnforced() && !invocation.identity().isLoggedIn();
     access
         .changes()
         .make(

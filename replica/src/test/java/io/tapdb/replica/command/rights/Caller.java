@@ -62,7 +62,7 @@ final class Caller {
     return new Caller(node, "10.0.0.9:50000", identity(name, privileges));
   }
 
-  private static Identity identity(String name, String... privileges) {
+  static Identity identity(String name, String... privileges) {
     Grants.Builder grants = new Grants.Builder();
     for (String each : privileges) {
       grants.add(resource(each), action(each));

@@ -4,9 +4,12 @@ package io.tapdb.replica.command.rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.election.message.MemberState;
+import io.tapdb.replica.Pending;
 import io.tapdb.replica.ScriptedMembership;
 import io.tapdb.replica.TestNode;
+import io.tapdb.replica.access.TestClient;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.AccessSettings;
 import java.util.List;
@@ -30,6 +33,38 @@ class WithoutLoginTest {
       Caller.local(node).ok("admin", "{replSetInitiate: 1}");
       Caller.local(node).refused("shop", "{find: 'a'}");
       Caller.local(node).refused("admin", "{shutdown: 1}");
+    }
+  }
+
+  @Test
+  void aMemberThatMayLackTheUsersOfItsSetIsNotChanged() {
+    try (TestNode node = member(AccessSettings.enforced()).start()) {
+      set.become(ScriptedMembership.config(1), MemberState.PRIMARY, 0);
+      node.commitsAlone(set);
+      node.connection().identity(Identity.MEMBER);
+      node.ok("{insert: 'a', documents: [{}]}");
+      String forced = "{replSetReconfig: {}, force: true}";
+      assertThat(Caller.code(Caller.local(node).run("admin", forced))).isNotEqualTo(13);
+      set.become(ScriptedMembership.config(3), MemberState.SECONDARY, 1);
+      assertThat(Caller.local(node).refused("admin", forced)).contains("primary only");
+      Caller.local(node).refused("admin", "{replSetResizeOplog: 1, size: 990}");
+      Caller.local(node).ok("admin", "{replSetGetConfig: 1}");
+    }
+  }
+
+  @Test
+  void aLoginBesideARequestDoesNotLetItCreateASecondUser() {
+    try (TestNode node = TestClient.secured().start()) {
+      TestClient late = new TestClient(node);
+      Pending first =
+          new TestClient(node)
+              .begin("admin", Json.parse("{createUser: 'a', pwd: 'pw', roles: []}"));
+      Pending second =
+          late.begin("admin", Json.parse("{createUser: 'b', pwd: 'pw', roles: ['root']}"));
+      late.connection().identity(Caller.identity("a"));
+      node.threads().settle();
+      assertThat(Caller.code(first.reply())).isZero();
+      assertThat(Caller.code(second.reply())).isEqualTo(13);
     }
   }
 
