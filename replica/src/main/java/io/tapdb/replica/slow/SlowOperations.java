@@ -98,7 +98,7 @@ public final class SlowOperations {
     boolean wanted =
         filter == null
             ? slow && parts.random().nextDouble() < parts.parameters().slowOpSampleRate.get()
-            : filter.test().test(record.document(parts.clock().millis()));
+            : selects(filter, record, slow);
     if ((wanted || verbose) && record.hasResult()) {
       parts.log().info(component(name), LOG_SLOW, "Slow query", record.line());
     }
@@ -106,6 +106,15 @@ public final class SlowOperations {
     boolean own = OperationRecord.namespace(operation).endsWith(".system.profile");
     if (!own && (level == Profiles.ALL || (level == Profiles.SLOW && wanted))) {
       writer.write(operation.database(), record.document(parts.clock().millis()));
+    }
+  }
+
+  private boolean selects(Profiles.Filter filter, OperationRecord record, boolean slow) {
+    try {
+      return filter.test().test(record.document(parts.clock().millis()));
+    } catch (TapdbException undecided) {
+      // an expression of the filter does not fit this operation, whose reply has yet to be sent
+      return slow;
     }
   }
 

@@ -65,6 +65,10 @@ public final class ProfileCommand extends Command {
             Action.FIND, Resource.collection(profile.database(), profile.collection()))) {
       request.need(Action.ENABLE_PROFILER.onDatabase());
     }
+    if (request.command().has("filter")) {
+      // the node has one filter, which sees the operations of all databases
+      request.need(Action.ENABLE_PROFILER, Resource.ALL_DATABASES);
+    }
   }
 
   @Override
