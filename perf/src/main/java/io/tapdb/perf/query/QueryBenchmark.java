@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 /** Measures how long one client waits for queries, in turns on a node and on PostgreSQL. */
 @Command(
     name = "queries",
-    description = "Measures queries on one node, beside PostgreSQL with JSONB if it is installed.",
+    description = "Measures queries on one node, next to PostgreSQL with JSONB if it is installed.",
     mixinStandardHelpOptions = true)
 public final class QueryBenchmark implements Callable<Integer> {
   private static final int MINUTES = 242;
@@ -72,17 +72,17 @@ public final class QueryBenchmark implements Callable<Integer> {
         report.line("without PostgreSQL, which Debian has as the package postgresql");
         measure(List.of(ours));
       } else {
-        beside(ours, programs);
+        withPostgres(ours, programs);
       }
     }
     return report.conclude();
   }
 
-  private void beside(Database ours, Path programs) throws IOException, SQLException {
+  private void withPostgres(Database ours, Path programs) throws IOException, SQLException {
     try (TemporaryFolder folder = TemporaryFolder.of("postgres");
         PostgresServer server = new PostgresServer(programs, folder.path());
         Connection connection = server.connect()) {
-      report.line("beside PostgreSQL " + connection.getMetaData().getDatabaseProductVersion());
+      report.line("next to PostgreSQL " + connection.getMetaData().getDatabaseProductVersion());
       measure(List.of(ours, new PostgresDatabase(connection)));
     }
   }
