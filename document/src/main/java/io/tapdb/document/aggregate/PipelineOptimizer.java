@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.And;
 import io.tapdb.document.filter.Filter;
@@ -64,7 +65,9 @@ final class PipelineOptimizer {
     if (stage instanceof Sort sort && sort.limit() > 0) {
       Dependencies needed = new Dependencies();
       sort.addDependencies(needed);
-      return keepsAll(changing, needed);
+      // a projection of a.b drops the scalars from an array in a, which count as null in a sort
+      return keepsAll(changing, needed)
+          && needed.paths().stream().allMatch(path -> changing.keeps(FieldPath.of(path).first()));
     }
     return stage instanceof Limit || stage instanceof Skip;
   }

@@ -71,10 +71,27 @@ public final class Collation implements Comparator<Value> {
     if (options.isSimple()) {
       return SIMPLE;
     }
+    Collation known = CACHE.get(options);
+    if (known != null) {
+      return known;
+    }
     if (CACHE.size() > MAX_CACHED) {
       CACHE.clear();
     }
     return CACHE.computeIfAbsent(options, Collation::create);
+  }
+
+  /** Whether {@link #parse} is quick: it need not load ICU or the rules of a language first. */
+  public static boolean isLoaded(Value spec) {
+    if (!spec.isDocument() || spec.doc().isEmpty()) {
+      return true;
+    }
+    try {
+      CollationOptions options = CollationOptions.parse(spec);
+      return options.isSimple() || CACHE.containsKey(options);
+    } catch (TapdbException invalid) {
+      return true;
+    }
   }
 
   private static Collation create(CollationOptions given) {

@@ -33,10 +33,20 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
    * @throws TapdbException when the document cannot be in this index
    */
   public IndexKeys keysOf(Doc document) {
+    return keysOf(document, false);
+  }
+
+  /**
+   * The same, perhaps with a limit on their size.
+   *
+   * @param limited false for what is committed already, perhaps by a release without that limit
+   */
+  public IndexKeys keysOf(Doc document, boolean limited) {
     PartialFilter partial = definition.partial();
-    return partial == null || partial.filter().matches(document)
-        ? definition.keys().of(document)
-        : IndexKeys.NONE;
+    if (partial != null && !partial.filter().matches(document)) {
+      return IndexKeys.NONE;
+    }
+    return limited ? definition.keys().limited(document) : definition.keys().of(document);
   }
 
   /** Whether both versions certainly have the same keys, decided without computing them. */

@@ -35,17 +35,20 @@ public final class FillIndexes implements WriteTask<FillIndexes.Progress> {
   private final UUID collection;
   private final List<Integer> tables;
   private final long afterRecordId;
+  private final boolean mayFail;
 
   /**
    * Creates the task for a chunk.
    *
    * @param tables the tables of the indexes, whose names could meanwhile belong to other indexes
    * @param afterRecordId the last record of the previous chunk
+   * @param mayFail false if the log says that the build has succeeded, so that no limit applies
    */
-  public FillIndexes(UUID collection, List<Integer> tables, long afterRecordId) {
+  public FillIndexes(UUID collection, List<Integer> tables, long afterRecordId, boolean mayFail) {
     this.collection = collection;
     this.tables = tables;
     this.afterRecordId = afterRecordId;
+    this.mayFail = mayFail;
   }
 
   @Override
@@ -58,26 +61,28 @@ public final class FillIndexes implements WriteTask<FillIndexes.Progress> {
     PlanBuilder plan = new PlanBuilder(moment);
     long last = afterRecordId;
     int records = 0;
-    int bytes = 0;
+    long bytes = 0;
     KeyRange rest = new KeyRange(Tables.recordKey(afterRecordId + 1), null);
     try (EntryCursor cursor = moment.snapshot().scan(present.recordTable(), rest, false)) {
       while (records < CHUNK_RECORDS && bytes < CHUNK_BYTES && cursor.next()) {
         last = Tables.recordId(cursor.key());
         Doc document = new Doc(cursor.value());
-        fill(plan, present, last, document);
+        bytes += document.length() + fill(plan, present, last, document);
         records++;
-        bytes += document.length();
       }
     }
     return new Planned<>(plan.build(), new Progress(last, records, records == 0));
   }
 
-  private void fill(PlanBuilder plan, CollectionEntry present, long recordId, Doc document) {
+  /** Returns the size of the keys in bytes. */
+  private long fill(PlanBuilder plan, CollectionEntry present, long recordId, Doc document) {
+    long bytes = 0;
     for (int i = 0; i < present.indexes().size(); i++) {
       IndexEntry index = present.indexes().get(i);
       if (index.building() && tables.contains(index.table())) {
-        plan.fill(present, i, recordId, document);
+        bytes += plan.fill(present, i, recordId, document, mayFail);
       }
     }
+    return bytes;
   }
 }

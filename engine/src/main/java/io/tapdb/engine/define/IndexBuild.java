@@ -78,7 +78,7 @@ public final class IndexBuild {
       return;
     }
     lane.submit(
-        new FillIndexes(collection, tables, recordId),
+        new FillIndexes(collection, tables, recordId, true),
         false,
         new WriteListener<>() {
           @Override

@@ -73,7 +73,7 @@ public final class ReplicatedIndexBuilds implements IndexFilling {
       return;
     }
     try {
-      if (fill(collection, left, start(left)) != DONE) {
+      if (fill(collection, left, start(left), true) != DONE) {
         goOn(collection, left);
       }
     } catch (TapdbException duplicate) {
@@ -89,8 +89,9 @@ public final class ReplicatedIndexBuilds implements IndexFilling {
     return start;
   }
 
-  private long fill(UUID collection, List<Integer> tables, long after) {
-    FillIndexes.Progress progress = lane.runNow(new FillIndexes(collection, tables, after));
+  private long fill(UUID collection, List<Integer> tables, long after, boolean mayFail) {
+    FillIndexes.Progress progress =
+        lane.runNow(new FillIndexes(collection, tables, after, mayFail));
     tables.forEach(table -> filledTo.put(table, progress.lastRecordId()));
     return progress.done() ? DONE : progress.lastRecordId();
   }
@@ -99,6 +100,7 @@ public final class ReplicatedIndexBuilds implements IndexFilling {
   public long fill(UnfinishedBuild ended, long afterRecordId) {
     List<Integer> tables =
         RunningBuilds.tables(catalogs.newest().find(ended.collection()), ended.indexes());
-    return fill(ended.collection(), tables, afterRecordId == 0 ? start(tables) : afterRecordId);
+    return fill(
+        ended.collection(), tables, afterRecordId == 0 ? start(tables) : afterRecordId, false);
   }
 }

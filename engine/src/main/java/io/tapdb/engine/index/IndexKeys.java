@@ -61,19 +61,23 @@ public record IndexKeys(List<Key> keys, long multikey) {
       bytes += writer.size();
     }
 
-    /** The size of the keys added so far. */
-    long bytes() {
-      return bytes;
+    /** Like {@link #checkSize}, but admits the many small keys of a long array. */
+    void checkBytes() {
+      check(bytes);
     }
 
     /**
      * Refuses a document whose keys, each of which may repeat its values, have become too large.
      */
     public void checkSize() {
-      if (bytes + (long) KEY_OVERHEAD * keys.size() > MAX_BYTES) {
+      check(bytes + (long) KEY_OVERHEAD * keys.size());
+    }
+
+    private static void check(long size) {
+      if (size > MAX_BYTES) {
         throw new TapdbException(
             ErrorCode.CANNOT_BUILD_INDEX_KEYS,
-            "the keys of a document in one index may have at most " + MAX_BYTES + " bytes");
+            "the keys of a document in one index may have at most " + (MAX_BYTES >> 20) + " MiB");
       }
     }
 

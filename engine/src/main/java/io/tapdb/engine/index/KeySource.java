@@ -16,6 +16,11 @@ public interface KeySource {
    */
   IndexKeys of(Doc document);
 
+  /** The same for a document that may still be refused because its keys are too large. */
+  default IndexKeys limited(Doc document) {
+    return of(document);
+  }
+
   /** Whether both versions certainly have the same keys, decided without computing them. */
   default boolean sameKeys(Doc before, Doc after) {
     for (IndexField field : fields()) {

@@ -45,6 +45,15 @@ public final class OrdinaryKind implements IndexKind {
       implements KeySource {
     @Override
     public IndexKeys of(Doc document) {
+      return of(document, false);
+    }
+
+    @Override
+    public IndexKeys limited(Doc document) {
+      return of(document, true);
+    }
+
+    private IndexKeys of(Doc document, boolean limited) {
       IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation);
       long multikey =
           FieldValues.expand(
@@ -53,6 +62,9 @@ public final class OrdinaryKind implements IndexKind {
               values -> {
                 if (!sparse || !FieldValues.areMissing(values)) {
                   keys.add(values);
+                }
+                if (limited) {
+                  keys.checkBytes();
                 }
               });
       return keys.build(multikey);

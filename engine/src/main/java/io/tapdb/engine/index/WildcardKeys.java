@@ -28,8 +28,8 @@ public final class WildcardKeys implements KeySource {
   static final IndexField PATH =
       new IndexField(FieldPath.of("$_path"), false, IndexField.Form.DERIVED);
 
-  /** Each key repeats its whole path, so the keys can be far larger than their document. */
-  private static final long MAX_BYTES = 64L << 20;
+  /** Each level of a document holds a copy of its path while it is walked. */
+  private static final int MAX_PATH_LENGTH = 1 << 16;
 
   private final List<IndexField> fields;
   private final int position;
@@ -133,6 +133,11 @@ public final class WildcardKeys implements KeySource {
     }
 
     private void field(String path, Value value) {
+      if (path.length() > MAX_PATH_LENGTH) {
+        throw new TapdbException(
+            ErrorCode.CANNOT_BUILD_INDEX_KEYS,
+            "a path in a wildcard index may have at most " + MAX_PATH_LENGTH + " characters");
+      }
       if (!value.isArray()) {
         element(path, value);
         return;
@@ -165,11 +170,7 @@ public final class WildcardKeys implements KeySource {
       values[position + 1] = value;
       keys.add(values);
       count++;
-      if (keys.bytes() > MAX_BYTES) {
-        throw new TapdbException(
-            ErrorCode.CANNOT_BUILD_INDEX_KEYS,
-            "the keys of one document in a wildcard index exceed " + (MAX_BYTES >> 20) + " MiB");
-      }
+      keys.checkBytes();
     }
   }
 }

@@ -31,12 +31,12 @@ public final class IndexBounds {
 
   private final IndexEntry index;
   private final List<Intervals> fields;
-  private final List<KeyRange> ranges = new ArrayList<>();
   private final Doc given;
-  private int bounded;
+  private final KeyRange givenRange;
+  private final int bounded;
 
   /**
-   * Computes the ranges.
+   * The keys with the allowed values.
    *
    * @param fields the allowed values of each field of the index, null for any
    */
@@ -44,8 +44,8 @@ public final class IndexBounds {
     this.index = index;
     this.fields = fields;
     this.given = null;
+    this.givenRange = null;
     this.bounded = countBounded();
-    extend(new byte[0], 0);
   }
 
   /**
@@ -63,7 +63,8 @@ public final class IndexBounds {
           ErrorCode.KEY_BOUNDS_REVERSED,
           "The value provided for min() does not come before the value provided for max().");
     }
-    this.ranges.add(new KeyRange(low, high));
+    this.bounded = 0;
+    this.givenRange = new KeyRange(low, high);
     this.given =
         new DocWriter()
             .put("startKey", keys.min())
@@ -111,7 +112,7 @@ public final class IndexBounds {
     return fields.size();
   }
 
-  private void extend(byte[] prefix, int field) {
+  private void extend(byte[] prefix, int field, List<KeyRange> ranges) {
     if (field == bounded) {
       ranges.add(startingWith(prefix));
       return;
@@ -121,7 +122,9 @@ public final class IndexBounds {
     for (Interval interval : descending ? intervals.reversed() : intervals) {
       if (interval.isPoint()) {
         extend(
-            new KeyWriter().raw(prefix).add(interval.low(), descending).toByteArray(), field + 1);
+            new KeyWriter().raw(prefix).add(interval.low(), descending).toByteArray(),
+            field + 1,
+            ranges);
       } else {
         ranges.add(range(prefix, interval, descending));
       }
@@ -164,9 +167,18 @@ public final class IndexBounds {
     }
   }
 
-  /** The ranges in key order, without overlaps. */
-  public List<KeyRange> ranges() {
+  /** Computes the ranges, in key order and without overlaps; most plans are never run. */
+  List<KeyRange> ranges() {
+    if (givenRange != null) {
+      return List.of(givenRange);
+    }
+    List<KeyRange> ranges = new ArrayList<>();
+    extend(new byte[0], 0, ranges);
     return ranges;
+  }
+
+  public boolean isOneRange() {
+    return fields.subList(0, bounded).stream().allMatch(each -> each.list().size() == 1);
   }
 
   /** The bounds given by a user, as shown by {@code explain}, or null. */

@@ -122,7 +122,7 @@ public final class IndexScan implements PlanNode {
   private static final class Scan extends Stage {
     private final IndexScan node;
     private final Reader reader;
-    private final List<KeyRange> ranges;
+    private List<KeyRange> ranges;
     private final boolean isPoint;
     private RecordIdSet seen;
     private EntryCursor cursor;
@@ -135,7 +135,7 @@ public final class IndexScan implements PlanNode {
       super(node, List.of());
       this.node = node;
       this.reader = reader;
-      this.ranges = node.backward ? node.bounds.ranges().reversed() : node.bounds.ranges();
+
       this.isPoint = Tables.kind(node.index.table()) == Tables.POINT;
     }
 
@@ -168,7 +168,12 @@ public final class IndexScan implements PlanNode {
     }
 
     private boolean open() {
+      if (ranges == null) {
+        ranges = node.backward ? node.bounds.ranges().reversed() : node.bounds.ranges();
+      }
       if (range >= ranges.size()) {
+        // the scans of an $or follow one another, and only one needs its ranges
+        ranges = List.of();
         return false;
       }
       KeyRange left = ranges.get(range);

@@ -3,6 +3,7 @@ package io.tapdb.engine.plan;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.KeyReader;
+import io.tapdb.document.filter.Filter;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.index.IndexField;
 import java.util.ArrayList;
@@ -17,22 +18,35 @@ import java.util.function.Function;
  * of each. It returns each document once.
  */
 public final class SortMerge implements PlanNode {
+  /** A larger document is not held while it waits, but read again in its turn. */
+  private static final int MAX_HELD_BYTES = 32 << 10;
+
   private final List<PlanNode> inputs;
   private final SortPattern pattern;
   private final Function<Row, byte[]> keys;
   private final boolean backward;
+  private final Filter filter;
 
   private SortMerge(
-      List<PlanNode> inputs, SortPattern pattern, Function<Row, byte[]> keys, boolean backward) {
+      List<PlanNode> inputs,
+      SortPattern pattern,
+      Function<Row, byte[]> keys,
+      boolean backward,
+      Filter filter) {
     this.inputs = inputs;
     this.pattern = pattern;
     this.keys = keys;
     this.backward = backward;
+    this.filter = filter;
   }
 
-  /** Merges steps that return documents. */
-  public static SortMerge ofDocuments(List<PlanNode> inputs, SortPattern pattern) {
-    return new SortMerge(inputs, pattern, row -> pattern.keyOf(row.document), false);
+  /**
+   * Merges steps that return documents.
+   *
+   * @param filter tests a document that is read again from a later snapshot
+   */
+  public static SortMerge ofDocuments(List<PlanNode> inputs, SortPattern pattern, Filter filter) {
+    return new SortMerge(inputs, pattern, row -> pattern.keyOf(row.document), false, filter);
   }
 
   /**
@@ -43,7 +57,7 @@ public final class SortMerge implements PlanNode {
    */
   public static SortMerge ofScans(
       List<PlanNode> scans, SortPattern pattern, List<IndexField> constants, boolean backward) {
-    return new SortMerge(scans, pattern, row -> after(constants, row), backward);
+    return new SortMerge(scans, pattern, row -> after(constants, row), backward, null);
   }
 
   private static byte[] after(List<IndexField> constants, Row row) {
@@ -86,6 +100,7 @@ public final class SortMerge implements PlanNode {
     private final Row row = new Row();
     private byte[] key;
     private int snapshot;
+    private boolean released;
 
     Head(Stage input) {
       this.input = input;
@@ -118,7 +133,7 @@ public final class SortMerge implements PlanNode {
           return false;
         }
         taken.add(head);
-        if (!isCurrent(head)) {
+        if (!(head.released ? readAgain(head) : isCurrent(head))) {
           continue;
         }
         if (seen.add(head.row.recordId)) {
@@ -133,8 +148,23 @@ public final class SortMerge implements PlanNode {
       if (head.input.next(head.row)) {
         head.key = node.keys.apply(head.row);
         head.snapshot = reader.number();
+        head.released = head.row.document != null && head.row.document.length() > MAX_HELD_BYTES;
+        if (head.released) {
+          head.row.document = null;
+        }
         heads.add(head);
       }
+    }
+
+    /** False if the document has meanwhile left the result, or its place in it. */
+    private boolean readAgain(Head head) {
+      Row row = head.row;
+      stats.docsExamined++;
+      row.document = reader.document(row.recordId);
+      return row.document != null
+          && (head.snapshot == reader.number()
+              || (node.filter.matches(row.document)
+                  && Arrays.equals(head.key, node.keys.apply(row))));
     }
 
     /** A key from an earlier snapshot says nothing about its document unless it is still there. */

@@ -50,11 +50,10 @@ final class AccessPaths {
     return scope;
   }
 
-  /** The finder for one branch of an {@code $or}, together with the conditions next to that. */
-  AccessPaths branch(Filter or, Predicates branch, SortPattern sort) {
-    Predicates both = new Predicates(branch, scope.predicates(), or);
-    QuerySpec spec = scope.spec().branch(Filters.and(both.conditions()), sort);
-    return new AccessPaths(scope.collection(), spec, both, indexes, special, scope.memoryBytes());
+  /** The finder for one branch of an {@code $or}. */
+  AccessPaths branch(Predicates branch, SortPattern sort) {
+    QuerySpec spec = scope.spec().branch(Filters.and(branch.conditions()), sort);
+    return new AccessPaths(scope.collection(), spec, branch, indexes, special, scope.memoryBytes());
   }
 
   /** The only ways if an operator works only through its own index; otherwise none. */

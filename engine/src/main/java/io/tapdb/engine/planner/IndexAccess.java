@@ -38,7 +38,7 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     Filter left = choice.residual(scope.conditions());
     Dependencies needed = scope.spec().needed();
     if (left == null && scope.spec().needsNoFields()) {
-      boolean oneRange = choice.bounds().ranges().size() == 1 && scope.spec().sort() == null;
+      boolean oneRange = choice.bounds().isOneRange() && scope.spec().sort() == null;
       return oneRange && keys instanceof IndexScan scan ? scan.counted() : keys;
     }
     PlanNode covered = CoveredProjection.over(keys, choice.index(), left, needed);

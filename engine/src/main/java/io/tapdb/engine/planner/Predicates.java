@@ -122,4 +122,9 @@ public final class Predicates {
   public List<Filter> conditions() {
     return conditions;
   }
+
+  /** The work of planning with them: the conjuncts and the intervals of their conditions. */
+  long weight() {
+    return conditions.size() + all.stream().mapToLong(each -> each.intervals().list().size()).sum();
+  }
 }

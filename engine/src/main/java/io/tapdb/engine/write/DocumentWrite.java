@@ -12,8 +12,7 @@ import java.util.List;
  * The effect of a write on one document and on the indexes, computed from the versions before and
  * after in the same way on a primary, on a secondary and in recovery.
  *
- * <p>A new document has no record id until it is committed or, for one from the log, until {@link
- * #assign}.
+ * <p>A new document has no record id until it is committed, unless it comes from the log.
  */
 final class DocumentWrite {
   private final CollectionEntry collection;
@@ -24,13 +23,14 @@ final class DocumentWrite {
   private long recordId;
   private int bytes;
 
-  private DocumentWrite(CollectionEntry collection, long recordId, Doc before, Doc after) {
+  private DocumentWrite(
+      CollectionEntry collection, long recordId, Doc before, Doc after, boolean limited) {
     this.collection = collection;
     this.before = before;
     this.after = after;
     this.multikey = new long[collection.indexes().size()];
     for (int i = 0; i < multikey.length; i++) {
-      index(i, collection.indexes().get(i));
+      index(i, collection.indexes().get(i), limited);
     }
     bytes = after == null ? 0 : after.length();
     for (KeyChange key : keys) {
@@ -42,30 +42,37 @@ final class DocumentWrite {
   }
 
   static DocumentWrite insert(CollectionEntry collection, Doc document) {
-    return new DocumentWrite(collection, 0, null, document);
+    return new DocumentWrite(collection, 0, null, document, true);
   }
 
   static DocumentWrite update(CollectionEntry collection, long recordId, Doc before, Doc after) {
-    return new DocumentWrite(collection, recordId, before, after);
+    return new DocumentWrite(collection, recordId, before, after, true);
   }
 
   static DocumentWrite delete(CollectionEntry collection, long recordId, Doc before) {
-    return new DocumentWrite(collection, recordId, before, null);
+    return new DocumentWrite(collection, recordId, before, null, true);
+  }
+
+  /** A write from the log, which no limit may refuse; one of the versions may be null. */
+  static DocumentWrite logged(CollectionEntry collection, long recordId, Doc before, Doc after) {
+    return new DocumentWrite(collection, recordId, before, after, false);
   }
 
   /** The same change with the index keys of another definition of the collection. */
   DocumentWrite derivedFor(CollectionEntry present) {
-    return new DocumentWrite(present, recordId, before, after);
+    return new DocumentWrite(present, recordId, before, after, true);
   }
 
-  private void index(int number, IndexEntry index) {
+  private void index(int number, IndexEntry index, boolean limited) {
     if (before != null && after != null && index.hasSameKeys(before, after)) {
       return;
     }
-    List<IndexKeys.Key> old = before == null ? List.of() : index.keysOf(before).keys();
+    // only a finished index is known to have admitted the old version
+    List<IndexKeys.Key> old =
+        before == null ? List.of() : index.keysOf(before, limited && index.building()).keys();
     List<IndexKeys.Key> now = List.of();
     if (after != null) {
-      IndexKeys taken = index.keysOf(after);
+      IndexKeys taken = index.keysOf(after, limited);
       now = taken.keys();
       multikey[number] = taken.multikey() & ~index.multikey();
     }

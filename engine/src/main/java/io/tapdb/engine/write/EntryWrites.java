@@ -36,18 +36,14 @@ final class EntryWrites {
 
   private DocumentWrite write(ParsedLogEntry entry, CollectionEntry collection) {
     if (entry.isInsert()) {
-      DocumentWrite insert = DocumentWrite.insert(collection, entry.object().detached());
-      insert.assign(entry.recordId());
-      return insert;
+      return DocumentWrite.logged(collection, entry.recordId(), null, entry.object().detached());
     }
     Doc before = before(collection.recordTable(), entry.recordId());
     if (before == null) {
       throw new IllegalStateException("the entry changes a missing record: " + entry);
     }
-    return entry.isDelete()
-        ? DocumentWrite.delete(collection, entry.recordId(), before)
-        : DocumentWrite.update(
-            collection, entry.recordId(), before, changed(before, entry.object()));
+    Doc after = entry.isDelete() ? null : changed(before, entry.object());
+    return DocumentWrite.logged(collection, entry.recordId(), before, after);
   }
 
   private Doc before(int table, long recordId) {

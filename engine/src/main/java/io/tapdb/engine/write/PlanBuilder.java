@@ -28,6 +28,9 @@ public final class PlanBuilder {
   private static final long CHUNK_BYTES = 4 << 20;
   private static final long CHUNK_HANDLED_BYTES = 16 << 20;
 
+  /** A batch of inserts is one plan, and its keys can be far larger than its documents. */
+  private static final long MAX_INSERTED_BYTES = 256 << 20;
+
   private final ReadView moment;
   private final WritePlan plan;
   private final UniqueCheck unique;
@@ -121,6 +124,13 @@ public final class PlanBuilder {
    * @throws io.tapdb.document.TapdbException for a duplicate key; the plan is unchanged then
    */
   public void insert(CollectionEntry collection, Doc document) {
+    if (plan.handledBytes() > MAX_INSERTED_BYTES) {
+      throw new TapdbException(
+          ErrorCode.CANNOT_BUILD_INDEX_KEYS,
+          "the documents of one insert and their index keys exceed "
+              + (MAX_INSERTED_BYTES >> 20)
+              + " MiB; insert fewer at once");
+    }
     DocumentWrite write = DocumentWrite.insert(collection, document);
     unique.admit(write);
     StatementMark mark = takeMark();
@@ -231,16 +241,21 @@ public final class PlanBuilder {
    * Adds the keys of an existing record to an index that is being built; not logged.
    *
    * @param index the number of the index in the collection
+   * @param limited whether the build may still fail because the keys are too large
+   * @return the size of the keys in bytes
    * @throws io.tapdb.document.TapdbException for a duplicate key
    */
-  public void fill(CollectionEntry collection, int index, long recordId, Doc document) {
+  public long fill(
+      CollectionEntry collection, int index, long recordId, Doc document, boolean limited) {
     IndexEntry entry = collection.indexes().get(index);
-    IndexKeys taken = entry.keysOf(document);
+    IndexKeys taken = entry.keysOf(document, limited);
+    long bytes = 0;
     List<KeyChange> keys = new ArrayList<>(taken.keys().size());
     for (IndexKeys.Key key : taken.keys()) {
       KeyChange change = KeyChange.add(entry.table(), key.bytes(), key.types(), entry.unique());
       change.assign(recordId);
       keys.add(change);
+      bytes += change.bytes();
     }
     unique.admitFill(collection, recordId, document, keys);
     plan.add(
@@ -251,6 +266,7 @@ public final class PlanBuilder {
             index,
             keys,
             taken.multikey() & ~entry.multikey()));
+    return bytes;
   }
 
   public WritePlan build() {

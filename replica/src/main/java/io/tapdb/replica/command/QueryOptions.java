@@ -42,6 +42,13 @@ public final class QueryOptions {
     return Collation.parse(request.value(Collation.FIELD), null);
   }
 
+  /** Where a short request or statement runs: the first use of a collation reads files. */
+  public static Placement placement(Doc request) {
+    return Collation.isLoaded(request.get(Collation.FIELD))
+        ? Placement.INLINE_IF_IN_MEMORY
+        : Placement.WORKER;
+  }
+
   /** The documents that a write statement is for: a filter and perhaps a hint. */
   public FindRequest target(Namespace namespace, Doc filter, Value hint) {
     return FindRequest.of(namespace, filter, newest(true, false)).withHint(hint);

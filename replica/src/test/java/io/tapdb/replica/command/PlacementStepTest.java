@@ -4,7 +4,10 @@ package io.tapdb.replica.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -90,5 +93,14 @@ class PlacementStepTest {
       assertThat(fixture.pending.reply().toString())
           .contains("SystemOverloadedError", "too many requests wait already");
     }
+  }
+
+  @Test
+  void theFirstUseOfACollationRunsOnAWorker() {
+    Doc request = Json.parse("{collation: {locale: 'is', strength: 4, numericOrdering: true}}");
+    assertThat(QueryOptions.placement(request)).isEqualTo(Placement.WORKER);
+    assertThat(Collation.in(request).isSimple()).isFalse();
+    assertThat(QueryOptions.placement(request)).isEqualTo(Placement.INLINE_IF_IN_MEMORY);
+    assertThat(QueryOptions.placement(Doc.EMPTY)).isEqualTo(Placement.INLINE_IF_IN_MEMORY);
   }
 }

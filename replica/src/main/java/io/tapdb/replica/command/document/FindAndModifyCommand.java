@@ -19,7 +19,6 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteRights;
@@ -45,7 +44,7 @@ public final class FindAndModifyCommand extends Command {
           .retryable()
           .transactional()
           .mirrored()
-          .placement(request -> Placement.INLINE_IF_IN_MEMORY)
+          .placement(QueryOptions::placement)
           .build();
 
   static final Set<String> FIELDS =

@@ -87,7 +87,7 @@ public final class FindCommand extends Command {
         filter.isDocument()
             && "_id".equals(filter.doc().firstName())
             && filter.doc().get("_id").type() != BsonTypes.DOCUMENT;
-    return byId ? Placement.INLINE_IF_IN_MEMORY : Placement.WORKER;
+    return byId ? QueryOptions.placement(request) : Placement.WORKER;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Placement;
+import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
 import io.tapdb.replica.concern.WriteConcern;
@@ -65,7 +66,7 @@ abstract class StatementCommand<S> extends Command {
         statements.isArray()
             && !statements.doc().has("1")
             && statements.doc().get("0").isDocument();
-    return single ? Placement.INLINE_IF_IN_MEMORY : Placement.WORKER;
+    return single ? QueryOptions.placement(statements.doc().get("0").doc()) : Placement.WORKER;
   }
 
   @Override

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.request.QueryCursor;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What plans do with filters and documents that are many times the usual size. */
+class PlanLimitsTest {
+  private final TestEngine engine = new TestEngine();
+
+  private static String list(int count, IntFunction<String> each) {
+    return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(", ", "[", "]"));
+  }
+
+  private void fill(int count, String filler) {
+    engine.insert(
+        IntStream.range(0, count)
+            .mapToObj(
+                i -> "{_id: %d, a: %d, b: %d, t: %d, x: '%s'}".formatted(i, i % 2, i, i, filler))
+            .toArray(String[]::new));
+  }
+
+  private static FindRequest byTime(String filter) {
+    return TestEngine.query(filter).withSort(Json.parse("{t: 1}"));
+  }
+
+  @Test
+  void aLongListBesideALongOrIsTestedOnceAndNotInEachBranch() {
+    fill(10, "");
+    engine.createIndex("{key: {b: 1}}");
+    String filter =
+        "{t: {$in: %s}, $or: %s}"
+            .formatted(list(5000, i -> "" + 2 * i), list(1000, i -> "{b: " + i + "}"));
+    assertThat(engine.plan(TestEngine.query(filter))).startsWith("FETCH < FETCH < OR");
+    assertThat(engine.find(filter)).hasSize(5);
+    String few =
+        "{t: {$in: %s}, $or: %s}"
+            .formatted(list(5000, i -> "" + 2 * i), list(150, i -> "{b: " + i + "}"));
+    assertThat(engine.find(TestEngine.query(few).withSort(Json.parse("{b: -1}"))))
+        .hasSize(5)
+        .first()
+        .asString()
+        .contains("8");
+  }
+
+  @Test
+  void nestedBranchesShareOneAllowanceForCopies() {
+    fill(10, "");
+    engine.createIndex("{key: {b: 1}}");
+    String inner = "{$or: " + list(300, i -> "{b: " + i + "}") + ", a: 1}";
+    String filter =
+        "{$and: %s, $or: %s}"
+            .formatted(list(1500, i -> "{f" + i + ": null}"), list(60, i -> inner));
+    assertThat(engine.explain(TestEngine.query(filter)).toString().split("f1499").length)
+        .isBetween(60, 200);
+    assertThat(engine.find(filter)).hasSize(5);
+  }
+
+  @Test
+  void mergesOfMergesCountAllTheirScans() {
+    fill(10, "");
+    engine.createIndex("{key: {b: 1, a: 1, t: 1}}");
+    FindRequest request =
+        byTime(
+            "{a: {$in: %s}, $or: %s}"
+                .formatted(list(20, i -> "" + i), list(20, i -> "{b: " + i + "}")));
+    assertThat(engine.explain(request).toString()).doesNotContain("SORT_MERGE");
+    assertThat(engine.find(request)).isEqualTo(engine.find("{}"));
+  }
+
+  @Test
+  void aMergeReadsLargeDocumentsAgainAndTestsThemIfTheyMayHaveChanged() {
+    fill(8, "x".repeat(40_000));
+    engine.insert(
+        IntStream.range(100, 200)
+            .mapToObj(i -> "{_id: %d, a: 0, b: 0, t: %d}".formatted(i, i))
+            .toArray(String[]::new));
+    engine.createIndex("{key: {b: 1, t: 1}}");
+    FindRequest request =
+        byTime("{a: {$lt: 2}, $or: " + list(8, i -> "{b: " + i + "}") + "}")
+            .withWindow(0, 7)
+            .withProjection(Json.parse("{_id: 1}"));
+    assertThat(engine.plan(request)).contains("SORT_MERGE");
+    QueryCursor cursor = engine.engine().reads().find(request, false, Operation.UNSTOPPABLE);
+    cursor.fill(
+        DocWriter.array(), new QueryCursor.Batch(1, Integer.MAX_VALUE), Operation.UNSTOPPABLE);
+    cursor.detach();
+    assertThat(cursor.heldBytes()).isLessThan(100_000);
+    engine.delete("{_id: 3}", false);
+    engine.update("{_id: 4}", "{$set: {a: 9}}", false, false);
+    engine.update("{_id: 5}", "{$set: {t: -1}}", false, false);
+    assertThat(String.join("", engine.drain(cursor)).replaceAll("\\D", ""))
+        .isEqualTo("1267" + "100" + "101");
+  }
+
+  @Test
+  void aSortStaysBehindAProjectionThatChangesItsKeys() {
+    engine.insert("{_id: 1, a: [0, {b: 5}]}", "{_id: 2, a: [{b: 3}]}");
+    String stages = "[{$project: {'a.b': 1}}, %s {$sort: {'a.b': 1}}, {$limit: 1}]";
+    assertThat(engine.aggregate(stages.formatted(""), Value.MISSING))
+        .isEqualTo(engine.aggregate(stages.formatted("{$replaceWith: '$$ROOT'},"), Value.MISSING));
+  }
+}
