@@ -189,7 +189,7 @@ public final class SecuredNodes implements AutoCloseable {
   }
 
   /**
-   * The options for TLS with the certificate in node.pem of {@link #authority}, in which clients
+   * The options for TLS with the certificate in node.pem of {@link #authority()}, in which clients
    * need no certificates, followed by more. With {@code requireTLS} the clients of this class use
    * it.
    */
