@@ -16,8 +16,12 @@ record ObjectReport(SchemaReport schemas, DocWriter out, ReportBudget budget, Va
       case ObjectKeywords.Properties properties -> properties(properties, value.doc());
       case ObjectKeywords.PatternProperties patterns -> patterns(patterns, value.doc());
       case ObjectKeywords.DependencyList dependencies -> dependencies(dependencies, value);
-      case ObjectKeywords.AdditionalProperties additional when additional.schema() != null ->
-          firstAdditional(additional, value.doc());
+      case ObjectKeywords.AdditionalProperties additional -> {
+        if (additional.schema() == null) {
+          return false;
+        }
+        firstAdditional(additional, value.doc());
+      }
       default -> {
         return false;
       }

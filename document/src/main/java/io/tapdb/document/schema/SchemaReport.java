@@ -53,25 +53,32 @@ public final class SchemaReport {
     out.addOpen().put("operatorName", rule.name());
     switch (rule.keyword()) {
       case LogicalKeywords.Matching matching -> combination(rule.name(), matching, value);
-      case ArrayKeywords.ItemsFrom items when items.schema() != null ->
+      case ArrayKeywords.ItemsFrom items -> {
+        if (items.schema() == null) {
+          other(schema, rule, value);
+        } else {
           item(rule.name(), items, value);
+        }
+      }
       case ArrayKeywords.Tuple tuple -> tuple(tuple, value);
       case EncryptionKeywords.Encrypted encrypted -> {
         boolean isEncrypted = new EncryptionKeywords.Encrypted(Set.of()).accepts(value, work);
         out.put(
             "reason", isEncrypted ? "encrypted value has wrong type" : "value was not encrypted");
       }
-      default -> {
-        ObjectReport fields = new ObjectReport(this, out, budget, work);
-        if (!fields.writeNested(rule.keyword(), value)) {
-          specifiedAs(schema.text(), rule.name());
-          if (!fields.writeNames(rule.keyword(), value)) {
-            leaf(rule.keyword(), value);
-          }
-        }
-      }
+      default -> other(schema, rule, value);
     }
     out.close();
+  }
+
+  private void other(Schema schema, Schema.Rule rule, Value value) {
+    ObjectReport fields = new ObjectReport(this, out, budget, work);
+    if (!fields.writeNested(rule.keyword(), value)) {
+      specifiedAs(schema.text(), rule.name());
+      if (!fields.writeNames(rule.keyword(), value)) {
+        leaf(rule.keyword(), value);
+      }
+    }
   }
 
   private void specifiedAs(Doc text, String keyword) {

@@ -4,6 +4,7 @@ package io.tapdb.proto.tls;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
@@ -37,14 +38,14 @@ final class KeyFormats {
   private static byte[] convert(Pem.Block block, String password) throws IOException {
     try (PEMParser parser = new PEMParser(new StringReader(block.text()))) {
       PrivateKeyInfo key =
-          switch (parser.readObject()) {
+          switch (Objects.requireNonNullElse(parser.readObject(), "nothing")) {
             case PEMKeyPair plain -> plain.getPrivateKeyInfo();
             case PEMEncryptedKeyPair encrypted ->
                 encrypted
                     .decryptKeyPair(new BcPEMDecryptorProvider(password.toCharArray()))
                     .getPrivateKeyInfo();
             case PKCS8EncryptedPrivateKeyInfo encrypted -> decrypt(encrypted, password);
-            case null, default -> throw new IOException("unknown format " + block.label());
+            default -> throw new IOException("unknown format " + block.label());
           };
       return key.getEncoded();
     }
