@@ -179,6 +179,9 @@ class GeometryTest {
             $geometry | {type: 'Point', coordinates: ['0', 0]} | numeric
             $geometry | {type: 'LineString', coordinates: [[0, 0], [0, 0]]} | 2 vertices
             $geometry | {type: 'GeometryCollection', geometries: [{type: 'GeometryCollection'}]} | nested
+            $geometry | {type: 'LineString', coordinates: [[30, -45], [-150, 45]]} | antipodal
+            $geometry | {type: 'Polygon', coordinates: [[[30, -45], [-150, 45], [-170, 0], [30, -45]]]} | antipodal
+            $geometry | {type: 'LineString', coordinates: [[90, 0], [90, 1e-300]]} | 2 vertices
             $box | [[0, 0]] | two
             $center | [[0, 0], -1] | non-negative
             $center | [[0, NaN], 1] | finite
