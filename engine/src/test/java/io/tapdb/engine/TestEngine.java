@@ -368,6 +368,12 @@ public final class TestEngine {
     return insert(java.util.Arrays.stream(documents).map(Json::parse).toList());
   }
 
+  /** Inserts as an event loop does. */
+  public InsertResult insertFromMemory(String document) {
+    Writes.Call call = new Writes.Call(operation, true);
+    return await(l -> engine.writes().insert(COLL, List.of(Json.parse(document)), true, call, l));
+  }
+
   public InsertResult insertInto(Namespace namespace, String... documents) {
     List<Doc> parsed = java.util.Arrays.stream(documents).map(Json::parse).toList();
     return await(l -> engine.writes().insert(namespace, parsed, true, call(), l));
@@ -438,6 +444,10 @@ public final class TestEngine {
     await(
         (WriteListener<Boolean> l) ->
             engine.catalogChanges().create(COLL, Json.parse(options), Operation.UNSTOPPABLE, l));
+  }
+
+  public Doc modify(String changes, Operation request) {
+    return await(l -> engine.catalogChanges().modify(COLL, Json.parse(changes), request, l));
   }
 
   public void drop() {

@@ -60,7 +60,7 @@ final class IndexSpecs {
         new DocWriter().put("v", VERSION).put("key", stored).put("name", name(given, key));
     FieldCursor field = given.fields();
     while (field.next()) {
-      if (!kind.options().contains(field.name()) && !option(field, key.doc(), spec)) {
+      if (!kind.options().contains(field.name()) && !option(field, stored, spec)) {
         refuseOption(field.name(), dropsUnknown);
       }
     }
@@ -125,23 +125,22 @@ final class IndexSpecs {
   }
 
   private static void flag(String name, Value value, DocWriter spec) {
-    boolean set =
-        switch (value.type()) {
-          case BsonTypes.BOOLEAN -> value.bool();
-          case BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128 ->
-              Numbers.toDouble(value) != 0;
-          default ->
-              throw new TapdbException(
-                  ErrorCode.TYPE_MISMATCH,
-                  "The field '"
-                      + name
-                      + "' has value "
-                      + value
-                      + ", which is not convertible to bool");
-        };
-    if (set) {
+    if (isSet(name, value)) {
       spec.put(name, true);
     }
+  }
+
+  /** The value of a flag, which must be a boolean or a number. */
+  static boolean isSet(String name, Value value) {
+    return switch (value.type()) {
+      case BsonTypes.BOOLEAN -> value.bool();
+      case BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128 ->
+          Numbers.toDouble(value) != 0;
+      default ->
+          throw new TapdbException(
+              ErrorCode.TYPE_MISMATCH,
+              "The field '" + name + "' has value " + value + ", which is not convertible to bool");
+    };
   }
 
   private static Value expiry(Value seconds, Doc key) {

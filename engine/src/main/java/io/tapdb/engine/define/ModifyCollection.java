@@ -16,7 +16,6 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.image.PreImages;
-import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WritePlan;
 import io.tapdb.engine.write.WriteTask;
@@ -30,7 +29,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
   private final Namespace namespace;
   private final Doc changes;
   private final DefinitionParser parser;
-  private final Operation operation;
+  private final UniqueConversion.Scan scan;
 
   /**
    * Creates the request.
@@ -42,7 +41,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
     this.namespace = namespace;
     this.changes = changes;
     this.parser = parser;
-    this.operation = operation;
+    this.scan = new UniqueConversion.Scan(operation);
   }
 
   @Override
@@ -67,7 +66,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
           IndexEntry index = index(collection, field.value());
           before.put("index", index.spec());
           Doc asked = field.value().doc();
-          UniqueConversion unique = new UniqueConversion(collection, index, moment, operation);
+          UniqueConversion unique = new UniqueConversion(collection, index, moment, scan);
           command.put("index", unique.apply(changed(index, asked, answer), asked, answer));
         }
         case "dryRun" -> {}
@@ -100,7 +99,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
   }
 
   private boolean isDryRun() {
-    boolean asked = KeyPatterns.isSet(changes, "dryRun");
+    boolean asked = changes.has("dryRun") && IndexSpecs.isSet("dryRun", changes.get("dryRun"));
     Value index = changes.get("index");
     if (asked && !(index.isDocument() && index.doc().has(UniqueConversion.UNIQUE))) {
       throw new TapdbException(

@@ -10,7 +10,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
@@ -32,14 +31,28 @@ final class UniqueConversion {
   private final CollectionEntry collection;
   private final IndexEntry index;
   private final ReadView moment;
-  private final Operation operation;
+  private final Scan scan;
 
-  UniqueConversion(
-      CollectionEntry collection, IndexEntry index, ReadView moment, Operation operation) {
+  /**
+   * The one scan of a request. Any change of the catalog has the request planned again, possibly on
+   * the commit lane, where a second scan would hold up all writes.
+   */
+  static final class Scan {
+    private final Operation operation;
+
+    /** The collection as it was when its index had no duplicates. */
+    private CollectionEntry passed;
+
+    Scan(Operation operation) {
+      this.operation = operation;
+    }
+  }
+
+  UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView moment, Scan scan) {
     this.collection = collection;
     this.index = index;
     this.moment = moment;
-    this.operation = operation;
+    this.scan = scan;
   }
 
   /**
@@ -51,8 +64,9 @@ final class UniqueConversion {
    */
   Doc apply(Doc spec, Doc asked, DocWriter answer) {
     boolean wasPrepared = index.spec().has(PREPARE);
-    boolean prepared = asked.has(PREPARE) ? KeyPatterns.isSet(asked, PREPARE) : wasPrepared;
-    if (asked.has(UNIQUE) && !KeyPatterns.isSet(asked, UNIQUE)) {
+    boolean prepared =
+        asked.has(PREPARE) ? IndexSpecs.isSet(PREPARE, asked.get(PREPARE)) : wasPrepared;
+    if (asked.has(UNIQUE) && !IndexSpecs.isSet(UNIQUE, asked.get(UNIQUE))) {
       throw new TapdbException(ErrorCode.BAD_VALUE, "Cannot make index non-unique");
     }
     if (index.unique()) {
@@ -65,7 +79,7 @@ final class UniqueConversion {
             "Cannot make index unique with 'prepareUnique=false'. Run collMod to set it first.");
       }
       Doc unique = asUnique(spec);
-      checkKeys();
+      checkKeysOnce();
       answer.put("unique_new", true);
       return unique;
     }
@@ -92,6 +106,20 @@ final class UniqueConversion {
     return unique;
   }
 
+  private void checkKeysOnce() {
+    if (scan.passed == null) {
+      checkKeys();
+      scan.passed = collection;
+    } else if (!scan.passed.uuid().equals(collection.uuid())
+        || scan.passed.version() != collection.version()) {
+      throw new TapdbException(
+          ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
+          "options or indexes of "
+              + collection.namespace()
+              + " changed during the scan; run collMod again");
+    }
+  }
+
   private void checkKeys() {
     DocWriter report = new DocWriter().openArray("violations");
     boolean found = false;
@@ -100,7 +128,7 @@ final class UniqueConversion {
     try (EntryCursor keys = moment.snapshot().scan(index.table(), KeyRange.ALL, false)) {
       for (long seen = 1; report.size() < MOST_REPORTED_BYTES && keys.next(); seen++) {
         if (seen % CHECK_EVERY == 0) {
-          operation.checkForInterrupt();
+          scan.operation.checkForInterrupt();
         }
         byte[] key = keys.key();
         boolean same = previous != null && hasSameValues(previous, key);

@@ -64,6 +64,14 @@ class UniqueConversionTest {
   }
 
   @Test
+  void aMistypedFlagDoesNotCountAsFalse() {
+    node.fails(14, INDEX + "prepareUnique: 'true'}}");
+    node.ok("{delete: 'c', deletes: [{q: {_id: 2}, limit: 1}]}");
+    node.ok(INDEX + "prepareUnique: true}}");
+    node.fails(14, INDEX + "unique: true}, dryRun: 'true'}");
+  }
+
+  @Test
   void anIndexThatCouldNotBeCreatedAsUniqueDoesNotBecomeSo() {
     node.ok(
         "{createIndexes: 'c', indexes: [{key: {_id: 'hashed'}, name: 'h'}, {key: {_id: 1, m: 1}, name: 'plain'}, {key: {_id: 1, m: 1}, name: 'twin', unique: true}]}");
