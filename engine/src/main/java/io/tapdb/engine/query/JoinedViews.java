@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The views that the stages of one aggregation join. Each is resolved and parsed when it is first
- * read, and keeps that definition to the end of the aggregation.
+ * The views that the stages of one aggregation join. Each is parsed when it is first read; all keep
+ * the definitions that they had at the first join.
  */
 final class JoinedViews {
   /**
@@ -32,6 +32,9 @@ final class JoinedViews {
   private final Supplier<ParseContext> parsing;
   private final Map<String, Source> known = new HashMap<>();
 
+  /** That of the first join. Definitions from different moments could form a cycle. */
+  private Catalog catalog;
+
   JoinedViews(String database, PipelineViews moments, Supplier<ParseContext> parsing) {
     this.database = database;
     this.moments = moments;
@@ -44,9 +47,11 @@ final class JoinedViews {
 
   private Source resolve(String name) {
     Namespace namespace = new Namespace(database, name);
-    ReadView moment = moments.open();
-    Catalog catalog = moment.catalog();
-    moments.close(moment);
+    if (catalog == null) {
+      ReadView moment = moments.open();
+      catalog = moment.catalog();
+      moments.close(moment);
+    }
     ResolvedView view = ResolvedView.of(catalog, namespace);
     return view == null
         ? new Source(namespace, null)

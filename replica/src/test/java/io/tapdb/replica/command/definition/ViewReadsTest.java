@@ -60,6 +60,18 @@ class ViewReadsTest {
   }
 
   @Test
+  void viewsThatAreRedefinedUnderACursorFormNoCycle() {
+    node.ok("{create: 'a', viewOn: 'c', pipeline: [{$limit: 200}, {$unionWith: 'b'}]}");
+    node.ok("{create: 'b', viewOn: 'c', pipeline: [{$limit: 1}]}");
+    Doc first =
+        node.ok(
+            "{aggregate: 'none', pipeline: [{$unionWith: 'a'}, {$limit: 999}], cursor: {batchSize: 2}}");
+    node.ok("{collMod: 'a', viewOn: 'c', pipeline: []}");
+    node.ok("{collMod: 'b', viewOn: 'c', pipeline: [{$limit: 1}, {$unionWith: 'a'}]}");
+    assertThat(node.drain("test", first).size()).isEqualTo(201);
+  }
+
+  @Test
   void countAndDistinct() {
     assertThat(node.ok("{count: 'twice'}").get("n").int32()).isEqualTo(200);
     assertThat(node.ok("{count: 'twice', query: {d: {$lte: 20}}, skip: 3}").get("n").int32())
