@@ -111,7 +111,12 @@ final class DefinitionNeeds {
   }
 
   private static String ofCollation(Value collation) {
-    Value locale = collation.isDocument() ? collation.doc().get("locale") : Value.MISSING;
-    return locale.isMissing() || locale.sameBytes(Value.of("simple")) ? null : "collations";
+    FieldCursor field = (collation.isDocument() ? collation.doc() : Doc.EMPTY).fields();
+    while (field.next()) {
+      if (field.nameIs("locale") && !field.value().sameBytes(Value.of("simple"))) {
+        return "collations";
+      }
+    }
+    return null;
   }
 }

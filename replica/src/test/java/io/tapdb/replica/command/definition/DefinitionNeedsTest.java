@@ -42,6 +42,7 @@ class DefinitionNeedsTest {
       {key: {a: -1}, name: 'a', unique: true, sparse: true} |
       {key: {a: 1}, collation: {locale: 'simple'}}          |
       {key: {a: 1}, collation: {locale: 'de'}}              | collations
+      {key: {a: 1}, collation: {locale: 'simple', locale: 'de'}} | collations
       {key: {a: 1}, partialFilterExpression: {a: 1}}        | partial indexes
       {key: {a: 1, b: 'hashed'}}                            | hashed indexes
       {key: {'a.$**': 1}}                                   | wildcard indexes
