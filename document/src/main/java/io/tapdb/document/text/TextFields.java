@@ -20,6 +20,12 @@ public final class TextFields {
   /** In place of a path: every string of a document. */
   public static final String WILDCARD = "$**";
 
+  /**
+   * In place of a prefix below which no path has a weight of its own, so that long names are not
+   * copied for each field. No path of an index begins like this.
+   */
+  private static final String UNWEIGHTED = ".";
+
   private static final int MAX_TERMS = 400_000;
   private static final double WHOLE_FIELD_BONUS = 1.1;
 
@@ -148,7 +154,7 @@ public final class TextFields {
         into.accept(new Passage(value.string(), language, weight));
       }
     } else if (value.isDocument() && (wildcard || parents.contains(path))) {
-      document(value.doc(), path + '.', language, into);
+      document(value.doc(), parents.contains(path) ? path + '.' : UNWEIGHTED, language, into);
     } else if (value.isArray()
         && (wildcard || parents.contains(path) || weights.containsKey(path))) {
       FieldCursor element = value.doc().fields();

@@ -21,6 +21,9 @@ public record TextQuery(
   private static final Set<String> FIELDS =
       Set.of("$search", "$language", "$caseSensitive", "$diacriticSensitive");
 
+  /** Each word takes some hundred bytes in the search and in its plan. */
+  private static final int MAX_SEARCH_BYTES = 256 << 10;
+
   /** Validates the argument. */
   public static TextQuery parse(Value argument) {
     if (!argument.isDocument()) {
@@ -30,6 +33,10 @@ public record TextQuery(
     Value search = field(options, "$search", BsonTypes.STRING);
     if (search.isMissing()) {
       throw new TapdbException(ErrorCode.NO_SUCH_KEY, "Missing expected field \"$search\"");
+    }
+    if (search.length() > MAX_SEARCH_BYTES) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE, "$search may have at most " + MAX_SEARCH_BYTES + " bytes");
     }
     FieldCursor field = options.fields();
     while (field.next()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.text;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import java.util.ArrayList;
@@ -60,18 +61,18 @@ public final class TextSearch {
   }
 
   public boolean matches(Doc document) {
-    return score(document) > 0 && confirms(document);
+    return score(document) > 0 && confirms(document, Operation.UNSTOPPABLE);
   }
 
   /** Whether a document that has one of the {@link #indexTerms} matches. */
-  public boolean confirms(Doc document) {
+  public boolean confirms(Doc document, Operation operation) {
     boolean sensitive = !sensitivity.equals(Sensitivity.NONE);
     boolean byTerms = sensitive || !negatedTerms.isEmpty();
     if (!byTerms && parts.phrases.isEmpty() && parts.negatedPhrases.isEmpty()) {
       return true;
     }
     List<TextFields.Passage> passages = fields.passages(document);
-    return hasRightPhrases(passages) && (!byTerms || hasRightTerms(passages));
+    return hasRightPhrases(passages, operation) && (!byTerms || hasRightTerms(passages));
   }
 
   private boolean hasRightTerms(List<TextFields.Passage> passages) {
@@ -82,7 +83,7 @@ public final class TextSearch {
     return !Collections.disjoint(present, terms) && Collections.disjoint(present, negatedTerms);
   }
 
-  private boolean hasRightPhrases(List<TextFields.Passage> passages) {
+  private boolean hasRightPhrases(List<TextFields.Passage> passages, Operation operation) {
     if (parts.phrases.isEmpty() && parts.negatedPhrases.isEmpty()) {
       return true;
     }
@@ -90,7 +91,10 @@ public final class TextSearch {
     for (TextFields.Passage passage : passages) {
       String text = sensitivity.normalize(passage.text(), passage.language());
       Predicate<String> occurs =
-          phrase -> text.contains(sensitivity.normalize(phrase, passage.language()));
+          phrase -> {
+            operation.checkForInterrupt();
+            return text.contains(sensitivity.normalize(phrase, passage.language()));
+          };
       if (parts.negatedPhrases.stream().anyMatch(occurs)) {
         return false;
       }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +82,17 @@ class TextSearchTest {
     assertThat(fields("{b: 1}").scores(document)).isEmpty();
   }
 
+  /** Spelling out each path would copy a terabyte. */
+  @Test
+  void aLongNameIsNotRepeatedForEachFieldBelowIt() {
+    DocWriter document = new DocWriter().open("n".repeat(4_000_000));
+    for (int i = 0; i < 250_000; i++) {
+      document.put("f" + i, i);
+    }
+    assertThat(fields("{'$**': 2, 'b.c': 3}").scores(document.put("s", "cats").close().build()))
+        .isEqualTo(Map.of("cat", 2.0));
+  }
+
   @Test
   void mistakesHaveTheirCodes() {
     failsWith(17261, "a number", () -> fields("{s: 1}").scores(doc("{language: 1}")));
@@ -89,6 +101,7 @@ class TextSearchTest {
     failsWith(14, "a number", () -> search("'a', $caseSensitive: 1"));
     failsWith(2, "unknown", () -> search("'a', $language: 'klingon'"));
     failsWith(2, "unknown", () -> search("'a', $fuzzy: true"));
+    failsWith(2, "too long", () -> search("'" + "a ".repeat(200_000) + "'"));
     failsWith(4, "no words", () -> TextQuery.parse(value("{}")));
   }
 }

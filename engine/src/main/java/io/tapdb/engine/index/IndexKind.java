@@ -51,6 +51,11 @@ public interface IndexKind {
     return true;
   }
 
+  /** Whether computing keys can take too long for an event loop, if only to load a library. */
+  default boolean hasCostlyKeys() {
+    return false;
+  }
+
   /** Parses a stored specification. */
   KeySource keys(Doc spec);
 }

@@ -35,7 +35,7 @@ record TextMatch(PlanNode input, IndexEntry text, TextSearch search) implements 
       @Override
       protected boolean advance(Row row) {
         while (input().next(row)) {
-          if (search.confirms(row.document)) {
+          if (search.confirms(row.document, reader.operation())) {
             return true;
           }
           // confirming reads the whole text, so every document counts

@@ -45,6 +45,10 @@ public final class Snapshot implements AutoCloseable {
     return this;
   }
 
+  public boolean isMemoryOnly() {
+    return memoryOnly;
+  }
+
   /** From now on reads also see what a transaction has written. */
   public Snapshot under(OwnLayer written) {
     own = written;

@@ -3,6 +3,7 @@ package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.validation.Validator;
@@ -131,6 +132,7 @@ public final class PlanBuilder {
               + (MAX_INSERTED_BYTES >> 20)
               + " MiB; insert fewer at once");
     }
+    requireTimeForKeys(collection, null, document);
     DocumentWrite write = DocumentWrite.insert(collection, document);
     unique.admit(write);
     StatementMark mark = takeMark();
@@ -146,6 +148,7 @@ public final class PlanBuilder {
    * @throws io.tapdb.document.TapdbException for a duplicate key; the plan is unchanged then
    */
   public void update(CollectionEntry collection, long recordId, Doc before, Doc after, Doc diff) {
+    requireTimeForKeys(collection, before, after);
     DocumentWrite write = DocumentWrite.update(collection, recordId, before, after);
     unique.admit(write);
     Doc change =
@@ -161,6 +164,7 @@ public final class PlanBuilder {
 
   /** Deletes a document. */
   public void delete(CollectionEntry collection, long recordId, Doc before) {
+    requireTimeForKeys(collection, before, null);
     DocumentWrite write = DocumentWrite.delete(collection, recordId, before);
     unique.admit(write);
     StatementMark mark = takeMark();
@@ -168,6 +172,17 @@ public final class PlanBuilder {
         LogEntryEncoder.delete(
             collection.namespace(), collection.uuidValue(), before.get("_id"), mark);
     plan.add(new WritePlan.DocumentStep(write, entry, mark));
+  }
+
+  /** Sends a write from an event loop to a worker if it changes keys that take long to compute. */
+  private void requireTimeForKeys(CollectionEntry collection, Doc before, Doc after) {
+    for (int i = 1; moment.snapshot().isMemoryOnly() && i < collection.indexes().size(); i++) {
+      IndexEntry index = collection.indexes().get(i);
+      if (index.definition().kind().hasCostlyKeys()
+          && (before == null || after == null || !index.hasSameKeys(before, after))) {
+        throw WouldBlock.INSTANCE;
+      }
+    }
   }
 
   /**

@@ -6,10 +6,13 @@ import static io.tapdb.document.QueryFixture.failsWith;
 import static io.tapdb.document.QueryFixture.table;
 import static io.tapdb.engine.search.Searches.assertRows;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Reads;
 import io.tapdb.engine.TestEngine;
@@ -66,6 +69,7 @@ class TextQueryTest {
             "{key: {'a.$**': 'text'}}",
             "{key: {a: 'text'}, weights: {a: 0}}",
             "{key: {a: 'text'}, weights: 1}",
+            "{key: {a: 'text'}, expireAfterSeconds: 1}",
             "{key: {a: 'text'}, default_language: 'klingon'}",
             "{key: {a: 'text'}, language_override: 'a.b'}",
             "{key: {a: 'text'}, textIndexVersion: 1}")) {
@@ -256,6 +260,26 @@ class TextQueryTest {
       int id = row.get("_id").int32();
       assertThat(row.get("score").float64())
           .isCloseTo(7 * twin.score(titles.get(id)) + twin.score(bodies.get(id)), within(1e-9));
+    }
+  }
+
+  @Test
+  void aSearchForManyPhrasesCanBeKilledWithinOneDocument() {
+    db.index("{s: 'text'}").insert("{_id: 1, s: 'tea'}");
+    FindRequest phrases = TestEngine.query("{$text: {$search: '" + "\"tea\" ".repeat(1000) + "'}}");
+    int[] checks = new int[1];
+    try (QueryCursor cursor = db.engine.engine().reads().find(phrases, false, () -> {})) {
+      cursor.fill(DocWriter.array(), new QueryCursor.Batch(10, 1 << 20), () -> checks[0]++);
+    }
+    assertThat(checks[0]).isGreaterThanOrEqualTo(1000);
+  }
+
+  @Test
+  void termsAndCellsAreNotComputedOnAnEventLoop() {
+    new TestEngine().insertFromMemory("{_id: 1}");
+    for (String kind : List.of("text", "2dsphere")) {
+      TestEngine engine = new Searches().index("{a: '" + kind + "'}").engine;
+      assertThatThrownBy(() -> engine.insertFromMemory("{_id: 1}")).isSameAs(WouldBlock.INSTANCE);
     }
   }
 }

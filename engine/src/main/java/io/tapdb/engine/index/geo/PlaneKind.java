@@ -91,6 +91,11 @@ public final class PlaneKind implements IndexKind {
   }
 
   @Override
+  public boolean hasCostlyKeys() {
+    return true;
+  }
+
+  @Override
   public KeySource keys(Doc spec) {
     return new GeoKeys(spec, grid(spec));
   }

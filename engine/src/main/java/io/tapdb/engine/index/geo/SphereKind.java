@@ -61,6 +61,11 @@ public final class SphereKind implements IndexKind {
   }
 
   @Override
+  public boolean hasCostlyKeys() {
+    return true;
+  }
+
+  @Override
   public KeySource keys(Doc spec) {
     return new GeoKeys(spec, new SphereGrid());
   }

@@ -171,6 +171,11 @@ public final class TextKind implements IndexKind {
   }
 
   @Override
+  public boolean hasCostlyKeys() {
+    return true;
+  }
+
+  @Override
   public KeySource keys(Doc spec) {
     return new TextKeys(spec);
   }
