@@ -25,6 +25,7 @@ class DocsTest {
           "MongoDB",
           "RocksDB",
           "PostgreSQL",
+          "PyMongo",
           "MapDB",
           "Arena",
           "GraalJS",

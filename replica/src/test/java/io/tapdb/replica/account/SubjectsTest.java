@@ -19,7 +19,7 @@ class SubjectsTest {
         "CN=caf\\C3\\A9,GN=A | CN=caf\u00e9,GN=A",
         "OU=b+CN=a,DC=example | CN=a+OU=b,DC=example"
       })
-  void areTheSameWhoeverWroteThem(String given, String normal) {
+  void areTheSameInAnySpelling(String given, String normal) {
     assertThat(Subjects.of(given)).isEqualTo(normal).isEqualTo(Subjects.of(normal));
   }
 
