@@ -171,7 +171,7 @@ class TlsChecksTest {
     assertThat(serialAt(strict.port(0))).isEqualTo(renewed.certificate().getSerialNumber());
     assertThat(serialAt(metricsPort())).isEqualTo(renewed.certificate().getSerialNumber());
     assertThat(run(root, "admin", "{hello: 1}").get("connectionId")).isEqualTo(connection);
-    assertThat(strict.awaitLog(0, "expires soon or has expired")).contains("\"daysLeft\":10");
+    assertThat(strict.awaitLog(0, "expires soon or has expired")).contains("\"daysLeft\": 10");
     assertThat(scrape("mon:" + SecuredNodes.password("mon")).body())
         .contains("tapdb_certificate_days_left 10.0");
 
