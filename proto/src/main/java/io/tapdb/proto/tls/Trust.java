@@ -44,7 +44,7 @@ public final class Trust {
   private static X509ExtendedTrustManager of(KeyStore store) throws GeneralSecurityException {
     TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
     factory.init(store);
-    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    return new ContainerNames((X509ExtendedTrustManager) factory.getTrustManagers()[0]);
   }
 
   /** Accepts every certificate: the connection is encrypted, but the other end may be anybody. */

@@ -5,7 +5,6 @@ import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -105,28 +104,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
-    String host = engine.getPeerHost();
-    boolean checksHost = engine.getSSLParameters().getEndpointIdentificationAlgorithm() != null;
-    if (checksHost && host.contains("_")) {
-      // containers have such names, and the JDK matches them with no certificate
-      check(chain, () -> checkServerWithExactName(chain, type, host));
-    } else {
-      check(chain, () -> authorities.checkServerTrusted(chain, type, engine));
-    }
-  }
-
-  private void checkServerWithExactName(X509Certificate[] chain, String type, String host)
-      throws CertificateException {
-    authorities.checkServerTrusted(chain, type);
-    int dnsName = 2;
-    Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
-    if (names == null
-        || names.stream()
-            .noneMatch(
-                name ->
-                    name.get(0).equals(dnsName) && host.equalsIgnoreCase((String) name.get(1)))) {
-      throw new CertificateException("it has no alternative name " + host);
-    }
+    check(chain, () -> authorities.checkServerTrusted(chain, type, engine));
   }
 
   /** None, so that a client shows the certificate that it has, and a refusal can name it. */

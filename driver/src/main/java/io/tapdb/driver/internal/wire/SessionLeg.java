@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.driver.internal.wire;
 
-import com.google.common.base.Throwables;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -158,7 +157,10 @@ final class SessionLeg extends ClientCall.Listener<Reply> {
     if (failure instanceof NotSslRecordException) {
       return "TLS failed: the server answers without it";
     }
-    Throwable root = Throwables.getRootCause(failure);
+    Throwable root = failure;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
     return "TLS failed: "
         + (root instanceof CertPathBuilderException
             ? "the server's certificate is not signed by a trusted authority (tlsCAFile)"
