@@ -30,6 +30,10 @@ final class CertificateWatch {
 
   private final SecurityOptions options;
   private final LongSupplier warningDays;
+
+  /** The certificates that the parameters add to those of members. */
+  private final MemberRule otherMembers;
+
   private final InstantSource clock;
   private final NodeLog log;
   private volatile TlsFiles files;
@@ -43,15 +47,41 @@ final class CertificateWatch {
   private Instant remindAt = Instant.MIN;
 
   CertificateWatch(
-      SecurityOptions options, LongSupplier warningDays, InstantSource clock, NodeLog log)
+      SecurityOptions options,
+      LongSupplier warningDays,
+      MemberRule otherMembers,
+      InstantSource clock,
+      NodeLog log)
       throws IOException {
     this.options = options;
     this.warningDays = warningDays;
+    this.otherMembers = otherMembers;
     this.clock = clock;
     this.log = log;
     stamps = stamps();
-    files = new TlsFiles(options, clock.instant());
+    files = read();
     warnOfExpiry();
+  }
+
+  private TlsFiles read() throws IOException {
+    TlsFiles read = new TlsFiles(options, clock.instant());
+    checkMembership(read, read.members());
+    return read;
+  }
+
+  private void checkMembership(TlsFiles read, MemberRule members) throws IOException {
+    if (!options.clusterAuthMode().takesCertificates()) {
+      return;
+    }
+    for (X509Certificate own : read.ownCertificates()) {
+      if (!members.matches(own) && !otherMembers.matches(own)) {
+        throw new IOException(
+            "the certificate of '"
+                + own.getSubjectX500Principal().getName()
+                + "' would not be taken for a member's: all certificates of members need the"
+                + " same O, OU and DC, or what net.tls.clusterAuthX509 or an override names");
+      }
+    }
   }
 
   TlsFiles files() {
@@ -61,7 +91,10 @@ final class CertificateWatch {
   /** Reads the files again; if that fails, nothing has changed. */
   synchronized void rotate() throws IOException {
     List<Object> before = stamps();
-    files = new TlsFiles(options, clock.instant());
+    TlsFiles read = read();
+    // a wrong file would shut the members out, and make members of the clients that resemble it
+    checkMembership(read, files.members());
+    files = read;
     stamps = before;
     retryAt = Instant.MAX;
     remindAt = Instant.MIN;

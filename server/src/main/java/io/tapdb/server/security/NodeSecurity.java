@@ -64,9 +64,6 @@ public final class NodeSecurity implements TransportSecurity, MemberSecurity, Au
         options.tlsMode() == TlsMode.DISABLED
             ? Optional.empty()
             : Optional.of(new NodeTls(options, parameters, log));
-    if (options.clusterAuthMode().takesCertificates()) {
-      checkOwnCertificates();
-    }
   }
 
   private List<String> readKeys() throws IOException {
@@ -81,19 +78,6 @@ public final class NodeSecurity implements TransportSecurity, MemberSecurity, Au
     byte[] secret = new byte[OWN_KEY_BYTES];
     random.nextBytes(secret);
     return List.of(Base64.getEncoder().encodeToString(secret));
-  }
-
-  private void checkOwnCertificates() throws IOException {
-    for (X509Certificate own : tls.orElseThrow().files().ownCertificates()) {
-      if (!isMemberCertificate(own)) {
-        close();
-        throw new IOException(
-            "the certificate of '"
-                + own.getSubjectX500Principal().getName()
-                + "' would not be taken for a member's: all certificates of a member need the"
-                + " same O, OU and DC, or what net.tls.clusterAuthX509 names");
-      }
-    }
   }
 
   /** The parameters that it defines, for {@code getParameter} and {@code setParameter}. */

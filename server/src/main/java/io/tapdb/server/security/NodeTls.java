@@ -53,7 +53,12 @@ final class NodeTls implements Encryption, AutoCloseable {
     checkAuthorities(options, parameters.useSystemAuthorities.get());
     this.parameters = parameters;
     this.watch =
-        new CertificateWatch(options, parameters.warningDays::get, InstantSource.system(), log);
+        new CertificateWatch(
+            options,
+            parameters.warningDays::get,
+            parameters::isOtherMember,
+            InstantSource.system(),
+            log);
     this.loggedProtocols = options.loggedProtocols();
     this.log = log;
     this.warnings = new RepeatedWarnings(log);

@@ -163,7 +163,8 @@ class TlsFilesTest {
 
   @Test
   void changedFilesAreTakenUpAndBrokenOnesReportedOnce() throws IOException {
-    CertificateWatch watch = new CertificateWatch(options(Map.of()), () -> 30, () -> now, log::add);
+    CertificateWatch watch =
+        new CertificateWatch(options(Map.of()), () -> 30, MemberRule.NONE, () -> now, log::add);
     watch.look();
     assertThat(log).isEmpty();
     Files.writeString(node.file(), "half written");
@@ -178,8 +179,43 @@ class TlsFilesTest {
   }
 
   @Test
+  void aRenewalDoesNotChangeWhoIsAMemberUnlessThatWasAnnounced() throws IOException {
+    SecurityOptions options = options(Map.of(SecuritySetting.CLUSTER_AUTH_MODE, "x509"));
+    String ofClients = "CN=app,OU=clients,O=Shop";
+    try (NodeSecurity plain = new NodeSecurity(options, Map.of(), event -> {});
+        NodeSecurity told =
+            new NodeSecurity(
+                options, Map.of("tlsX509ClusterAuthDNOverride", ofClients), event -> {})) {
+      Issued client = authority.issue("node", ofClients);
+      assertThatThrownBy(plain::rotate).hasMessageContaining("would not be taken for a member's");
+      assertThat(plain.access().isMemberCertificate())
+          .accepts(node.certificate())
+          .rejects(client.certificate());
+      told.rotate();
+      authority.issue("node", "CN=renewed,OU=a,O=Shop");
+      plain.rotate();
+    }
+  }
+
+  @Test
+  void aRenewedCertificateNeedsTheAttributesOfMembers() throws IOException {
+    SecurityOptions options =
+        options(
+            Map.of(
+                SecuritySetting.CLUSTER_AUTH_MODE, "x509",
+                SecuritySetting.MEMBER_ATTRIBUTES, "OU=a"));
+    try (NodeSecurity security = new NodeSecurity(options, Map.of(), event -> {})) {
+      authority.issue("node", "CN=node,OU=b,O=Shop");
+      assertThatThrownBy(security::rotate).hasMessageContaining("would not be taken");
+    }
+    assertThatThrownBy(() -> new NodeSecurity(options, Map.of(), event -> {}))
+        .hasMessageContaining("would not be taken");
+  }
+
+  @Test
   void theLogWarnsOnceADayFromThirtyDaysBeforeTheEnd() throws IOException {
-    CertificateWatch watch = new CertificateWatch(options(Map.of()), () -> 30, () -> now, log::add);
+    CertificateWatch watch =
+        new CertificateWatch(options(Map.of()), () -> 30, MemberRule.NONE, () -> now, log::add);
     Instant end = TlsFiles.end(node.certificate());
     for (int hours = 31 * 24; hours > 28 * 24; hours--) {
       now = end.minus(Duration.ofHours(hours));
