@@ -4,6 +4,7 @@ package io.tapdb.server;
 import io.tapdb.server.config.SimilarNames;
 import java.security.Security;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -40,23 +41,34 @@ public final class Main {
     SecurityFlags.addTo(line.getCommandSpec());
     line.setParameterExceptionHandler(
         (refused, given) -> {
-          System.err.println("tapdb: " + reason(refused) + "; see tapdb start --help");
+          System.err.println("tapdb: " + reason(refused, given) + "; see tapdb start --help");
           return 2;
         });
     return line;
   }
 
   /** What is wrong, with the option that probably was meant. */
-  private static String reason(ParameterException refused) {
+  private static String reason(ParameterException refused, String[] given) {
     if (!(refused instanceof UnmatchedArgumentException unknown)) {
       return refused.getMessage();
     }
     String typed = unknown.getUnmatched().getFirst().split("=", 2)[0];
     String beginning = typed.substring(0, Math.min(typed.length(), 3));
     Set<String> options = refused.getCommandLine().getCommandSpec().optionsMap().keySet();
-    return refused.getMessage()
+    return (hasPassword(given) ? discreetly(typed) : refused.getMessage())
         + SimilarNames.closest(typed, options.stream().filter(each -> each.startsWith(beginning)))
             .map(meant -> "; did you mean " + meant + "?")
             .orElse("");
+  }
+
+  private static boolean hasPassword(String[] arguments) {
+    return Stream.of(arguments).anyMatch(each -> each.matches("(?is)-[^=]*(pas+w|pwd).*"));
+  }
+
+  /** Names no value: the line ends up in logs, and the value may be that of a misspelt option. */
+  private static String discreetly(String unmatched) {
+    return unmatched.startsWith("--")
+        ? "Unknown option: '" + unmatched + "'"
+        : "an argument belongs to no option; put a password with spaces in quotes";
   }
 }

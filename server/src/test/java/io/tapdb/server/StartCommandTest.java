@@ -124,6 +124,19 @@ class StartCommandTest {
   }
 
   @Test
+  void whatFollowsAnUnknownOptionIsNotRepeated() {
+    assertThat(refused("--dbpath", dbpath(), "--sslPEMKeyPassword", "pencil"))
+        .contains("--sslPEMKeyPassword")
+        .doesNotContain("pencil");
+    assertThat(refused("--dbpath", dbpath(), "--tlsClusterPasword=pencil"))
+        .contains("did you mean --tlsClusterPassword?")
+        .doesNotContain("pencil");
+    assertThat(refused("--dbpath", dbpath(), "--tlsClusterPassword", "red", "pencil"))
+        .contains("quotes")
+        .doesNotContain("pencil");
+  }
+
+  @Test
   void valuesThatDoNotFitAreRefused() {
     assertThat(refused()).contains("--dbpath DIR is missing");
     assertThat(refused("--dbpath", dbpath(), "--port", "65536")).contains("--port", "65535");
