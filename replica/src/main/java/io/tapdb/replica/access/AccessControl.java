@@ -154,6 +154,10 @@ public final class AccessControl {
       connection.identityByToken(identity);
       return identity;
     } catch (TapdbException reason) {
+      if (!settings.authorization()) {
+        // it may be meant for a proxy, and come with every call
+        throw Proofs.refused("Authentication failed.");
+      }
       throw reports.failed(
           new LoginReports.Attempt(connection, new QualifiedName("", ""), TOKEN, false), reason);
     }

@@ -70,26 +70,30 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     state.received(data, padding);
     usual.receiveFlowControlledFrame(stream, data, padding, endOfStream);
     unread += data.readableBytes() + padding;
-    if (caller.isLimited() && (state.needsLogin() || unread > UNREAD_BEFORE_LOGIN) && !refused) {
-      refuse();
+    if (caller.isLimited() && (state.needsLogin() || unread > UNREAD_BEFORE_LOGIN)) {
+      throw refusal();
     }
   }
 
-  /** Says why in a GOAWAY frame; the calls of the connection are out of reach from here. */
-  private void refuse() {
+  /**
+   * An error of the connection, as its calls are out of reach from here. Thrown, it keeps this
+   * frame and all later ones from gRPC, and says why in a GOAWAY frame.
+   */
+  private Http2Exception refusal() {
     refused = true;
-    caller.closeSoon();
-    channel
-        .pipeline()
-        .fireExceptionCaught(
-            Http2Exception.connectionError(
-                Http2Error.ENHANCE_YOUR_CALM,
-                "log in first: until then, messages are uncompressed and have at most %d bytes",
-                Caller.BYTES_BEFORE_LOGIN));
+    caller.closeWhenItHasRead();
+    return Http2Exception.connectionError(
+        Http2Error.ENHANCE_YOUR_CALM,
+        "log in first: until then, messages are uncompressed and have at most %d bytes",
+        Caller.BYTES_BEFORE_LOGIN);
   }
 
   @Override
   public boolean consumeBytes(Http2Stream stream, int bytes) throws Http2Exception {
+    if (refused) {
+      // Netty returns the refused frame twice, and the error for that would replace the refusal
+      return false;
+    }
     if (stream == null) {
       return usual.consumeBytes(null, bytes);
     }

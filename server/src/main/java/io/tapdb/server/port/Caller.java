@@ -2,6 +2,9 @@
 package io.tapdb.server.port;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.util.AttributeKey;
 import io.tapdb.replica.port.Connection;
 import java.security.cert.X509Certificate;
@@ -19,6 +22,9 @@ public final class Caller {
 
   /** Time for a refused client to read the error. */
   private static final long REFUSAL_MILLIS = 100;
+
+  /** The same for one that is still sending. */
+  private static final long SENDING_MILLIS = 500;
 
   private final Channel channel;
   private final Admission admission;
@@ -127,13 +133,34 @@ public final class Caller {
 
   /** Closes the socket in a moment, when the caller has read why. */
   public void closeSoon() {
+    closeIn(REFUSAL_MILLIS);
+  }
+
+  /**
+   * Closes the socket a little later, and not before. A caller that sends to a closed socket gets a
+   * reset instead of the reason. To be called on the socket's event loop.
+   */
+  public void closeWhenItHasRead() {
+    channel
+        .pipeline()
+        .addFirst(
+            new ChannelOutboundHandlerAdapter() {
+              @Override
+              public void close(ChannelHandlerContext context, ChannelPromise promise) {
+                channel.closeFuture().addListener(closed -> promise.trySuccess());
+              }
+            });
+    closeIn(SENDING_MILLIS);
+  }
+
+  private void closeIn(long millis) {
     var unused =
         channel
             .eventLoop()
             .schedule(
                 // bypasses gRPC, whose own close would take a while
                 () -> channel.unsafe().close(channel.unsafe().voidPromise()),
-                REFUSAL_MILLIS,
+                millis,
                 TimeUnit.MILLISECONDS);
   }
 }

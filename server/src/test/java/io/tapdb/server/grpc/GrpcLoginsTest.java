@@ -124,14 +124,14 @@ class GrpcLoginsTest {
     }
   }
 
-  private static TapDbGrpc.TapDbBlockingStub withToken(RawClient of, String token) {
+  static TapDbGrpc.TapDbBlockingStub withToken(RawClient of, String token) {
     Metadata headers = new Metadata();
     headers.put(
         Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
     return of.stub().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
-  private static RunRequest request(String json) {
+  static RunRequest request(String json) {
     return RawClient.request("test", Json.parse(json).toByteArray());
   }
 
@@ -172,6 +172,21 @@ class GrpcLoginsTest {
     assertThat(Files.readString(folder.resolve("log")))
         .contains("sent without TLS")
         .doesNotContain(token);
+  }
+
+  @Test
+  void aRefusedMessageIsNeitherUnpackedNorRun() throws IOException {
+    RunRequest packed = request("{saslStart: 1, mechanism: 'UNPACKED', payload: ''}");
+    assertStatus(
+        () -> client.stub().withCompression("gzip").run(packed),
+        Status.Code.RESOURCE_EXHAUSTED,
+        "log in first");
+    try (RawClient later = server.client()) {
+      later.fails(334, "{saslStart: 1, mechanism: 'PLAINLY', payload: ''}");
+    }
+    assertThat(Files.readString(folder.resolve("log")))
+        .contains("PLAINLY")
+        .doesNotContain("UNPACKED");
   }
 
   @Test
