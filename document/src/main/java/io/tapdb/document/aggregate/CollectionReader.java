@@ -12,4 +12,9 @@ public interface CollectionReader {
    * @return rows that the caller must close
    */
   Rows read(String collection, Pipeline pipeline);
+
+  /** How often a view has been read so far whose stages draw random numbers. */
+  default long randomReads() {
+    return 0;
+  }
 }

@@ -11,12 +11,10 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
-import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.expression.Variables;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * {@code $lookup}: joins each row with the matching rows of another collection, as an array in the
@@ -69,9 +67,16 @@ final class Lookup implements Stage {
         if (row == null) {
           return null;
         }
-        Value joined = kept == null ? joined(row, variables, stageContext) : kept;
-        kept = constant && joined.length() <= stageContext.memoryBytes() ? joined : null;
-        return FieldEdit.set(row, arguments.as(), joined);
+        return FieldEdit.set(row, arguments.as(), kept == null ? read(row) : kept);
+      }
+
+      private Value read(Doc row) {
+        // only reading shows which views are joined, at any depth
+        long randomReads = stageContext.collections().randomReads();
+        Value joined = joined(row, variables, stageContext);
+        boolean repeats = constant && randomReads == stageContext.collections().randomReads();
+        kept = repeats && joined.length() <= stageContext.memoryBytes() ? joined : null;
+        return joined;
       }
 
       @Override
@@ -81,12 +86,9 @@ final class Lookup implements Stage {
     };
   }
 
-  /** Whether every row is joined with the same documents, so that they are read only once. */
+  /** Whether its own stages join every row with the same documents. */
   private boolean isConstant() {
-    return fixed != null
-        && !arguments.hasFields()
-        && Stream.of("$rand", "$sample", "$sampleRate")
-            .noneMatch(name -> ExpressionText.mentions(arguments.pipeline(), name));
+    return fixed != null && !arguments.hasFields() && !Pipeline.mayBeRandom(arguments.pipeline());
   }
 
   /** Whether the stage unwinds the array that this one fills again for each row. */

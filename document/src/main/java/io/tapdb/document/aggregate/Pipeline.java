@@ -11,6 +11,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.expression.ExpressionText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -120,6 +121,14 @@ public final class Pipeline {
         ErrorCode.SEARCH_NOT_ENABLED,
         "search indexes are a service of Atlas outside the database, which this server does not"
             + " have");
+  }
+
+  /**
+   * Whether stages that are not parsed mention {@code $rand}, {@code $sample} or {@code
+   * $sampleRate}.
+   */
+  public static boolean mayBeRandom(Value stages) {
+    return ExpressionText.mentions(stages, "$rand") || ExpressionText.mentions(stages, "$sample");
   }
 
   /** A pipeline of these stages, optimized. */

@@ -19,8 +19,9 @@ final class JoinedViews {
    * What a name stands for.
    *
    * @param view the stages of a view; null for a collection
+   * @param random whether two reads of the same documents may differ
    */
-  record Source(Namespace collection, Pipeline view) {
+  record Source(Namespace collection, Pipeline view, boolean random) {
     /** The pipeline to run on the collection for one on this source. */
     Pipeline before(Pipeline rest) {
       return view == null ? rest : view.followedBy(rest);
@@ -54,7 +55,10 @@ final class JoinedViews {
     }
     ResolvedView view = ResolvedView.of(catalog, namespace);
     return view == null
-        ? new Source(namespace, null)
-        : new Source(view.collection(), view.pipeline(parsing.get()));
+        ? new Source(namespace, null, false)
+        : new Source(
+            view.collection(),
+            view.pipeline(parsing.get()),
+            view.stages().stream().anyMatch(Pipeline::mayBeRandom));
   }
 }

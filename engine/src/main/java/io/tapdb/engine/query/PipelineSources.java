@@ -45,6 +45,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   private final StageContext context;
   private final List<PlanRows> open = new ArrayList<>();
   private JoinStatistics statistics;
+  private long randomReads;
 
   /**
    * Creates the sources.
@@ -100,6 +101,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   @Override
   public Rows read(String collection, Pipeline pipeline) {
     JoinedViews.Source source = joined.source(collection);
+    randomReads += source.random() ? 1 : 0;
     Pipeline whole = source.before(pipeline);
     if (whole.hasSource()) {
       return whole.run(NONE, context);
@@ -107,6 +109,11 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     PushedDownFind part = whole.findPart();
     FindRequest request = FindRequest.of(source.collection(), Doc.EMPTY, options);
     return part.rest().run(documents(request, part, tables), context);
+  }
+
+  @Override
+  public long randomReads() {
+    return randomReads;
   }
 
   /** The documents found by the plan for the beginning of a pipeline. */

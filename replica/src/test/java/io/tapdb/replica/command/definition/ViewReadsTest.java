@@ -202,4 +202,17 @@ class ViewReadsTest {
   private static String shown(String json) {
     return Json.parse(json).toString();
   }
+
+  @Test
+  void aJoinedViewDrawsItsRandomNumbersAgainForEachRow() {
+    node.ok("{create: 'one', viewOn: 'c', pipeline: [{$sample: {size: 1}}]}");
+    node.ok("{create: 'dice', viewOn: 'low', pipeline: [{$limit: 1}, {$set: {r: {$rand: {}}}}]}");
+    node.ok("{create: 'far', viewOn: 'none', pipeline: [{$unionWith: 'one'}]}");
+    for (String view : List.of("one", "dice", "far")) {
+      String join = "{$lookup: {from: '" + view + "', pipeline: [], as: 'j'}}";
+      assertThat(aggregate("'c'", "{$limit: 9}, " + join + ", {$group: {_id: '$j'}}, {$skip: 1}"))
+          .as(view)
+          .isNotEqualTo("[]");
+    }
+  }
 }
