@@ -120,6 +120,15 @@ public final class Intervals {
     return exact ? new Intervals(list, false) : this;
   }
 
+  /** What all have in common; null if there are none. Halving keeps this fast for many. */
+  public static Intervals sharedBy(List<Intervals> all) {
+    if (all.size() < 2) {
+      return all.isEmpty() ? null : all.getFirst();
+    }
+    int half = all.size() / 2;
+    return sharedBy(all.subList(0, half)).intersect(sharedBy(all.subList(half, all.size())));
+  }
+
   public Intervals intersect(Intervals other) {
     List<Interval> shared = new ArrayList<>();
     int mine = 0;

@@ -47,10 +47,9 @@ final class FieldBounds {
       chosen = List.of(Collections.min(chosen, Comparator.comparingInt(FieldBounds::looseness)));
       inArrays.addAll(chosen);
     }
-    Intervals shared = null;
-    for (Predicates.Predicate each : chosen) {
-      shared = shared == null ? each.intervals() : shared.intersect(each.intervals());
-    }
+    List<Intervals> allowed = new ArrayList<>(chosen.size());
+    chosen.forEach(each -> allowed.add(each.intervals()));
+    Intervals shared = Intervals.sharedBy(allowed);
     boolean hashed = index.fields().get(number).form() == IndexField.Form.HASH;
     fields.add(hashed && shared != null ? hashes(shared) : shared);
     used.add(chosen);

@@ -17,7 +17,11 @@ import io.tapdb.engine.index.WildcardKeys;
 import io.tapdb.engine.plan.IndexBounds;
 import io.tapdb.engine.request.KeyRequest;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -94,8 +98,9 @@ final class IndexChoice {
 
   /** Whether one of these conjuncts narrows down the keys that are read. */
   boolean isBoundedBy(List<Filter> conditions) {
+    Set<Filter> wanted = new HashSet<>(conditions);
     return IntStream.range(0, bounds.bounded())
-        .anyMatch(i -> fields.of(i).stream().anyMatch(each -> conditions.contains(each.source())));
+        .anyMatch(i -> fields.of(i).stream().anyMatch(each -> wanted.contains(each.source())));
   }
 
   /** The number of leading fields with a single value. */
@@ -135,15 +140,16 @@ final class IndexChoice {
    * The conjunction of the conditions that neither the ranges nor the index prove; null if none.
    */
   Filter residual(List<Filter> conditions) {
-    List<Filter> left = new ArrayList<>(conditions);
+    Set<Filter> proven = Collections.newSetFromMap(new IdentityHashMap<>(4));
     for (int i = 0; i < bounds.bounded(); i++) {
       for (Predicates.Predicate predicate : fields.of(i)) {
         if (fields.prove(predicate, i)) {
-          left.remove(predicate.leaf());
+          proven.add(predicate.leaf());
         }
       }
     }
-    left.removeIf(fields::isImplied);
+    List<Filter> left = new ArrayList<>(conditions);
+    left.removeIf(each -> proven.contains(each) || fields.isImplied(each));
     return left.isEmpty() ? null : Filters.and(left);
   }
 

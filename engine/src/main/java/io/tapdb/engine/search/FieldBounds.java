@@ -28,18 +28,17 @@ record FieldBounds(IndexEntry index, List<Intervals> fields) {
     boolean arrayBounded = false;
     for (int i = 0; i < index.fields().size(); i++) {
       IndexField field = index.fields().get(i);
-      Intervals allowed = null;
+      List<Intervals> allowed = new ArrayList<>();
       if (field.form() == IndexField.Form.VALUE) {
         for (Predicates.Predicate predicate : scope.predicates().on(field.path())) {
           // different elements of an array may meet different conditions
           if (holdsForKeys(predicate, index, i, scope) && !(index.isMultikey(i) && arrayBounded)) {
-            allowed =
-                allowed == null ? predicate.intervals() : allowed.intersect(predicate.intervals());
+            allowed.add(predicate.intervals());
             arrayBounded |= index.isMultikey(i);
           }
         }
       }
-      fields.add(allowed);
+      fields.add(Intervals.sharedBy(allowed));
     }
     return new FieldBounds(index, fields);
   }

@@ -111,4 +111,13 @@ class PlanLimitsTest {
     assertThat(engine.aggregate(stages.formatted(""), Value.MISSING))
         .isEqualTo(engine.aggregate(stages.formatted("{$replaceWith: '$$ROOT'},"), Value.MISSING));
   }
+
+  /** Taking the conditions one by one would need billions of steps. */
+  @Test
+  void veryManyConditionsOnOneFieldBecomeItsBounds() {
+    fill(10, "");
+    engine.createIndex("{key: {b: 1}}");
+    String filter = "{$and: " + list(50_000, i -> "{b: {$ne: " + 2 * i + "}}") + "}";
+    assertThat(engine.find(filter)).isEqualTo(engine.find("{a: 1}"));
+  }
 }
