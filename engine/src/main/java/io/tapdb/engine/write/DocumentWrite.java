@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.index.OrdinaryKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,9 +69,7 @@ final class DocumentWrite {
     if (before != null && after != null && index.hasSameKeys(before, after)) {
       return;
     }
-    // only a finished index is known to have admitted the old version
-    List<IndexKeys.Key> old =
-        before == null ? List.of() : index.keysOf(before, limited && index.building()).keys();
+    List<IndexKeys.Key> old = before == null ? List.of() : oldKeys(index, limited).keys();
     List<IndexKeys.Key> now = List.of();
     if (after != null) {
       IndexKeys taken = index.keysOf(after, limited);
@@ -77,6 +77,20 @@ final class DocumentWrite {
       multikey[number] = taken.multikey() & ~index.multikey();
     }
     IndexKeysChange.between(old, now, index, keys);
+  }
+
+  /** Only a finished index is known to have admitted the old version. */
+  private IndexKeys oldKeys(IndexEntry index, boolean limited) {
+    if (!index.building() || index.definition().kind() instanceof OrdinaryKind) {
+      // members of older releases have this kind, and could not apply a write without old keys
+      return index.keysOf(before, limited && index.building());
+    }
+    try {
+      return index.keysOf(before, true);
+    } catch (TapdbException notAdmitted) {
+      // the build has not come to it yet, and can succeed once it is gone
+      return IndexKeys.NONE;
+    }
   }
 
   CollectionEntry collection() {

@@ -358,4 +358,30 @@ class IndexBuildTest {
   void writesDuringABuildAreInTheIndex() {
     Seeds.forEach(15, random -> new Scene(random).run());
   }
+
+  @Test
+  void documentsThatAnIndexCannotHoldMayBeCorrectedWhileItIsBuilt() {
+    fill(600, 7);
+    engine.insert("{_id: 'x', h: [1], p: [500, 500]}", "{_id: 'y', h: [1], p: [500, 500]}");
+    begin(Operation.UNSTOPPABLE, "{key: {h: 'hashed'}}", "{key: {p: '2dsphere'}}");
+    int begun = engine.log.size();
+    assertThat(engine.delete("{_id: 'x'}", false)).isEqualTo(1);
+    engine.update("{_id: 'y'}", "{$set: {h: 1, p: [5, 5]}}", false, false);
+    finish();
+    assertThat(names()).hasSize(3);
+    assertThat(engine.problems()).isEmpty();
+
+    Queue<Runnable> filling = new ArrayDeque<>();
+    TestEngine secondary = new TestEngine(STORE, filling);
+    secondary.follow();
+    secondary.applyAll(engine.log.subList(0, begun));
+    // its own build meets the documents before they are corrected
+    while (!filling.isEmpty()) {
+      filling.poll().run();
+    }
+    secondary.applyAll(engine.log.subList(begun, engine.log.size()));
+    assertThat(secondary.plan(TestEngine.query("{h: 1}"))).contains("IXSCAN");
+    assertThat(secondary.find("{h: 1}")).hasSize(1);
+    assertThat(secondary.problems()).isEmpty();
+  }
 }
