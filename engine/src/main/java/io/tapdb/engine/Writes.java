@@ -7,11 +7,13 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.modify.DeleteOne;
 import io.tapdb.engine.modify.FindAndModify;
 import io.tapdb.engine.modify.Insert;
 import io.tapdb.engine.modify.MultiDocumentWrite;
 import io.tapdb.engine.modify.UpdateOne;
+import io.tapdb.engine.modify.UpdateTrial;
 import io.tapdb.engine.modify.Validators;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.query.Aggregations;
@@ -131,6 +133,15 @@ public final class Writes {
     } else {
       set.writer(call.transaction())
           .submit(new UpdateOne(statement, context(call)), call.memoryOnly(), listener);
+    }
+  }
+
+  /** The number of documents that an update would change. Nothing is written. */
+  public long wouldModify(UpdateStatement statement, Operation operation) {
+    UpdateTrial trial = new UpdateTrial(statement, context(new Call(operation, false)));
+    FindRequest target = statement.target();
+    try (ReadView moment = sets.apply(target.namespace()).readView(target.options().at())) {
+      return trial.modified(moment);
     }
   }
 

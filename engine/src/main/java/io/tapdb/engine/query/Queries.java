@@ -31,6 +31,7 @@ import io.tapdb.engine.search.TextAccess;
 import io.tapdb.engine.store.Tables;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -326,6 +327,20 @@ public final class Queries {
         shown = new NoRows("RECORD_STORE_FAST_COUNT");
       }
       return new Explanation(query, plan, shown, verbosity).of(reader, clock);
+    }
+  }
+
+  /** For explaining a write: how many of the documents that it finds pass a test. */
+  public long countFound(
+      ParsedQuery query, Predicate<Doc> test, ReadView moment, Operation operation) {
+    Reader reader = borrowed(query.request(), moment, operation);
+    try (Stage stage = planToExplain(query, reader).root().open(reader)) {
+      Row row = new Row();
+      long count = 0;
+      while (stage.next(row)) {
+        count += test.test(row.document) ? 1 : 0;
+      }
+      return count;
     }
   }
 

@@ -88,6 +88,24 @@ class ExplainTest {
   }
 
   @Test
+  void anUpdateTellsHowManyOfItsMatchesWouldChange() {
+    String command = "{update: '%s', updates: [{q: {a: {$lte: 3}}, u: %s, multi: %s}]}";
+    String count = "executionStats.executionStages.nWouldModify";
+    assertThat(
+            show(explain(command.formatted("c", "{$max: {a: 3}}", true), "executionStats"), count))
+        .isEqualTo("2");
+    assertThat(
+            show(
+                explain(command.formatted("c", "[{$set: {b: 1}}]", true), "executionStats"), count))
+        .isEqualTo("0");
+    assertThat(show(explain(command.formatted("c", "{b: 7}", false), "executionStats"), count))
+        .isEqualTo("1");
+    assertThat(show(explain(command.formatted("none", "{b: 7}", false), "executionStats"), count))
+        .isEqualTo("0");
+    assertThat(node.find("{find: 'c', filter: {a: 3, b: 1}}")).hasSize(1);
+  }
+
+  @Test
   void explainsFindAndModify() {
     Doc upsert =
         explain(

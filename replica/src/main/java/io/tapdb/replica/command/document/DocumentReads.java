@@ -8,6 +8,7 @@ import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.request.Verbosity;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.VirtualCollections;
@@ -65,6 +66,10 @@ public final class DocumentReads {
   Doc explainDistinct(
       FindRequest request, String path, Verbosity verbosity, RunningOperation operation) {
     return data.engine().reads().explainDistinct(request, path, verbosity, operation);
+  }
+
+  long wouldModify(UpdateStatement statement, RunningOperation operation) {
+    return data.engine().writes().wouldModify(statement, operation);
   }
 
   /** What a cursor at the end of a capped collection waits for. */

@@ -217,7 +217,9 @@ public final class ExplainCommand extends Command {
 
   private Doc write(Asked asked, ExplainedWrite write) {
     reads.refuseView(asked.namespace());
-    return write.account(plan(asked, write.query(), false));
+    return write.account(
+        plan(asked, write.query(), false),
+        update -> reads.wouldModify(update, asked.invocation().operation()));
   }
 
   private static Doc only(Asked asked, String field) {

@@ -7,39 +7,44 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.UpdateStatement;
+import java.util.function.ToLongFunction;
 
 /**
  * Explains a write without running it: the plan of its query below a stage for the write.
  *
  * @param query finds the documents
- * @param stage the name of the stage on top
- * @param upsert whether a document would be inserted if none is found
+ * @param update what is done to them; null if they are deleted
  */
-record ExplainedWrite(FindRequest query, String stage, boolean upsert) {
-  private static final String UPDATE = "UPDATE";
-  private static final String DELETE = "DELETE";
-
+record ExplainedWrite(FindRequest query, UpdateStatement update) {
   static ExplainedWrite update(UpdateStatement statement) {
-    return new ExplainedWrite(
-        limited(statement.target(), statement.multi()), UPDATE, statement.upsert());
+    return new ExplainedWrite(limited(statement.target(), statement.multi()), statement);
   }
 
   static ExplainedWrite delete(FindRequest target, boolean multi) {
-    return new ExplainedWrite(limited(target, multi), DELETE, false);
+    return new ExplainedWrite(limited(target, multi), null);
   }
 
   private static FindRequest limited(FindRequest target, boolean multi) {
     return multi ? target : target.withWindow(0, 1);
   }
 
-  /** Adds the stage of the write to the explanation of its query. */
-  Doc account(Doc ofQuery) {
+  private String stage() {
+    return update == null ? "DELETE" : "UPDATE";
+  }
+
+  /**
+   * Adds the stage of the write to the explanation of its query.
+   *
+   * @param modified counts the documents that an update would change
+   */
+  Doc account(Doc ofQuery, ToLongFunction<UpdateStatement> modified) {
     DocWriter whole = new DocWriter(ofQuery.length() + 256);
     FieldCursor section = ofQuery.fields();
     while (section.next()) {
       switch (section.name()) {
         case "queryPlanner" -> planner(section.value().doc(), whole.open("queryPlanner"));
-        case "executionStats" -> execution(section.value().doc(), whole.open("executionStats"));
+        case "executionStats" ->
+            execution(section.value().doc(), modified, whole.open("executionStats"));
         default -> {
           whole.copy(section);
           continue;
@@ -54,22 +59,22 @@ record ExplainedWrite(FindRequest query, String stage, boolean upsert) {
     FieldCursor field = section.fields();
     while (field.next()) {
       if (field.nameIs("winningPlan")) {
-        into.open("winningPlan").put("stage", stage).put("inputStage", belowLimit(field)).close();
+        into.open("winningPlan").put("stage", stage()).put("inputStage", belowLimit(field)).close();
       } else {
         into.copy(field);
       }
     }
   }
 
-  private void execution(Doc section, DocWriter into) {
+  private void execution(Doc section, ToLongFunction<UpdateStatement> modified, DocWriter into) {
     long found = Numbers.toLong(section.get("nReturned"));
     FieldCursor field = section.fields();
     while (field.next()) {
       switch (field.name()) {
         case "nReturned" -> into.put("nReturned", 0);
         case "executionStages" -> {
-          into.open("executionStages").put("stage", stage).put("nReturned", 0);
-          counts(found, into);
+          into.open("executionStages").put("stage", stage()).put("nReturned", 0);
+          counts(found, modified, into);
           into.put("inputStage", belowLimit(field)).close();
         }
         default -> into.copy(field);
@@ -78,11 +83,14 @@ record ExplainedWrite(FindRequest query, String stage, boolean upsert) {
   }
 
   /** The number of documents that the write would change. */
-  private void counts(long found, DocWriter into) {
-    if (stage.equals(DELETE)) {
+  private void counts(long found, ToLongFunction<UpdateStatement> modified, DocWriter into) {
+    if (update == null) {
       into.putCount("nWouldDelete", found);
     } else {
-      into.putCount("nMatched", found).put("nWouldUpsert", upsert && found == 0 ? 1 : 0);
+      into.putCount("nMatched", found)
+          // counted in a later snapshot, which may have more matches
+          .putCount("nWouldModify", Math.min(found, modified.applyAsLong(update)))
+          .put("nWouldUpsert", update.upsert() && found == 0 ? 1 : 0);
     }
   }
 
