@@ -3,7 +3,10 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Always;
+import io.tapdb.document.filter.And;
 import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.SearchFilters;
 import io.tapdb.document.sort.SortPattern;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +24,7 @@ public record PushedDownFind(
     Filter filter, SortPattern sort, long limit, Dependencies needed, Pipeline rest) {
 
   static PushedDownFind of(List<Stage> arranged) {
-    List<Stage> stages = sortedById(arranged);
+    List<Stage> stages = metadataAfterFind(sortedById(arranged));
     int at = 0;
     Filter filter = Always.TRUE;
     SortPattern sort = null;
@@ -47,6 +50,26 @@ public record PushedDownFind(
     return limit == 0 && !rest.stages().isEmpty() && rest.stages().getFirst() instanceof Group group
         ? group.onePerValue()
         : null;
+  }
+
+  /** Splits the conditions on metadata off the first filter: only the rows of a find have any. */
+  private static List<Stage> metadataAfterFind(List<Stage> stages) {
+    if (stages.isEmpty()
+        || !(stages.getFirst() instanceof Match match)
+        || !Filters.readsMetadata(match.filter())) {
+      return stages;
+    }
+    List<Filter> found = new ArrayList<>();
+    List<Filter> later = new ArrayList<>();
+    for (Filter part :
+        match.filter() instanceof And and ? and.children() : List.of(match.filter())) {
+      boolean waits = Filters.readsMetadata(part) && SearchFilters.of(part).isEmpty();
+      (waits ? later : found).add(part);
+    }
+    List<Stage> split = new ArrayList<>(stages);
+    split.set(0, new Match(Filters.and(found)));
+    split.add(1, new Match(Filters.and(later)));
+    return split;
   }
 
   /**

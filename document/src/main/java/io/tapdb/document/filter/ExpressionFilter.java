@@ -22,6 +22,7 @@ final class ExpressionFilter implements Filter {
   private final Value text;
   private final Expression expression;
   private final boolean random;
+  private final boolean readsMetadata;
   private final Operation operation;
   private final ParseContext context;
   private final Function<Doc, RandomGenerator> randomness;
@@ -30,9 +31,20 @@ final class ExpressionFilter implements Filter {
     this.text = text;
     this.expression = ExpressionParser.parse(text, context);
     this.random = ExpressionText.mentions(text, "$rand");
+    this.readsMetadata = ExpressionText.mentions(text, "$meta") && readsMetadata(expression);
     this.operation = context.operation();
     this.context = context;
     this.randomness = randomness;
+  }
+
+  private static boolean readsMetadata(Expression expression) {
+    Dependencies needed = new Dependencies();
+    expression.addDependencies(needed);
+    return !needed.metadata().isEmpty();
+  }
+
+  boolean readsMetadata() {
+    return readsMetadata;
   }
 
   List<FieldComparison> comparisons() {

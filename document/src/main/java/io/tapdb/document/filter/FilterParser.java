@@ -60,6 +60,11 @@ final class FilterParser {
     return document -> new DocumentRandom(seed, document);
   }
 
+  /** Whether the filter tests documents as they are stored, without metadata. */
+  boolean isForStored() {
+    return stored;
+  }
+
   /** Whether this is inside {@code $elemMatch}. */
   boolean isInElement() {
     return inElement;

@@ -96,6 +96,15 @@ public final class Filters {
     return needed;
   }
 
+  /** Whether the filter has a {@code $meta}. */
+  public static boolean readsMetadata(Filter filter) {
+    if (filter instanceof ExpressionFilter expression) {
+      return expression.readsMetadata();
+    }
+    return !(filter instanceof PathFilter)
+        && filter.children().stream().anyMatch(Filters::readsMetadata);
+  }
+
   /** The filter as a document. */
   public static Doc describe(Filter filter) {
     if (filter == Always.TRUE) {

@@ -3,6 +3,7 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.LeftOut;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
@@ -78,7 +79,13 @@ final class TopLevelOperators {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "$expr can only be applied to the top-level document");
     }
-    return new ExpressionFilter(argument, parser.context(), parser.randomness());
+    ExpressionFilter filter = new ExpressionFilter(argument, parser.context(), parser.randomness());
+    if (filter.readsMetadata() && parser.isForStored()) {
+      throw new TapdbException(
+          QueryErrorCode.META_NOT_AVAILABLE,
+          "$meta is not available in the filter of a query or write; use the $match of a pipeline");
+    }
+    return filter;
   }
 
   private static Filter always(String name, Value argument) {

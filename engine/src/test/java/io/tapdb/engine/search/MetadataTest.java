@@ -162,4 +162,13 @@ class MetadataTest {
       }
     };
   }
+
+  @Test
+  void aMatchTestsMetadataAndTheFilterOfAFindRefusesTo() {
+    String second = "{$expr: {$eq: [{$meta: 'recordId'}, 2]}}";
+    assertRows(db.aggregate("[{$match: " + second + "}, {$project: {_id: 1}}]"), "{_id: 2}");
+    failsWith(40218, "text score", () -> db.aggregate("[{$match: {$expr: " + SCORE + "}}]"));
+    failsWith(40218, "$match", () -> db.find(second, "{}", "{}"));
+    assertThat(db.find("{$expr: {$not: '$metal'}}", "{}", "{}")).hasSize(2);
+  }
 }
