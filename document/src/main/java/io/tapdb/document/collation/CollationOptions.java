@@ -11,6 +11,7 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -113,8 +114,12 @@ record CollationOptions(String locale, Map<String, Object> values) {
     if (!hasType) {
       throw new TapdbException(
           ErrorCode.TYPE_MISMATCH,
-          "BSON field 'collation%s' is the wrong type '%s', expected type '%s'"
-              .formatted(path, BsonTypes.name(value.type()), type));
+          String.format(
+              Locale.ROOT,
+              "BSON field 'collation%s' is the wrong type '%s', expected type '%s'",
+              path,
+              BsonTypes.name(value.type()),
+              type));
     }
   }
 
