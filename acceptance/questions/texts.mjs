@@ -33,9 +33,9 @@ export default [
       .filter((r) => r.type_of_food === 'Pizza' && /(?<![\w'])(caf[eé]|express)(?![\w'])/i.test(r.name)).map(({URL}) => URL)),
   },
   {
-    text: 'Which restaurants are called Bombay Spice, in any letter case?',
-    ask: column('restaurants', 'URL', {name: 'bOMBAY sPICE'}, {collation: IGNORING_CASE, sort: {_id: 1}}),
-    expect: ({restaurants}) => restaurants.filter(({name}) => name.toLowerCase() === 'bombay spice').map(({URL}) => URL),
+    text: 'Which restaurants are called Bay of Bengal, in any letter case?',
+    ask: column('restaurants', 'URL', {name: 'bay OF bengal'}, {collation: IGNORING_CASE, sort: {_id: 1}}),
+    expect: ({restaurants}) => restaurants.filter(({name}) => name.toLowerCase() === 'bay of bengal').map(({URL}) => URL),
   },
   {
     text: 'How does a Swedish list order the cities of Sweden?',
