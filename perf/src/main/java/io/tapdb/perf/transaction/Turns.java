@@ -17,6 +17,9 @@ public record Turns(double warmUp, int pairs, double seconds) {
   /** Time until operations of the other kind have ended. */
   private static final double CHANGE_SECONDS = 0.3;
 
+  /** The first changes of the work make the JIT compiler discard code, so they must not count. */
+  private static final int WARM_UP_TURNS = 4;
+
   /**
    * What the first kind of work takes, as a ratio of what the second takes.
    *
@@ -33,8 +36,10 @@ public record Turns(double warmUp, int pairs, double seconds) {
     AtomicReference<Work> present = new AtomicReference<>(first);
     Outcome outcome = new Outcome(new PairedRatio(), new PairedRatio());
     try (BusyClients busy = new BusyClients(clients, () -> present.get().run())) {
-      Cost unused = measure(busy, present, first, warmUp);
-      unused = measure(busy, present, second, warmUp);
+      for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
+        Cost unused = measure(busy, present, first, warmUp / WARM_UP_TURNS);
+        unused = measure(busy, present, second, warmUp / WARM_UP_TURNS);
+      }
       for (int pair = 0; pair < pairs; pair++) {
         // alternating order, because the load may slow down or speed up continuously
         boolean inOrder = pair % 2 == 0;
