@@ -35,7 +35,7 @@ final class AutoBucketRows extends TransformedRows {
   @Override
   public Doc next() {
     if (rows == null) {
-      rows = new ValueSorter(stage.collation(), context);
+      rows = new ValueSorter(stage.collation(), context.sorter(0));
       long count = 0;
       for (Doc row = pull(); row != null; row = pull()) {
         rows.add(stage.keyOf(row, variables), row);

@@ -98,7 +98,7 @@ final class GroupRows extends TransformedRows {
         }
       } else {
         if (overflow == null) {
-          overflow = new ValueSorter(group.collation(), context);
+          overflow = new ValueSorter(group.collation(), context.smallSorter());
         }
         overflow.add(id, row);
       }

@@ -31,6 +31,11 @@ public record StageContext(
     return new Sorter(new Sorter.Settings(null, limit, memoryBytes, spill, operation));
   }
 
+  /** The same for a stage that has used up its memory for something else. */
+  Sorter smallSorter() {
+    return new Sorter(new Sorter.Settings(null, 0, memoryBytes / 4, spill, operation));
+  }
+
   /** The error of a stage that exceeds its memory limit and may not use the disk. */
   TapdbException memoryLimitExceeded(String stage) {
     return new TapdbException(

@@ -20,9 +20,9 @@ final class ValueSorter implements AutoCloseable {
   private Rows sorted;
   private Doc current;
 
-  ValueSorter(Collation collation, StageContext context) {
+  ValueSorter(Collation collation, Sorter sorter) {
     this.collation = collation;
-    this.sorter = context.sorter(0);
+    this.sorter = sorter;
   }
 
   void add(Value value, Doc row) {
