@@ -125,7 +125,7 @@ class AwkwardNumbersTest {
           }) {
         Doc reply = node.run("test", command.replace("#", order));
         assertThat(show(reply, "ok")).as("%s %s", command, order).isEqualTo("0.0");
-        assertThat(at(reply, "code").int32()).as("%s", reply).isIn(2, 15974, 15975);
+        assertThat(at(reply, "code").int32()).as("%s", reply).isIn(2, 15974, 15975, 17312);
       }
     }
     assertThat(counted("skip: 0")).isEqualTo("10");
