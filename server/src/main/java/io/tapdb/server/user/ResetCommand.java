@@ -69,7 +69,7 @@ final class ResetCommand implements Callable<Integer> {
       names = {"-h", "--help"},
       usageHelp = true,
       description = "shows this text")
-  private boolean help;
+  boolean help;
 
   @Parameters(paramLabel = "NAME", description = "the user")
   private String name;
@@ -116,6 +116,8 @@ final class ResetCommand implements Callable<Integer> {
     }
   }
 
+  // Console.isTerminal, which the check suggests, is not in Java 21
+  @SuppressWarnings("SystemConsoleNull")
   private String password() throws IOException {
     if (passwordFile != null) {
       return OperatorRequests.passwordIn(passwordFile);
