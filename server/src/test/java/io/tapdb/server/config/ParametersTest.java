@@ -129,6 +129,16 @@ class ParametersTest {
       writePeriodicNoops | ALWAYS | true | false | 'maybe'
       """;
 
+  /** These belong to the port, and have an effect only on a node with certificates. */
+  private static final List<String> WITH_CERTIFICATES =
+      List.of(
+          "tlsMode",
+          "tlsUseSystemCA",
+          "tlsX509ExpirationWarningThresholdDays",
+          "clusterAuthMode",
+          "tlsClusterAuthX509Override",
+          "tlsX509ClusterAuthDNOverride");
+
   private static final List<Row> ROWS = TABLE.lines().map(ParametersTest::row).toList();
 
   @TempDir private Path folder;
@@ -180,6 +190,7 @@ class ParametersTest {
         }
       }
       ROWS.forEach(row -> names.remove(row.name()));
+      names.removeAll(WITH_CERTIFICATES);
       assertThat(names).as("parameters that need a row in TABLE").isEmpty();
       for (Row row : ROWS) {
         Doc details = all.get(row.name()).doc();
