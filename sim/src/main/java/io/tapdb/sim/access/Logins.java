@@ -13,6 +13,7 @@ import io.tapdb.sim.time.ProcessRun;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -59,9 +60,13 @@ public final class Logins implements Connections {
   public static Doc createUser(String name, String role, String writeConcern) {
     return Json.parse(
         String.format(
+            Locale.ROOT,
             "{createUser: '%s', pwd: '%s', roles: [%s], mechanisms: ['SCRAM-SHA-256'],"
                 + " writeConcern: %s}",
-            name, Conversations.PASSWORD, role, writeConcern));
+            name,
+            Conversations.PASSWORD,
+            role,
+            writeConcern));
   }
 
   /** From now on the operator logs in, instead of using the localhost exception. */
