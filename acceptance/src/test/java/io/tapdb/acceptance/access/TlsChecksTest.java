@@ -22,6 +22,7 @@ import io.tapdb.testkit.TestAuthority;
 import io.tapdb.testkit.TestAuthority.Issued;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -89,7 +90,7 @@ class TlsChecksTest {
   void check33RequireTlsTakesOnlyClientsThatSpeakItAndTrustTheNode() throws IOException {
     assertRefused(strict, null);
     assertThat(strict.awaitLog(0, "A connection without TLS was closed")).contains("127.0.0.1:");
-    try (Socket plain = new Socket("127.0.0.1", strict.port(0))) {
+    try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), strict.port(0))) {
       // shorter than the time that the node gives a silent connection
       plain.setSoTimeout(8000);
       plain.getOutputStream().write(hello(100));
@@ -142,7 +143,7 @@ class TlsChecksTest {
     stock.insertOne(new Document("text", large));
     assertThat(stock.find().first().getString("text")).isEqualTo(large);
 
-    try (Socket plain = new Socket("127.0.0.1", mixed.port(0))) {
+    try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), mixed.port(0))) {
       byte[] hello = hello(790);
       assertThat(hello).startsWith(0x16, 0x03, 0, 0);
       plain.getOutputStream().write(hello);

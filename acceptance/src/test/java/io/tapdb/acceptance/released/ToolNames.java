@@ -2,11 +2,12 @@
 package io.tapdb.acceptance.released;
 
 import java.io.IOException;
-import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The commands of the launcher, and their options. */
@@ -25,16 +26,17 @@ final class ToolNames {
     LISTED.matcher(text).results().forEach(each -> today.add("tapdb " + each.group(1)));
     add(CommandSpec.forAnnotatedObject(io.tapdb.shell.Main.class), "tapdb", today);
     add(CommandSpec.forAnnotatedObject(io.tapdb.sim.Main.class), "tapdb sim", today);
-    Class<?> start = Class.forName("io.tapdb.server.StartCommand");
-    add(CommandSpec.forAnnotatedObject(start, ToolNames::withNothing), "tapdb start", today);
+    add(start(), "tapdb start", today);
     return today;
   }
 
-  /** An instance used only to read its options, not to run. */
-  private static <K> K withNothing(Class<K> type) throws ReflectiveOperationException {
-    Constructor<?> constructor = type.getDeclaredConstructors()[0];
-    constructor.setAccessible(true);
-    return type.cast(constructor.newInstance(new Object[constructor.getParameterCount()]));
+  /** The command as a node builds it; used only to read its options, not to run. */
+  private static CommandSpec start() throws ReflectiveOperationException {
+    Method build =
+        io.tapdb.server.Main.class.getDeclaredMethod(
+            "commandLine", Class.forName("io.tapdb.server.ShutdownHook"));
+    build.setAccessible(true);
+    return ((CommandLine) build.invoke(null, (Object) null)).getCommandSpec();
   }
 
   private static void add(CommandSpec command, String name, Set<String> today) {
