@@ -31,7 +31,7 @@ class ReplicaSetPageTest {
       ;for (;;) {
         const states = rs.status().members.map(member => member.stateStr);
         const steady = states.every(state => ["PRIMARY", "SECONDARY", "ARBITER"].includes(state));
-        if (steady && db.hello().isWritablePrimary) {
+        if (steady && states.includes("PRIMARY") && db.hello().isWritablePrimary) {
           print("now " + states.sort().join(" "));
           break;
         }
