@@ -49,7 +49,7 @@ public record Namespace(String database, String collection) {
     boolean banned =
         database.isEmpty()
             || database.getBytes(StandardCharsets.UTF_8).length > MAX_DATABASE_BYTES
-            || database.chars().anyMatch(c -> c == 0 || BANNED_IN_DATABASE.indexOf(c) >= 0);
+            || hasBannedCharacter(database);
     if (banned) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE,
@@ -60,6 +60,16 @@ public record Namespace(String database, String collection) {
               + " bytes and must not contain any of "
               + BANNED_IN_DATABASE);
     }
+  }
+
+  private static boolean hasBannedCharacter(String database) {
+    for (int i = 0; i < database.length(); i++) {
+      char c = database.charAt(i);
+      if (c == 0 || BANNED_IN_DATABASE.indexOf(c) >= 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The profiler's collection of a database. */

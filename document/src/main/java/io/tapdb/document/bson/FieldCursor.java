@@ -56,16 +56,20 @@ public final class FieldCursor {
   /** Whether the field has this name; cheap when both are ASCII. */
   public boolean nameIs(String name) {
     int length = nameEnd - nameStart;
-    if (length != name.length()) {
-      // a non-ASCII name has more bytes in UTF-8 than characters
-      return length > name.length() && !isAscii() && name.equals(name());
+    if (length < name.length()) {
+      return false;
     }
-    for (int i = 0; i < length; i++) {
-      if (bytes[nameStart + i] != (byte) name.charAt(i) || name.charAt(i) > 127) {
+    for (int i = 0; i < name.length(); i++) {
+      char wanted = name.charAt(i);
+      if (wanted > 127) {
+        // such a character has several bytes in UTF-8
+        return length > name.length() && name.equals(name());
+      }
+      if (bytes[nameStart + i] != wanted) {
         return false;
       }
     }
-    return true;
+    return length == name.length();
   }
 
   /** Whether both fields have the same name. */
@@ -93,15 +97,6 @@ public final class FieldCursor {
       }
     }
     return false;
-  }
-
-  private boolean isAscii() {
-    for (int i = nameStart; i < nameEnd; i++) {
-      if (bytes[i] < 0) {
-        return false;
-      }
-    }
-    return true;
   }
 
   public Value value() {

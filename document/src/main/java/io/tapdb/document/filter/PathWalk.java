@@ -29,7 +29,10 @@ final class PathWalk {
   PathWalk(FieldPath path) {
     this.path = path;
     this.last = path.size() - 1;
-    this.indexes = path.parts().stream().mapToInt(FieldPath::arrayIndex).toArray();
+    this.indexes = new int[path.size()];
+    for (int i = 0; i <= last; i++) {
+      indexes[i] = FieldPath.arrayIndex(path.part(i));
+    }
   }
 
   /** Whether the test matches any of the values; stops at the first match. */

@@ -39,10 +39,16 @@ final class FieldsNode implements PathNode {
     List<String> parts = new ArrayList<>(children.keySet());
     parts.remove(MATCHED);
     this.names = new FieldNameTable(parts);
-    this.nodes = parts.stream().map(children::get).toArray(PathNode[]::new);
-    this.indexes = parts.stream().mapToInt(FieldPath::arrayIndex).toArray();
-    this.hasPaddedIndexes =
-        parts.stream().anyMatch(part -> !part.equals(FieldPath.withoutLeadingZeros(part)));
+    this.nodes = new PathNode[parts.size()];
+    this.indexes = new int[parts.size()];
+    boolean padded = false;
+    for (int i = 0; i < nodes.length; i++) {
+      String part = parts.get(i);
+      nodes[i] = children.get(part);
+      indexes[i] = FieldPath.arrayIndex(part);
+      padded |= !part.equals(FieldPath.withoutLeadingZeros(part));
+    }
+    this.hasPaddedIndexes = padded;
   }
 
   NavigableMap<String, PathNode> children() {

@@ -65,7 +65,12 @@ public record SetConfig(
   }
 
   public Optional<Member> byId(int id) {
-    return members.stream().filter(member -> member.id() == id).findFirst();
+    for (Member member : members) {
+      if (member.id() == id) {
+        return Optional.of(member);
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<Member> byHost(HostPort host) {

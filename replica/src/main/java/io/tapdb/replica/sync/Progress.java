@@ -289,13 +289,16 @@ public final class Progress {
       return;
     }
     List<Position> positions = new ArrayList<>();
-    for (Member voter : config.dataVoters()) {
-      Row row = voter.id() == selfId ? ownRow() : others.get(voter.id());
-      boolean counts = row != null && rule.counts(row, leadTerm);
-      positions.add(counts ? row.log().durable() : Position.NONE);
+    List<OpTime> opTimes = new ArrayList<>();
+    for (Member member : config.members()) {
+      if (member.isDataVoter()) {
+        Row row = member.id() == selfId ? ownRow() : others.get(member.id());
+        boolean counts = row != null && rule.counts(row, leadTerm);
+        positions.add(counts ? row.log().durable() : Position.NONE);
+        opTimes.add(positions.getLast().opTime());
+      }
     }
-    OpTime onMajority =
-        Quorum.commitPoint(positions.stream().map(Position::opTime).toList(), rule.needed(config));
+    OpTime onMajority = Quorum.commitPoint(opTimes, rule.needed(config));
     OpTime now = rule.advance(committed.opTime(), onMajority, firstOwn);
     for (Position each : positions) {
       if (each.opTime().equals(now)) {
