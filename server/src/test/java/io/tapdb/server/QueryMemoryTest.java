@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.TapDbGrpc;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -43,6 +44,7 @@ class QueryMemoryTest {
   private void check(String heap, int kilobytes) throws Exception {
     try (ServerProcess node = ServerProcess.start(heap, folder.resolve("data"));
         RawClient client = node.client()) {
+      client.waitUpTo(Duration.ofHours(1));
       client.fill("c", kilobytes, 1000);
       stagesSpill(client, kilobytes);
       largeValuesAreRefused(client);

@@ -20,6 +20,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class RawClient implements AutoCloseable {
   private static final int SECONDS = 60;
 
   private final ManagedChannel channel;
+  private long seconds = SECONDS;
 
   /** A client of the server on that local port. */
   public RawClient(int port) {
@@ -50,8 +52,13 @@ public final class RawClient implements AutoCloseable {
     return channel;
   }
 
+  /** Lets each later command take that long, instead of a minute. */
+  public void waitUpTo(Duration limit) {
+    seconds = limit.toSeconds();
+  }
+
   public TapDbGrpc.TapDbBlockingStub stub() {
-    return TapDbGrpc.newBlockingStub(channel).withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
+    return TapDbGrpc.newBlockingStub(channel).withDeadlineAfter(seconds, TimeUnit.SECONDS);
   }
 
   public static RunRequest request(String database, byte[] bson) {
