@@ -2,7 +2,6 @@
 package io.tapdb.document.projection;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -23,10 +22,6 @@ final class AddFieldsParser {
   }
 
   Projection projection(Doc specification) {
-    if (specification.isEmpty()) {
-      throw new TapdbException(
-          QueryErrorCode.ADD_FIELDS_EMPTY, "specification must have at least one field");
-    }
     fields("", specification);
     root.finish(false);
     return new Projection(root, List.of(), null, context.operation());

@@ -25,6 +25,7 @@ class StagesTest {
         {$project: {a: 0}} | {_id: 1, a: 2, b: 3} | {_id: 1, b: 3}
         {$addFields: {x: "$a"}} | {a: 1} | {a: 1, x: 1}
         {$set: {a: 5}} | {a: 1} | {a: 5}
+        {$set: {}} | {a: 1} | {a: 1}
         {$unset: "a"} | {a: 1, b: 2} | {b: 2}
         {$unset: ["a", "b.c"]} | {a: 1, b: {c: 1, d: 2}} | {b: {d: 2}}
         {$skip: 1}, {$limit: 1} | {a: 1}, {a: 2}, {a: 3} | {a: 2}
@@ -190,7 +191,6 @@ class StagesTest {
             {$project: {}} | 51272
             {$project: {a: 1, b: 0}} | 31254
             {$addFields: 1} | 40272
-            {$set: {}} | 40177
             {$unset: 1} | 31120
             {$unset: []} | 31119
             {$unset: [1]} | 31120

@@ -222,7 +222,6 @@ class ProjectionTest {
             """)) {
       failsWith(Integer.parseInt(row[1]), row[0], () -> Projection.stage(doc(row[0]), context()));
     }
-    failsWith(40177, "empty", () -> Projection.addFields(doc("{}"), context()));
     failsWith(31250, "twice", () -> Projection.addFields(doc("{a: 1, a: 2}"), context()));
     failsWith(31249, "under", () -> Projection.addFields(doc("{a: 1, 'a.b': 2}"), context()));
     String deep = "{" + "a: {".repeat(160) + "b: 1" + "}".repeat(161);

@@ -101,7 +101,10 @@ public final class AccessBenchmark implements Callable<Integer> {
   private void writes(Path folder, SetAccess access) throws IOException {
     try (PointLoad load = PointLoad.start(folder.resolve("secured"), access);
         NextToLogins disturbed =
-            new NextToLogins(load.writes(), load.primary(), LOGINS_PER_MINUTE)) {
+            new NextToLogins(
+                load.writes(),
+                new WireLogin(load.portOfPrimary(), SetAccess.USER, access.password()),
+                LOGINS_PER_MINUTE)) {
       String name = "writes next to logins";
       compare(name, load.writes(), disturbed)
           .processor()

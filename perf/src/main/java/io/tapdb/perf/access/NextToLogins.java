@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.access;
 
-import io.tapdb.driver.TapClient;
-import io.tapdb.driver.TapUri;
 import io.tapdb.perf.transaction.Work;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -11,13 +9,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Work during which further clients connect, log in and leave at a constant rate. They share one
- * URI, so their keys are derived only once.
- */
+/** Work during which further clients connect, log in and leave at a constant rate. */
 final class NextToLogins implements Work, AutoCloseable {
   private final Work work;
-  private final TapUri uri;
+  private final WireLogin login;
   private final long periodNanos;
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final AtomicLong logins = new AtomicLong();
@@ -25,11 +20,11 @@ final class NextToLogins implements Work, AutoCloseable {
   private long begunNanos;
   private long activeNanos;
 
-  NextToLogins(Work work, TapUri uri, int perMinute) {
+  NextToLogins(Work work, WireLogin login, int perMinute) {
     this.work = work;
-    this.uri = uri;
+    this.login = login;
     this.periodNanos = TimeUnit.MINUTES.toNanos(1) / perMinute;
-    TapClient.connect(uri).close();
+    login.run();
   }
 
   @Override
@@ -44,7 +39,7 @@ final class NextToLogins implements Work, AutoCloseable {
   }
 
   private void logIn() {
-    TapClient.connect(uri).close();
+    login.run();
     logins.incrementAndGet();
   }
 

@@ -3,7 +3,6 @@ package io.tapdb.perf.access;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
-import io.tapdb.driver.TapUri;
 import io.tapdb.perf.set.SetAccess;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
@@ -72,9 +71,9 @@ final class PointLoad implements AutoCloseable {
     return WorkOnSet.of(set, () -> points.updateOne(any(), CHANGE));
   }
 
-  /** The URI of the primary alone, with the client's credentials. */
-  TapUri primary() {
-    return TapUri.parse("tapdb://" + set.host(set.primary())).withSecurityOf(client.uri());
+  int portOfPrimary() {
+    String host = set.host(set.primary());
+    return Integer.parseInt(host.substring(host.lastIndexOf(':') + 1));
   }
 
   @Override

@@ -20,7 +20,8 @@ public final class SetAccess {
   /** Neither logins nor TLS. */
   public static final SetAccess OPEN = new SetAccess(null, null, List.of(), "");
 
-  private static final String USER = "app";
+  /** The name of the application's user. */
+  public static final String USER = "app";
 
   private final String key;
   private final String password;
@@ -56,6 +57,11 @@ public final class SetAccess {
     more.addAll(List.of("--tlsCAFile", authority.toString()));
     more.addAll(List.of("--tlsCertificateKeyFile", certificate.toString()));
     return new SetAccess(key, password, more, "&tlsCAFile=" + authority);
+  }
+
+  /** The password of the application's user. */
+  public String password() {
+    return password;
   }
 
   boolean needsLogin() {

@@ -345,11 +345,10 @@ public final class StreamBenchmark implements Callable<Integer> {
       DocumentUpdates updated = new DocumentUpdates(client, "updated", DOCUMENTS, 100);
       PairedRatio cost =
           turns()
-              .compare(
+              .compareAtOnce(
                   CLIENTS,
                   WorkOnSet.of(now, updated::update),
-                  WorkOnSet.of(old, oldUpdates::update))
-              .processor();
+                  WorkOnSet.of(old, oldUpdates::update));
       String comparedWith = before.isEmpty() ? "a set that never had a stream" : before;
       note("an update that nobody watches / " + comparedWith, cost);
       cost.judgeAtMost(report.targets(), "processor time while nobody watches", 1 / 0.99);

@@ -14,8 +14,10 @@ import java.util.concurrent.atomic.AtomicReference;
  * @param seconds length of an interval
  */
 public record Turns(double warmUp, int pairs, double seconds) {
-  /** Time until operations of the other kind have ended. */
-  private static final double CHANGE_SECONDS = 0.3;
+  /** The share of an interval that is waited before it, until the other kind of work has ended. */
+  private static final double CHANGE = 0.2;
+
+  private static final double LONGEST_CHANGE_SECONDS = 0.3;
 
   /** The first changes of the work make the JIT compiler discard code, so they must not count. */
   private static final int WARM_UP_TURNS = 4;
@@ -54,19 +56,52 @@ public record Turns(double warmUp, int pairs, double seconds) {
     return outcome;
   }
 
+  /**
+   * Does both kinds of work at the same time, each with that many clients and in processes of its
+   * own. Whatever slows the machine down then affects both alike, so small differences show.
+   *
+   * @return the processor time for an operation of the first, as a ratio of that of the second
+   */
+  public PairedRatio compareAtOnce(int clients, Work first, Work second) {
+    PairedRatio ratio = new PairedRatio();
+    try (BusyClients one = new BusyClients(clients, first::run);
+        BusyClients other = new BusyClients(clients, second::run)) {
+      one.runFor(2 * warmUp);
+      for (int pair = 0; pair < pairs; pair++) {
+        Count oneBefore = Count.of(one, first);
+        Count otherBefore = Count.of(other, second);
+        one.runFor(2 * seconds);
+        ratio.add(
+            Count.of(one, first).costSince(oneBefore),
+            Count.of(other, second).costSince(otherBefore));
+      }
+    }
+    return ratio;
+  }
+
+  /** Operations and processor time so far. */
+  private record Count(long operations, Duration processor) {
+    static Count of(BusyClients busy, Work work) {
+      return new Count(busy.done(), work.processorTime());
+    }
+
+    double costSince(Count before) {
+      return (double) processor.minus(before.processor).toNanos()
+          / (operations - before.operations);
+    }
+  }
+
   private static Cost measure(
       BusyClients busy, AtomicReference<Work> present, Work work, double seconds) {
     work.begin();
     present.set(work);
-    busy.runFor(CHANGE_SECONDS);
-    Duration before = work.processorTime();
-    long done = busy.done();
+    busy.runFor(Math.min(LONGEST_CHANGE_SECONDS, CHANGE * seconds));
+    Count before = Count.of(busy, work);
     long from = System.nanoTime();
     busy.runFor(seconds);
-    double operations = busy.done() - done;
-    double clock = (System.nanoTime() - from) / operations;
-    double processor = work.processorTime().minus(before).toNanos() / operations;
+    double nanos = (double) (System.nanoTime() - from);
+    Count after = Count.of(busy, work);
     work.end();
-    return new Cost(processor, clock);
+    return new Cost(after.costSince(before), nanos / (after.operations() - before.operations()));
   }
 }

@@ -15,7 +15,7 @@ import org.bson.RawBsonDocument;
 import org.bson.codecs.DocumentCodec;
 
 /** One connection of a client with minimal overhead, which sends prebuilt messages. */
-final class MinimalWireClient implements AutoCloseable {
+public final class MinimalWireClient implements AutoCloseable {
   private static final int HEADER_BYTES = 16;
   private static final int OP_MSG = 2013;
   private static final int BODY_PREFIX = 5;
@@ -24,7 +24,8 @@ final class MinimalWireClient implements AutoCloseable {
   private final InputStream in;
   private final OutputStream out;
 
-  MinimalWireClient(int port) throws IOException {
+  /** Connects to a node on this machine. */
+  public MinimalWireClient(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
     in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
@@ -54,13 +55,26 @@ final class MinimalWireClient implements AutoCloseable {
 
   /** Reads one reply and returns its size. */
   int receive() throws IOException {
+    int size = nextSize();
+    in.skipNBytes(size - 4L);
+    return size;
+  }
+
+  /** Runs a command and returns its reply. */
+  public Document run(Document command) throws IOException {
+    send(message(command));
+    int size = nextSize();
+    in.skipNBytes(HEADER_BYTES + BODY_PREFIX - 4L);
+    return new RawBsonDocument(in.readNBytes(size - HEADER_BYTES - BODY_PREFIX))
+        .decode(new DocumentCodec());
+  }
+
+  private int nextSize() throws IOException {
     byte[] length = in.readNBytes(4);
     if (length.length < 4) {
       throw new EOFException("closed by the server");
     }
-    int size = ByteBuffer.wrap(length).order(ByteOrder.LITTLE_ENDIAN).getInt();
-    in.skipNBytes(size - 4L);
-    return size;
+    return ByteBuffer.wrap(length).order(ByteOrder.LITTLE_ENDIAN).getInt();
   }
 
   /** Sends a message, waits for its reply and returns the size. */
