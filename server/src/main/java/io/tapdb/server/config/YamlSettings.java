@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class YamlSettings {
   private static final LoadSettings SETTINGS = LoadSettings.builder().build();
 
   private final ConfigSettings settings;
+
+  /** Passwords as they are written, since YAML would read 1.10 as the number 1.1. */
+  private final Map<String, String> passwords = new HashMap<>();
 
   private YamlSettings(Path path) {
     settings = new ConfigSettings(path, new LinkedHashMap<>(), new LinkedHashMap<>());
@@ -62,17 +66,24 @@ final class YamlSettings {
     return reader.settings;
   }
 
-  /** Notes the line of each key. */
+  /** Notes the line of each key, and the text of passwords. */
   private void number(String prefix, Node node) {
     if (node instanceof MappingNode map) {
       for (NodeTuple entry : map.getValue()) {
         if (entry.getKeyNode() instanceof ScalarNode name) {
           String key = prefix + name.getValue();
           name.getStartMark().ifPresent(mark -> settings.lines().put(key, mark.getLine() + 1));
+          if (isPassword(key) && entry.getValueNode() instanceof ScalarNode password) {
+            passwords.put(key, password.getValue());
+          }
           number(key + ".", entry.getValueNode());
         }
       }
     }
+  }
+
+  private static boolean isPassword(String key) {
+    return key.endsWith("Password");
   }
 
   private void flatten(String prefix, Map<?, ?> map) throws IOException {
@@ -84,7 +95,7 @@ final class YamlSettings {
       }
       Object value = single(key, entry.getValue());
       if (!(value instanceof Map<?, ?> inner)) {
-        settings.values().put(key, value.toString());
+        settings.values().put(key, passwords.getOrDefault(key, value.toString()));
       } else if (prefix.equals(ConfigKeys.PARAMETER) || key.equals(ConfigKeys.AUDIT_FILTER)) {
         settings.values().put(key, Json.write(document(key, inner)));
       } else {
@@ -123,7 +134,7 @@ final class YamlSettings {
       throw settings.refused(
           "gives a list for the key " + key,
           key,
-          ", which takes a single value" + (key.endsWith("Password") ? "" : ": " + list));
+          ", which takes a single value" + (isPassword(key) ? "" : ": " + list));
     }
     return value;
   }
