@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Work during which further clients connect, log in and leave at a constant rate. */
 final class NextToLogins implements Work, AutoCloseable {
+  /** As many as in ten minutes, so that the node has compiled their code before they count. */
+  private static final int WARM_UP_LOGINS = 10_000;
+
   private final Work work;
   private final WireLogin login;
   private final long periodNanos;
@@ -24,7 +27,9 @@ final class NextToLogins implements Work, AutoCloseable {
     this.work = work;
     this.login = login;
     this.periodNanos = TimeUnit.MINUTES.toNanos(1) / perMinute;
-    login.run();
+    for (int i = 0; i < WARM_UP_LOGINS; i++) {
+      login.run();
+    }
   }
 
   @Override
