@@ -33,7 +33,8 @@ final class TidyRules {
   static final List<String> ROOT_DOCS =
       List.of("README.md", "ARCHITECTURE.md", "CHANGELOG.md", "LICENSE");
 
-  private static final Set<String> OTHER_ROOT_FILES = Set.of("docs", "tapdb", "pom.xml", "target");
+  private static final Set<String> OTHER_ROOT_FILES =
+      Set.of("docs", "examples", "tapdb", "pom.xml", "target");
 
   /** Marks of unfinished work. */
   static final List<String> UNFINISHED =

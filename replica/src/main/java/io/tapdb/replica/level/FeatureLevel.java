@@ -9,7 +9,8 @@ import java.util.List;
  */
 public final class FeatureLevel {
   /** The first version that supports each level. */
-  private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.4.0", "0.5.0");
+  private static final List<String> VERSIONS =
+      List.of("0.1.0", "0.2.0", "0.4.0", "0.5.0", "0.6.0");
 
   /** Transactions, whose commits are single oplog entries. */
   public static final int TRANSACTIONS = 2;
@@ -19,6 +20,9 @@ public final class FeatureLevel {
 
   /** Views, validators, collations, clustered collections and special kinds of indexes. */
   public static final int DEFINITIONS = 3;
+
+  /** Links between collections and sets, retention by age, clones, jobs and spare members. */
+  public static final int LINKS = 4;
 
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
