@@ -167,6 +167,14 @@ public final class SimNetwork {
     return joined;
   }
 
+  /**
+   * The members of other sets as a process reaches them. Nobody is notified of lost connections,
+   * and a configuration does not end them.
+   */
+  public SimPeers otherSets(ProcessRun run) {
+    return new SimPeers(this, run);
+  }
+
   private void resetOldConnections(ProcessRun run) {
     for (SimPeers each : peers) {
       if (each.run() != run && !links.isCut(run.owner(), each.run().owner())) {

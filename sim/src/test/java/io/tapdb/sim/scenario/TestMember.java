@@ -4,6 +4,7 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.message.MemberState;
@@ -226,6 +227,18 @@ public final class TestMember {
 
   public Doc ok(String json) {
     return ok("test", json);
+  }
+
+  /** The documents of a collection in the order of their records, as relaxed JSON. */
+  public List<String> documents(String database, String collection) {
+    String find = "{find: '" + collection + "', batchSize: 1000000";
+    Doc reply = ok(database, find + ", $readPreference: {mode: 'nearest'}}");
+    List<String> documents = new ArrayList<>();
+    FieldCursor each = Pending.at(reply, "cursor.firstBatch").doc().fields();
+    while (each.next()) {
+      documents.add(each.value().toString());
+    }
+    return documents;
   }
 
   @Override

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.scenario;
 
+import static java.util.stream.Collectors.joining;
+
+import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.sim.member.MemberWorld;
@@ -85,6 +88,23 @@ public final class TestSet implements AutoCloseable {
 
   String name() {
     return name;
+  }
+
+  /** The address by which a link names this set, without a database. */
+  public String uri() {
+    return members.stream().map(TestMember::toString).collect(joining(",", "tapdb://", ""));
+  }
+
+  /** Runs a command on the primary, and requires that it succeeds. */
+  public Doc ok(String database, String json) {
+    return primary().ok(database, json);
+  }
+
+  /** Sets a parameter on all running members; the value is JSON. */
+  public void setParameter(String parameter, String value) {
+    members.stream()
+        .filter(TestMember::isAlive)
+        .forEach(each -> each.ok("admin", "{setParameter: 1, " + parameter + ": " + value + "}"));
   }
 
   /** A clock that is right. */

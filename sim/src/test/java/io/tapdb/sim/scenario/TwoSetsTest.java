@@ -56,6 +56,20 @@ class TwoSetsTest {
   }
 
   @Test
+  void separatedSetsWorkButDoNotReachEachOther() {
+    try (TwoSets sets = TwoSets.of(1, 3)) {
+      String reach = "{replSetTestEgress: 1, target: '" + sets.a().member(0) + "', timeoutSecs: 2}";
+      sets.separate(true);
+      assertThat(Pending.show(sets.b().primary().run("admin", reach), "code")).isEqualTo("6");
+      sets.a().ok("test", "{insert: 'a', documents: [{_id: 1}]}");
+      write(sets.b(), 1);
+      assertThat(sets.awaitEqual("test", "a")).containsExactly("{\"_id\": 1}");
+      sets.separate(false);
+      sets.b().ok("admin", reach);
+    }
+  }
+
+  @Test
   void membersOfOneSetReachThoseOfTheOther() {
     one.initiate();
     two.initiate();
