@@ -15,13 +15,13 @@ final class ConfigFaults {
   private static final double[] PRIORITIES = {0.5, 1, 1, 2, 5};
   private static final int LONGEST_DELAY_SECS = 8;
 
-  private final SetWorld world;
+  private final SimSet set;
   private final RandomGenerator random;
   private int memberIds = 100;
 
-  ConfigFaults(SetWorld world) {
-    this.world = world;
-    this.random = world.random;
+  ConfigFaults(SimSet set) {
+    this.set = set;
+    this.random = set.random;
   }
 
   List<Fault> all() {
@@ -79,7 +79,7 @@ final class ConfigFaults {
   }
 
   private boolean change(Coverage.Event kind, Change change) {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary == null) {
       return false;
     }
@@ -96,12 +96,12 @@ final class ConfigFaults {
     if (next.members().equals(present.members()) || next.electable().size() < 2) {
       return false;
     }
-    world.operator.reconfigure(
+    set.operator.reconfigure(
         primary,
         next,
         reply -> {
           if (Operator.isOk(reply)) {
-            world.coverage.count(kind);
+            set.coverage.count(kind);
           }
         });
     return true;
@@ -109,7 +109,7 @@ final class ConfigFaults {
 
   /** Adds a running host that is in no set, or was removed from this one. */
   private boolean addMember() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary == null) {
       return false;
     }
@@ -124,14 +124,14 @@ final class ConfigFaults {
   }
 
   private List<SimMember> free(SetConfig config) {
-    return world.hosts.stream()
-        .filter(host -> config.byHost(host.address()).isEmpty() && !world.lost.contains(host))
+    return set.hosts.stream()
+        .filter(host -> config.byHost(host.address()).isEmpty() && !set.lost.contains(host))
         .toList();
   }
 
   /** Moves member ids to free hosts, which may be more changes than are allowed at once. */
   private boolean replaceMembers() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary == null) {
       return false;
     }
@@ -148,7 +148,7 @@ final class ConfigFaults {
   }
 
   private boolean removeMember() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary == null) {
       return false;
     }

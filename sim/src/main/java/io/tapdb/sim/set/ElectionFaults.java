@@ -12,19 +12,19 @@ import java.util.random.RandomGenerator;
 final class ElectionFaults {
   private static final long SLOW_MICROS = 300_000;
 
-  private final SetWorld world;
+  private final SimSet set;
   private final FaultInjector injector;
   private final NetworkFaults networks;
   private final ProcessFaults processes;
   private final RandomGenerator random;
 
   ElectionFaults(
-      SetWorld world, FaultInjector injector, NetworkFaults networks, ProcessFaults processes) {
-    this.world = world;
+      SimSet set, FaultInjector injector, NetworkFaults networks, ProcessFaults processes) {
+    this.set = set;
     this.injector = injector;
     this.networks = networks;
     this.processes = processes;
-    this.random = world.random;
+    this.random = set.random;
   }
 
   List<Fault> all() {
@@ -52,12 +52,12 @@ final class ElectionFaults {
   }
 
   private boolean stepDown() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.STEP_DOWN);
-    world.operator.stepDown(primary);
+    set.coverage.count(Coverage.Event.STEP_DOWN);
+    set.operator.stepDown(primary);
     return true;
   }
 
@@ -67,11 +67,11 @@ final class ElectionFaults {
    */
   private boolean challenge() {
     SimMember rival = anySecondary();
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (rival == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.CHALLENGE);
+    set.coverage.count(Coverage.Event.CHALLENGE);
     if (primary != null && random.nextBoolean()) {
       part(primary, rival);
       injector.later(500, 8000, () -> join(primary, rival));
@@ -79,11 +79,11 @@ final class ElectionFaults {
     if (random.nextBoolean()) {
       networks.congest();
     }
-    world.operator.stepUp(rival, random.nextBoolean());
+    set.operator.stepUp(rival, random.nextBoolean());
     SimMember another = anySecondary();
     if (another != rival && random.nextInt(3) > 0) {
-      world.operator.stepUp(another, random.nextBoolean());
-      injector.later(0, 30, () -> processes.interrupt(world.anyHost()));
+      set.operator.stepUp(another, random.nextBoolean());
+      injector.later(0, 30, () -> processes.interrupt(set.anyHost()));
     }
     return true;
   }
@@ -98,10 +98,10 @@ final class ElectionFaults {
     if (one == null || other == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.CHALLENGE);
+    set.coverage.count(Coverage.Event.CHALLENGE);
     part(one, other);
-    world.operator.stepUp(one, true);
-    world.operator.stepUp(other, true);
+    set.operator.stepUp(one, true);
+    set.operator.stepUp(other, true);
     injector.later(500, 4000, () -> join(one, other));
     return true;
   }
@@ -113,19 +113,19 @@ final class ElectionFaults {
    */
   private boolean runCutOffFromPrimary() {
     SimMember rival = anySecondary();
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary == null || rival == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.CHALLENGE);
+    set.coverage.count(Coverage.Event.CHALLENGE);
     part(primary, rival);
-    for (SimMember other : world.hosts) {
+    for (SimMember other : set.hosts) {
       if (other != primary && other != rival) {
-        world.network.slow(other.place(), primary.place(), SLOW_MICROS);
-        world.network.slow(rival.place(), other.place(), SLOW_MICROS / 2);
+        set.network.slow(other.place(), primary.place(), SLOW_MICROS);
+        set.network.slow(rival.place(), other.place(), SLOW_MICROS / 2);
       }
     }
-    world.operator.stepUp(rival, random.nextBoolean());
+    set.operator.stepUp(rival, random.nextBoolean());
     injector.later(
         1000,
         6000,
@@ -138,14 +138,14 @@ final class ElectionFaults {
 
   /** Makes a member run for election, and soon the former primary, which clients may not notice. */
   private boolean replaceForAMoment() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     SimMember rival = anySecondary();
     if (primary == null || rival == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.CHALLENGE);
-    world.operator.stepUp(rival, true);
-    injector.later(300, 2000, () -> world.operator.stepUp(primary, true));
+    set.coverage.count(Coverage.Event.CHALLENGE);
+    set.operator.stepUp(rival, true);
+    injector.later(300, 2000, () -> set.operator.stepUp(primary, true));
     return true;
   }
 
@@ -154,24 +154,24 @@ final class ElectionFaults {
    * a while there are two primaries for them; those that lose their connection find the new one.
    */
   private boolean replaceUnnoticed() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     SimMember rival = anySecondary();
     if (primary == null || rival == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.CHALLENGE);
-    for (SimMember other : world.hosts) {
+    set.coverage.count(Coverage.Event.CHALLENGE);
+    for (SimMember other : set.hosts) {
       if (other != primary) {
         part(primary, other);
       }
     }
-    world.operator.stepUp(rival, true);
+    set.operator.stepUp(rival, true);
     injector.later(
         100,
         600,
         () -> {
-          for (int client = 0; client < world.plan.clients(); client++) {
-            world.network.reset(primary.place(), world.hosts.size() + client);
+          for (int client = 0; client < set.plan.clients(); client++) {
+            set.network.reset(primary.place(), set.hosts.size() + client);
           }
         });
     injector.later(1000, 8000, () -> rejoin(primary));
@@ -184,7 +184,7 @@ final class ElectionFaults {
    * entries at the same time.
    */
   private boolean runWithoutReceiving() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary == null || primary.isPaused()) {
       return false;
     }
@@ -192,15 +192,15 @@ final class ElectionFaults {
     if (rival == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.LOST_CANDIDACY);
+    set.coverage.count(Coverage.Event.LOST_CANDIDACY);
     part(primary, rival);
-    for (SimMember other : world.hosts) {
+    for (SimMember other : set.hosts) {
       if (other != primary && other != rival) {
-        world.network.cut(other.place(), rival.place());
-        world.network.cut(other.place(), primary.place());
+        set.network.cut(other.place(), rival.place());
+        set.network.cut(other.place(), primary.place());
       }
     }
-    world.operator.stepUp(rival, true);
+    set.operator.stepUp(rival, true);
     injector.later(50, 600, () -> letHear(primary, rival));
     injector.later(600, 3000, () -> rejoin(rival));
     return true;
@@ -216,13 +216,13 @@ final class ElectionFaults {
     if (rival == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.LOST_CANDIDACY);
-    for (SimMember other : world.hosts) {
+    set.coverage.count(Coverage.Event.LOST_CANDIDACY);
+    for (SimMember other : set.hosts) {
       if (other != rival) {
         part(other, rival);
       }
     }
-    world.operator.stepUp(rival, true);
+    set.operator.stepUp(rival, true);
     injector.later(
         3,
         60,
@@ -237,30 +237,30 @@ final class ElectionFaults {
   private void runAgain(SimMember before) {
     SimMember rival = secondary(host -> host != before);
     if (rival != null) {
-      world.operator.stepUp(rival, random.nextBoolean());
+      set.operator.stepUp(rival, random.nextBoolean());
     }
   }
 
   private void part(SimMember one, SimMember other) {
-    world.network.cut(one.place(), other.place());
-    world.network.cut(other.place(), one.place());
+    set.network.cut(one.place(), other.place());
+    set.network.cut(other.place(), one.place());
   }
 
   private void join(SimMember one, SimMember other) {
-    world.network.heal(one.place(), other.place());
-    world.network.heal(other.place(), one.place());
+    set.network.heal(one.place(), other.place());
+    set.network.heal(other.place(), one.place());
   }
 
   private void letHear(SimMember primary, SimMember rival) {
-    for (SimMember other : world.hosts) {
+    for (SimMember other : set.hosts) {
       if (other != rival) {
-        world.network.heal(other.place(), primary.place());
+        set.network.heal(other.place(), primary.place());
       }
     }
   }
 
   private void rejoin(SimMember rival) {
-    for (SimMember other : world.hosts) {
+    for (SimMember other : set.hosts) {
       join(other, rival);
     }
     networks.clear();
@@ -276,9 +276,9 @@ final class ElectionFaults {
 
   /** The first matching secondary, starting at a random host. */
   private SimMember secondary(Predicate<SimMember> wanted) {
-    int first = random.nextInt(world.hosts.size());
-    for (int i = 0; i < world.hosts.size(); i++) {
-      SimMember host = world.hosts.get((first + i) % world.hosts.size());
+    int first = random.nextInt(set.hosts.size());
+    for (int i = 0; i < set.hosts.size(); i++) {
+      SimMember host = set.hosts.get((first + i) % set.hosts.size());
       boolean fit =
           host.isRunning() && !host.isPaused() && host.view().state() == MemberState.SECONDARY;
       if (fit && wanted.test(host)) {

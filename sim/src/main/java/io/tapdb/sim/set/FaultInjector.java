@@ -12,21 +12,21 @@ final class FaultInjector {
   private static final long SHORTEST_PEACE_MILLIS = 200;
   private static final long LONGEST_PEACE_MILLIS = 5000;
 
-  private final SetWorld world;
+  private final SimSet set;
   private final ProcessFaults processes;
   private final List<Fault> faults = new ArrayList<>();
   private boolean over;
   private int injected;
 
-  FaultInjector(SetWorld world) {
-    this.world = world;
-    this.processes = new ProcessFaults(world, this);
-    NetworkFaults networks = new NetworkFaults(world, this);
+  FaultInjector(SimSet set) {
+    this.set = set;
+    this.processes = new ProcessFaults(set, this);
+    NetworkFaults networks = new NetworkFaults(set, this);
     faults.addAll(networks.all());
     faults.addAll(processes.all());
-    faults.addAll(new ElectionFaults(world, this, networks, processes).all());
-    faults.addAll(new ConfigFaults(world).all());
-    faults.add(new MajorityLoss(world, this, processes)::inject);
+    faults.addAll(new ElectionFaults(set, this, networks, processes).all());
+    faults.addAll(new ConfigFaults(set).all());
+    faults.add(new MajorityLoss(set, this, processes)::inject);
   }
 
   void begin() {
@@ -48,7 +48,7 @@ final class FaultInjector {
       return;
     }
     try {
-      if (faults.get(world.random.nextInt(faults.size())).inject()) {
+      if (faults.get(set.random.nextInt(faults.size())).inject()) {
         injected++;
       }
     } catch (IOException failed) {
@@ -66,7 +66,7 @@ final class FaultInjector {
 
   /** Schedules something after a random time in that range. */
   void later(long fromMillis, long toMillis, Runnable task) {
-    long millis = world.random.nextLong(fromMillis, toMillis);
-    world.timeline.afterMillis(millis, world.operator.run(), task);
+    long millis = set.random.nextLong(fromMillis, toMillis);
+    set.timeline.afterMillis(millis, set.operator.run(), task);
   }
 }

@@ -23,22 +23,22 @@ import java.util.Random;
 final class MajorityLoss {
   private static final long LOOK_MILLIS = 1000;
 
-  private final SetWorld world;
+  private final SimSet set;
   private final FaultInjector injector;
   private final ProcessFaults processes;
   private boolean under;
   private long newestTerm;
 
-  MajorityLoss(SetWorld world, FaultInjector injector, ProcessFaults processes) {
-    this.world = world;
+  MajorityLoss(SimSet set, FaultInjector injector, ProcessFaults processes) {
+    this.set = set;
     this.injector = injector;
     this.processes = processes;
   }
 
   /** Cuts the power of a majority of the voters, if all members are up. */
   boolean inject() {
-    SimMember primary = world.primary();
-    if (under || primary == null || world.hosts.stream().anyMatch(MajorityLoss::isAway)) {
+    SimMember primary = set.primary();
+    if (under || primary == null || set.hosts.stream().anyMatch(MajorityLoss::isAway)) {
       return false;
     }
     SetConfig config = primary.view().config().orElseThrow();
@@ -47,11 +47,11 @@ final class MajorityLoss {
       return false;
     }
     under = true;
-    newestTerm = world.hosts.stream().mapToLong(host -> host.view().term()).max().orElseThrow();
+    newestTerm = set.hosts.stream().mapToLong(host -> host.view().term()).max().orElseThrow();
     for (SimMember host : lostVoters) {
-      world.coverage.count(Coverage.Event.POWER_LOSS);
-      world.lost.add(host);
-      host.losePower(world.random.nextInt(3) == 0);
+      set.coverage.count(Coverage.Event.POWER_LOSS);
+      set.lost.add(host);
+      host.losePower(set.random.nextInt(3) == 0);
     }
     injector.later(500, 6000, this::decide);
     return true;
@@ -62,12 +62,12 @@ final class MajorityLoss {
   }
 
   private SimMember host(Member member) {
-    return world.hosts.get(world.network.place(member.host()));
+    return set.hosts.get(set.network.place(member.host()));
   }
 
   private List<SimMember> lostVoters(SetConfig config) {
     List<SimMember> voters = new ArrayList<>(config.voters().stream().map(this::host).toList());
-    Collections.shuffle(voters, Random.from(world.random));
+    Collections.shuffle(voters, Random.from(set.random));
     return voters.subList(0, voters.size() / 2 + 1);
   }
 
@@ -81,21 +81,21 @@ final class MajorityLoss {
   }
 
   private void decide() {
-    for (SimMember host : world.hosts) {
+    for (SimMember host : set.hosts) {
       if (canBeForced(host)) {
         force(host);
         return;
       }
     }
     // forcing is not safe, so all have to come back with their data
-    List<SimMember> back = List.copyOf(world.lost);
-    world.lost.clear();
+    List<SimMember> back = List.copyOf(set.lost);
+    set.lost.clear();
     back.forEach(processes::start);
     under = false;
   }
 
   private boolean canBeForced(SimMember host) {
-    if (world.lost.contains(host) || isAway(host)) {
+    if (set.lost.contains(host) || isAway(host)) {
       return false;
     }
     SetConfig config = host.view().config().orElse(null);
@@ -103,14 +103,14 @@ final class MajorityLoss {
         && config.byHost(host.address()).filter(Member::isElectable).isPresent()
         && config.members().stream().noneMatch(Member::newlyAdded)
         && host.log().durable().term() >= newestTerm
-        && world.book.holdsAllCommitted(host.place())
-        && canContinueWithout(config, List.copyOf(world.lost))
-        && world.hosts.stream().allMatch(other -> agrees(other, config));
+        && set.book.holdsAllCommitted(host.place())
+        && canContinueWithout(config, List.copyOf(set.lost))
+        && set.hosts.stream().allMatch(other -> agrees(other, config));
   }
 
   /** Whether the other host has no newer configuration and agrees on whether it is a member. */
   private boolean agrees(SimMember other, SetConfig config) {
-    if (world.lost.contains(other)) {
+    if (set.lost.contains(other)) {
       return true;
     }
     if (isAway(other)) {
@@ -131,13 +131,13 @@ final class MajorityLoss {
   private void force(SimMember host) {
     if (!isAway(host)) {
       SetConfig config = host.view().config().orElseThrow();
-      SetConfig left = without(config, world.lost);
+      SetConfig left = without(config, set.lost);
       if (config.members().equals(left.members())) {
-        world.coverage.count(Coverage.Event.FORCED_RECONFIG);
-        processes.emptyLater(List.copyOf(world.lost));
+        set.coverage.count(Coverage.Event.FORCED_RECONFIG);
+        processes.emptyLater(List.copyOf(set.lost));
         return;
       }
-      world.operator.force(host, left);
+      set.operator.force(host, left);
     }
     injector.later(LOOK_MILLIS, 2 * LOOK_MILLIS, () -> force(host));
   }

@@ -10,15 +10,15 @@ import java.util.random.RandomGenerator;
  * Network faults: high fault rates, partitions in one direction or both, connections that break.
  */
 final class NetworkFaults {
-  private final SetWorld world;
+  private final SimSet set;
   private final FaultInjector injector;
   private final RandomGenerator random;
   private int storms;
 
-  NetworkFaults(SetWorld world, FaultInjector injector) {
-    this.world = world;
+  NetworkFaults(SimSet set, FaultInjector injector) {
+    this.set = set;
     this.injector = injector;
-    this.random = world.random;
+    this.random = set.random;
   }
 
   List<Fault> all() {
@@ -48,37 +48,37 @@ final class NetworkFaults {
             slow ? random.nextLong(1000, 80_000) : 2000,
             random.nextDouble() * 0.2,
             random.nextLong(50_000, 3_000_000));
-    world.network.faultRates(faultRates);
+    set.network.faultRates(faultRates);
     int storm = ++storms;
     injector.later(
         1000,
         12_000,
         () -> {
           if (storm == storms) {
-            world.network.faultRates(NetworkFaultRates.FAIR);
+            set.network.faultRates(NetworkFaultRates.FAIR);
           }
         });
     return true;
   }
 
   private boolean isolate() {
-    return isolate(world.anyHost().place(), true, true);
+    return isolate(set.anyHost().place(), true, true);
   }
 
   private boolean isolatePrimary() {
-    return world.primary() != null && isolate(world.primary().place(), true, true);
+    return set.primary() != null && isolate(set.primary().place(), true, true);
   }
 
   private boolean deafen() {
     boolean hears = random.nextBoolean();
-    return isolate(world.anyHost().place(), hears, !hears);
+    return isolate(set.anyHost().place(), hears, !hears);
   }
 
   /** Partitions a member from all others, but not from clients. */
   private boolean isolate(int place, boolean incoming, boolean outgoing) {
-    world.coverage.count(
+    set.coverage.count(
         incoming && outgoing ? Coverage.Event.PARTITION : Coverage.Event.ONE_WAY_PARTITION);
-    for (int other = 0; other < world.hosts.size(); other++) {
+    for (int other = 0; other < set.hosts.size(); other++) {
       if (incoming) {
         cut(other, place);
       }
@@ -92,24 +92,24 @@ final class NetworkFaults {
 
   private void cut(int from, int to) {
     if (from != to) {
-      world.network.cut(from, to);
+      set.network.cut(from, to);
     }
   }
 
   private void rejoin(int place) {
-    for (int other = 0; other < world.hosts.size(); other++) {
-      world.network.heal(other, place);
-      world.network.heal(place, other);
+    for (int other = 0; other < set.hosts.size(); other++) {
+      set.network.heal(other, place);
+      set.network.heal(place, other);
     }
   }
 
   /** Partitions the members into two groups. */
   private boolean split() {
-    world.coverage.count(Coverage.Event.PARTITION);
-    int members = world.hosts.size();
+    set.coverage.count(Coverage.Event.PARTITION);
+    int members = set.hosts.size();
     int group = random.nextInt(1, (1 << members) - 1);
     forSplit(group, this::cut);
-    injector.later(1500, 20_000, () -> forSplit(group, world.network::heal));
+    injector.later(1500, 20_000, () -> forSplit(group, set.network::heal));
     return true;
   }
 
@@ -118,8 +118,8 @@ final class NetworkFaults {
   }
 
   private void forSplit(int group, Way way) {
-    for (int one = 0; one < world.hosts.size(); one++) {
-      for (int other = 0; other < world.hosts.size(); other++) {
+    for (int one = 0; one < set.hosts.size(); one++) {
+      for (int other = 0; other < set.hosts.size(); other++) {
         if ((group >> one & 1) != (group >> other & 1)) {
           way.from(one, other);
         }
@@ -128,39 +128,39 @@ final class NetworkFaults {
   }
 
   private boolean cutOneWay() {
-    int from = world.anyHost().place();
-    int to = world.anyHost().place();
+    int from = set.anyHost().place();
+    int to = set.anyHost().place();
     if (from == to) {
       return false;
     }
-    world.coverage.count(Coverage.Event.ONE_WAY_PARTITION);
-    world.network.cut(from, to);
-    injector.later(1500, 25_000, () -> world.network.heal(from, to));
+    set.coverage.count(Coverage.Event.ONE_WAY_PARTITION);
+    set.network.cut(from, to);
+    injector.later(1500, 25_000, () -> set.network.heal(from, to));
     return true;
   }
 
   /** Makes some links slow, each direction by itself. */
   boolean congest() {
-    world.coverage.count(Coverage.Event.CONGESTION);
-    int hosts = world.hosts.size();
+    set.coverage.count(Coverage.Event.CONGESTION);
+    int hosts = set.hosts.size();
     for (int way = 0; way < hosts * hosts; way++) {
       boolean slow = way / hosts != way % hosts && random.nextInt(3) == 0;
-      world.network.slow(way / hosts, way % hosts, slow ? random.nextLong(5_000, 300_000) : 0);
+      set.network.slow(way / hosts, way % hosts, slow ? random.nextLong(5_000, 300_000) : 0);
     }
     injector.later(1000, 10_000, this::clear);
     return true;
   }
 
   void clear() {
-    int hosts = world.hosts.size();
+    int hosts = set.hosts.size();
     for (int way = 0; way < hosts * hosts; way++) {
-      world.network.slow(way / hosts, way % hosts, 0);
+      set.network.slow(way / hosts, way % hosts, 0);
     }
   }
 
   private boolean reset() {
-    world.coverage.count(Coverage.Event.CONNECTION_RESET);
-    world.network.reset(world.anyHost().place(), world.anyHost().place());
+    set.coverage.count(Coverage.Event.CONNECTION_RESET);
+    set.network.reset(set.anyHost().place(), set.anyHost().place());
     return true;
   }
 }

@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 final class Operator {
   private static final long PATIENCE_MILLIS = 8000;
 
-  private final SetWorld world;
+  private final SimSet set;
   private final ProcessRun run;
 
-  Operator(SetWorld world, int place) {
-    this.world = world;
+  Operator(SimSet set, int place) {
+    this.set = set;
     this.run = new ProcessRun(place, 1);
   }
 
@@ -30,7 +30,7 @@ final class Operator {
 
   /** Sends a command; the reply is null if there was none. */
   void send(SimMember to, String database, Doc command, Consumer<Doc> onReply) {
-    world.network.request(
+    set.network.request(
         run,
         to.place(),
         new SimNetwork.Request(database, command, PATIENCE_MILLIS),
@@ -54,7 +54,7 @@ final class Operator {
   /** Initiates the set. */
   void initiate(SetConfig config, Consumer<Doc> onReply) {
     send(
-        world.hosts.getFirst(),
+        set.hosts.getFirst(),
         "admin",
         new DocWriter().put("replSetInitiate", BsonDocuments.bytes(config.toPublicBson())).build(),
         onReply);
@@ -100,9 +100,9 @@ final class Operator {
         primary,
         "admin",
         new DocWriter()
-            .put("replSetStepDown", 3 + world.random.nextInt(8))
+            .put("replSetStepDown", 3 + set.random.nextInt(8))
             .put("secondaryCatchUpPeriodSecs", 1)
-            .put("force", world.random.nextBoolean())
+            .put("force", set.random.nextBoolean())
             .build(),
         reply -> {});
   }

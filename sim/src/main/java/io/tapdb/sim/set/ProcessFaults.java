@@ -17,14 +17,14 @@ final class ProcessFaults {
   /** Longer than any message or pause lasts, so that no forgotten vote can matter. */
   private static final long WIPE_AFTER_MILLIS = 26_000;
 
-  private final SetWorld world;
+  private final SimSet set;
   private final FaultInjector injector;
   private final RandomGenerator random;
 
-  ProcessFaults(SetWorld world, FaultInjector injector) {
-    this.world = world;
+  ProcessFaults(SimSet set, FaultInjector injector) {
+    this.set = set;
     this.injector = injector;
-    this.random = world.random;
+    this.random = set.random;
   }
 
   List<Fault> all() {
@@ -53,8 +53,8 @@ final class ProcessFaults {
   /** A host whose process may be killed, or null if too many are down. */
   private SimMember victim(SimMember wanted) {
     long down =
-        world.hosts.stream()
-            .filter(host -> !world.lost.contains(host))
+        set.hosts.stream()
+            .filter(host -> !set.lost.contains(host))
             .filter(host -> !host.isRunning() || host.isPaused())
             .count();
     boolean fit = wanted != null && wanted.isRunning() && !wanted.isPaused();
@@ -67,7 +67,7 @@ final class ProcessFaults {
 
   /** Starts a node on a host where none runs, unless its data must not come back. */
   void start(SimMember host) {
-    if (!host.isRunning() && !world.lost.contains(host)) {
+    if (!host.isRunning() && !set.lost.contains(host)) {
       try {
         host.start();
       } catch (IOException refused) {
@@ -77,18 +77,18 @@ final class ProcessFaults {
   }
 
   private boolean kill() {
-    return kill(victim(world.anyHost()));
+    return kill(victim(set.anyHost()));
   }
 
   private boolean killPrimary() {
-    return kill(victim(world.primary()));
+    return kill(victim(set.primary()));
   }
 
   private boolean kill(SimMember host) {
     if (host == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.KILL);
+    set.coverage.count(Coverage.Event.KILL);
     host.kill();
     startAgainLater(host);
     return true;
@@ -98,7 +98,7 @@ final class ProcessFaults {
   void interrupt(SimMember host) {
     if (victim(host) != null) {
       boolean power = random.nextBoolean();
-      world.coverage.count(power ? Coverage.Event.POWER_LOSS : Coverage.Event.KILL);
+      set.coverage.count(power ? Coverage.Event.POWER_LOSS : Coverage.Event.KILL);
       if (power) {
         host.losePower(random.nextInt(3) == 0);
       } else {
@@ -109,14 +109,14 @@ final class ProcessFaults {
   }
 
   private boolean losePower() {
-    return losePower(victim(random.nextBoolean() ? world.primary() : world.anyHost()));
+    return losePower(victim(random.nextBoolean() ? set.primary() : set.anyHost()));
   }
 
   private boolean losePower(SimMember host) {
     if (host == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.POWER_LOSS);
+    set.coverage.count(Coverage.Event.POWER_LOSS);
     host.losePower(random.nextInt(3) == 0);
     startAgainLater(host);
     return true;
@@ -126,8 +126,8 @@ final class ProcessFaults {
     if (random.nextInt(4) > 0) {
       return false;
     }
-    world.coverage.count(Coverage.Event.POWER_LOSS);
-    for (SimMember host : world.hosts) {
+    set.coverage.count(Coverage.Event.POWER_LOSS);
+    for (SimMember host : set.hosts) {
       if (host.isRunning() && !host.isPaused()) {
         host.losePower(random.nextInt(3) == 0);
         startAgainLater(host);
@@ -141,7 +141,7 @@ final class ProcessFaults {
    * so that much is written at once and can be torn.
    */
   private boolean tearTail() {
-    SimMember host = victim(random.nextBoolean() ? world.primary() : world.anyHost());
+    SimMember host = victim(random.nextBoolean() ? set.primary() : set.anyHost());
     if (host == null) {
       return false;
     }
@@ -163,10 +163,10 @@ final class ProcessFaults {
    */
   void endFailed(SimMember host) {
     if (random.nextInt(3) == 0) {
-      world.coverage.count(Coverage.Event.POWER_LOSS);
+      set.coverage.count(Coverage.Event.POWER_LOSS);
       host.losePower(random.nextInt(3) == 0);
     } else {
-      world.coverage.count(Coverage.Event.FORCE_FAILED);
+      set.coverage.count(Coverage.Event.FORCE_FAILED);
       host.kill();
       injector.later(1000, 20_000, () -> losePower(victim(host)));
     }
@@ -174,30 +174,30 @@ final class ProcessFaults {
   }
 
   private boolean restart() throws IOException {
-    SimMember host = victim(world.anyHost());
+    SimMember host = victim(set.anyHost());
     if (host == null || host.hasFailingDisk()) {
       // a node that cannot sync its log does not shut down cleanly
       return false;
     }
-    world.coverage.count(Coverage.Event.CLEAN_RESTART);
+    set.coverage.count(Coverage.Event.CLEAN_RESTART);
     host.stop();
     startAgainLater(host);
     return true;
   }
 
   private boolean pause() {
-    return pause(victim(world.anyHost()));
+    return pause(victim(set.anyHost()));
   }
 
   private boolean pausePrimary() {
-    return pause(victim(world.primary()));
+    return pause(victim(set.primary()));
   }
 
   private boolean pause(SimMember host) {
     if (host == null) {
       return false;
     }
-    world.coverage.count(Coverage.Event.PAUSE);
+    set.coverage.count(Coverage.Event.PAUSE);
     host.pause();
     int run = host.listener().number();
     injector.later(
@@ -212,22 +212,22 @@ final class ProcessFaults {
   }
 
   private boolean slowDisk() {
-    SimMember host = world.anyHost();
-    world.coverage.count(Coverage.Event.SLOW_DISK);
+    SimMember host = set.anyHost();
+    set.coverage.count(Coverage.Event.SLOW_DISK);
     host.slowDisk(true);
     injector.later(1000, 15_000, () -> host.slowDisk(false));
     return true;
   }
 
   private boolean drift() {
-    world.coverage.count(Coverage.Event.CLOCK_DRIFT);
-    world.anyHost().clock().rate(1 + LARGEST_DRIFT * (2 * random.nextDouble() - 1));
+    set.coverage.count(Coverage.Event.CLOCK_DRIFT);
+    set.anyHost().clock().rate(1 + LARGEST_DRIFT * (2 * random.nextDouble() - 1));
     return true;
   }
 
   private boolean stepClock() {
-    world.coverage.count(Coverage.Event.CLOCK_STEP);
-    SimMember host = world.anyHost();
+    set.coverage.count(Coverage.Event.CLOCK_STEP);
+    SimMember host = set.anyHost();
     host.clock().step(random.nextLong(-LONGEST_STEP_MILLIS, LONGEST_STEP_MILLIS));
     injector.later(1000, 30_000, () -> host.clock().correct());
     return true;
@@ -238,13 +238,13 @@ final class ProcessFaults {
    * members alone hold everything committed.
    */
   private boolean wipe() {
-    SimMember host = victim(world.anyHost());
-    return host != null && host != world.primary() && wipe(host);
+    SimMember host = victim(set.anyHost());
+    return host != null && host != set.primary() && wipe(host);
   }
 
   /** Wipes a member that is too stale, as its log message asks for. */
   private boolean emptyStale() {
-    for (SimMember host : world.hosts) {
+    for (SimMember host : set.hosts) {
       if (host.isRunning() && host.view().core().role().tooStale() && victim(host) != null) {
         return wipe(host);
       }
@@ -257,8 +257,8 @@ final class ProcessFaults {
     whenForgotten(
         () -> {
           if (!host.isRunning()) {
-            if (world.othersHoldAll(host)) {
-              world.wipe(host);
+            if (set.othersHoldAll(host)) {
+              set.wipe(host);
             }
             start(host);
           }
@@ -267,7 +267,7 @@ final class ProcessFaults {
   }
 
   private void whenForgotten(Runnable task) {
-    world.timeline.afterMillis(WIPE_AFTER_MILLIS, world.operator.run(), task);
+    set.timeline.afterMillis(WIPE_AFTER_MILLIS, set.operator.run(), task);
   }
 
   /** Starts hosts again that were given up, without data. */
@@ -276,8 +276,8 @@ final class ProcessFaults {
         () ->
             hosts.forEach(
                 host -> {
-                  world.wipe(host);
-                  world.lost.remove(host);
+                  set.wipe(host);
+                  set.lost.remove(host);
                   start(host);
                 }));
   }

@@ -40,23 +40,23 @@ final class RecoveryCheck {
   private static final long LONGEST_ANSWER_MILLIS = 20_000;
 
   private final SetSimulation simulation;
-  private final SetWorld world;
+  private final SimSet set;
   private Doc reply;
   private boolean answered;
 
-  RecoveryCheck(SetSimulation simulation, SetWorld world) {
+  RecoveryCheck(SetSimulation simulation, SimSet set) {
     this.simulation = simulation;
-    this.world = world;
+    this.set = set;
   }
 
   void run() throws IOException {
     healAll();
-    long bound = world.plan.recoveryMillis();
+    long bound = set.plan.recoveryMillis();
     if (!simulation.runUntil(bound, this::isQuiet)) {
       throw simulation.violation(
           "Liveness", "not recovered after " + bound + " ms: " + states(), null);
     }
-    if (!simulation.runUntil(bound, () -> world.clients.stream().allMatch(SimClient::isIdle))) {
+    if (!simulation.runUntil(bound, () -> set.clients.stream().allMatch(SimClient::isIdle))) {
       throw simulation.violation("Liveness", "a client waits for its reply forever", null);
     }
     if (!simulation.runUntil(bound, this::isWritten)) {
@@ -68,16 +68,16 @@ final class RecoveryCheck {
     }
     SetConfig config = config();
     compare(config);
-    simulation.requireNone("Snapshots", world.snapshots.check());
-    simulation.requireNone("Linearizability", world.histories.check(documents(config, "strict")));
+    simulation.requireNone("Snapshots", set.snapshots.check());
+    simulation.requireNone("Linearizability", set.histories.check(documents(config, "strict")));
     simulation.requireNone(
-        "ExactlyOnce", world.once.check(documents(config, "lists"), documents(config, "singles")));
-    simulation.requireNone("Causality", world.diaries.check(lastNumbers(config)));
+        "ExactlyOnce", set.once.check(documents(config, "lists"), documents(config, "singles")));
+    simulation.requireNone("Causality", set.diaries.check(lastNumbers(config)));
   }
 
   /** Tries to write, again if a member of higher priority has just taken over. */
   private boolean isWritten() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary == null) {
       return false;
     }
@@ -87,11 +87,11 @@ final class RecoveryCheck {
 
   /** Wipes members that are too stale, as their logs ask for. */
   private void wipeStale() {
-    for (SimMember host : world.hosts) {
+    for (SimMember host : set.hosts) {
       boolean stale = host.isRunning() && host.view().core().role().tooStale();
-      if (stale && world.othersHoldAll(host)) {
+      if (stale && set.othersHoldAll(host)) {
         host.kill();
-        world.timeline.afterMillis(EMPTY_AFTER_MILLIS, world.operator.run(), () -> wipe(host));
+        set.timeline.afterMillis(EMPTY_AFTER_MILLIS, set.operator.run(), () -> wipe(host));
       }
     }
   }
@@ -101,7 +101,7 @@ final class RecoveryCheck {
       if (host.isRunning()) {
         host.kill();
       }
-      world.wipe(host);
+      set.wipe(host);
       host.start();
     } catch (IOException refused) {
       throw new UncheckedIOException(refused);
@@ -109,10 +109,10 @@ final class RecoveryCheck {
   }
 
   private void healAll() throws IOException {
-    world.network.faultRates(NetworkFaultRates.FAIR);
-    world.network.healAll();
-    world.network.quickenAll();
-    for (SimMember host : world.hosts) {
+    set.network.faultRates(NetworkFaultRates.FAIR);
+    set.network.healAll();
+    set.network.quickenAll();
+    for (SimMember host : set.hosts) {
       host.slowDisk(false);
       host.clock().correct();
       if (host.isPaused()) {
@@ -121,24 +121,24 @@ final class RecoveryCheck {
       if (host.hasFailingDisk()) {
         host.losePower(true);
       }
-      if (!host.isRunning() && !world.lost.contains(host)) {
+      if (!host.isRunning() && !set.lost.contains(host)) {
         host.start();
       }
     }
   }
 
   private SetConfig config() {
-    return world.primary().view().config().orElseThrow();
+    return set.primary().view().config().orElseThrow();
   }
 
   private SimMember host(Member member) {
-    return world.hosts.get(world.network.place(member.host()));
+    return set.hosts.get(set.network.place(member.host()));
   }
 
   /** Whether there is a primary, and every member of its configuration is in its proper state. */
   private boolean isQuiet() {
     wipeStale();
-    if (world.primary() == null) {
+    if (set.primary() == null) {
       return false;
     }
     SetConfig config = config();
@@ -146,7 +146,7 @@ final class RecoveryCheck {
       SimMember host = host(member);
       MemberState wanted = member.isArbiter() ? MemberState.ARBITER : MemberState.SECONDARY;
       if (!host.isRunning()
-          || (host != world.primary() && host.view().state() != wanted)
+          || (host != set.primary() && host.view().state() != wanted)
           || member.newlyAdded()) {
         return false;
       }
@@ -161,10 +161,10 @@ final class RecoveryCheck {
   }
 
   private boolean haveSameLog() {
-    if (world.primary() == null) {
+    if (set.primary() == null) {
       return false;
     }
-    OpTime last = world.primary().log().last();
+    OpTime last = set.primary().log().last();
     for (Member member : config().members()) {
       SimMember host = host(member);
       if (!host.isRunning()) {
@@ -187,7 +187,7 @@ final class RecoveryCheck {
 
   private String states() {
     StringBuilder text = new StringBuilder();
-    for (SimMember host : world.hosts) {
+    for (SimMember host : set.hosts) {
       text.append("m").append(host.place()).append(' ');
       if (host.isRunning()) {
         text.append(host.view().state())
@@ -221,7 +221,7 @@ final class RecoveryCheck {
   private Doc tryAsk(SimMember host, String json) {
     reply = null;
     answered = false;
-    world.operator.send(
+    set.operator.send(
         host,
         "test",
         Json.parse(json),
@@ -269,7 +269,7 @@ final class RecoveryCheck {
   }
 
   private List<Long> lastNumbers(SetConfig config) {
-    Long[] numbers = new Long[world.diaries.clients()];
+    Long[] numbers = new Long[set.diaries.clients()];
     Arrays.fill(numbers, 0L);
     for (Doc diary : documents(config, "diaries")) {
       numbers[diary.get("_id").int32()] = Numbers.toLong(diary.get("n"));

@@ -17,24 +17,24 @@ final class SetAccess {
   private static final String SAFE = "{w: 'majority', j: true, wtimeout: 5000}";
 
   private final SetSimulation simulation;
-  private final SetWorld world;
+  private final SimSet set;
   private final GuestChanges guest;
   private boolean rests;
 
-  SetAccess(SetSimulation simulation, SetWorld world) {
+  SetAccess(SetSimulation simulation, SimSet set) {
     this.simulation = simulation;
-    this.world = world;
+    this.set = set;
     this.guest =
         new GuestChanges(
-            world.hosts,
-            world.random,
-            (host, command) -> world.operator.send(host, "admin", command, reply -> {}));
+            set.hosts,
+            set.random,
+            (host, command) -> set.operator.send(host, "admin", command, reply -> {}));
   }
 
   /** Creates the first user by the localhost exception, and as that one the user of clients. */
   void createUsers() {
     create("root", "'root'");
-    world.logins.rootExists();
+    set.logins.rootExists();
     create("app", "'readWriteAnyDatabase', 'dbAdminAnyDatabase'");
     // the first replies may have been lost, and a write that a majority has is never rolled back
     Doc confirm = Json.parse("{updateUser: 'app', customData: {}, writeConcern: " + SAFE + "}");
@@ -55,14 +55,14 @@ final class SetAccess {
 
   private void repeat(Doc command, Predicate<Doc> isDone) {
     List<Doc> replies = new ArrayList<>();
-    long end = world.timeline.millis() + LONGEST_MILLIS;
+    long end = set.timeline.millis() + LONGEST_MILLIS;
     while (replies.isEmpty() || replies.getLast() == null || !isDone.test(replies.getLast())) {
-      if (world.timeline.millis() > end
-          || !simulation.runUntil(LONGEST_MILLIS, () -> world.primary() != null)) {
+      if (set.timeline.millis() > end
+          || !simulation.runUntil(LONGEST_MILLIS, () -> set.primary() != null)) {
         throw simulation.violation("Liveness", command.firstName() + " gets " + replies, null);
       }
       int before = replies.size();
-      world.operator.send(world.primary(), "admin", command, replies::add);
+      set.operator.send(set.primary(), "admin", command, replies::add);
       simulation.runUntil(LONGEST_MILLIS, () -> replies.size() > before);
     }
   }
@@ -71,8 +71,8 @@ final class SetAccess {
   void begin() {
     if (!rests) {
       guest.change();
-      world.timeline.afterMillis(
-          world.random.nextLong(200, 600), world.operator.run(), this::begin);
+      set.timeline.afterMillis(
+          set.random.nextLong(200, 600), set.operator.run(), this::begin);
     }
   }
 

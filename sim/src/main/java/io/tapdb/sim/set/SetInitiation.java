@@ -11,26 +11,26 @@ final class SetInitiation {
   private static final long LONGEST_MILLIS = 60_000;
 
   private final SetSimulation simulation;
-  private final SetWorld world;
+  private final SimSet set;
   private Doc reply;
 
-  SetInitiation(SetSimulation simulation, SetWorld world) {
+  SetInitiation(SetSimulation simulation, SimSet set) {
     this.simulation = simulation;
-    this.world = world;
+    this.set = set;
   }
 
   void run() throws IOException {
-    for (SimMember host : world.hosts) {
+    for (SimMember host : set.hosts) {
       host.start();
     }
     SetConfig config =
-        world.plan.config(world.hosts.stream().map(SimMember::address).toList(), world.random);
-    world.operator.initiate(config, answer -> reply = answer);
+        set.plan.config(set.hosts.stream().map(SimMember::address).toList(), set.random);
+    set.operator.initiate(config, answer -> reply = answer);
     boolean answered = simulation.runUntil(LONGEST_MILLIS, () -> reply != null);
     if (!answered || !Operator.isOk(reply)) {
       throw simulation.violation("Liveness", "replSetInitiate was answered with " + reply, null);
     }
-    if (!simulation.runUntil(LONGEST_MILLIS, () -> world.primary() != null)) {
+    if (!simulation.runUntil(LONGEST_MILLIS, () -> set.primary() != null)) {
       throw simulation.violation("Liveness", "a new set has no primary", null);
     }
   }

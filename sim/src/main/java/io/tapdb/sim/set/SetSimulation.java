@@ -29,7 +29,7 @@ public final class SetSimulation {
   private static final long MOST_EVENTS = 20_000_000;
 
   private final Settings settings;
-  private final SetWorld world;
+  private final SimSet set;
   private final FaultInjector injector;
   private final MemberTable table;
 
@@ -100,9 +100,9 @@ public final class SetSimulation {
 
   private SetSimulation(Settings settings) {
     this.settings = settings;
-    this.world = new SetWorld(settings);
-    this.injector = new FaultInjector(world);
-    this.table = settings.table() == null ? null : new MemberTable(world.hosts, settings.table());
+    this.set = new SimSet(settings);
+    this.injector = new FaultInjector(set);
+    this.table = settings.table() == null ? null : new MemberTable(set.hosts, settings.table());
   }
 
   /**
@@ -122,28 +122,28 @@ public final class SetSimulation {
   }
 
   private Outcome run() throws IOException {
-    Upgrade upgrade = new Upgrade(this, world);
+    Upgrade upgrade = new Upgrade(this, set);
     if (settings.upgrade()) {
       upgrade.prepare();
     }
-    new SetInitiation(this, world).run();
+    new SetInitiation(this, set).run();
     if (settings.upgrade()) {
       upgrade.begin();
     }
-    SetAccess access = new SetAccess(this, world);
+    SetAccess access = new SetAccess(this, set);
     if (settings.auth()) {
       access.createUsers();
       access.begin();
     }
-    world.clients.forEach(SimClient::begin);
-    world.watchers.begin();
+    set.clients.forEach(SimClient::begin);
+    set.watchers.begin();
     injector.begin();
     runFor(settings.seconds() * 1000L);
     injector.end();
     access.rest();
-    world.clients.forEach(SimClient::rest);
-    world.watchers.rest();
-    new RecoveryCheck(this, world).run();
+    set.clients.forEach(SimClient::rest);
+    set.watchers.rest();
+    new RecoveryCheck(this, set).run();
     if (settings.upgrade()) {
       upgrade.end();
     }
@@ -156,20 +156,20 @@ public final class SetSimulation {
             Locale.ROOT,
             "seed %d: %d members%s, %d s, %d events, %d faults; %s; trace %s",
             settings.seed(),
-            world.plan.members(),
-            world.plan.arbiter() ? " with an arbiter" : "",
-            world.timeline.millis() / 1000,
-            world.timeline.steps(),
+            set.plan.members(),
+            set.plan.arbiter() ? " with an arbiter" : "",
+            set.timeline.millis() / 1000,
+            set.timeline.steps(),
             injector.injected(),
-            world.coverage,
-            world.trace.hash());
+            set.coverage,
+            set.trace.hash());
     return new Outcome(
-        world.trace.hash(), world.coverage, injector.injected(), world.timeline.millis(), summary);
+        set.trace.hash(), set.coverage, injector.injected(), set.timeline.millis(), summary);
   }
 
   /** Lets that much virtual time pass. */
   void runFor(long millis) {
-    long end = world.timeline.now() + millis * MICROS_PER_MILLI;
+    long end = set.timeline.now() + millis * MICROS_PER_MILLI;
     while (step(end)) {
       // each event is checked by itself
     }
@@ -177,9 +177,9 @@ public final class SetSimulation {
 
   /** Lets time pass until the condition holds; false if it does not within that time. */
   boolean runUntil(long millis, BooleanSupplier so) {
-    long end = world.timeline.millis() + millis;
+    long end = set.timeline.millis() + millis;
     while (!so.getAsBoolean()) {
-      if (world.timeline.millis() >= end) {
+      if (set.timeline.millis() >= end) {
         return false;
       }
       runFor(POLL_MILLIS);
@@ -191,21 +191,21 @@ public final class SetSimulation {
     if (!stepThroughFailures(until)) {
       return false;
     }
-    if (world.timeline.steps() > MOST_EVENTS) {
+    if (set.timeline.steps() > MOST_EVENTS) {
       throw violation("Liveness", "the set does not come to rest", null);
     }
     if (table != null) {
-      table.update(world.timeline.millis());
+      table.update(set.timeline.millis());
     }
-    ProcessRun run = world.timeline.last();
-    if (run.owner() < world.hosts.size()) {
-      check(world.hosts.get(run.owner()));
+    ProcessRun run = set.timeline.last();
+    if (run.owner() < set.hosts.size()) {
+      check(set.hosts.get(run.owner()));
     } else {
-      requireNone("MajorityReads", world.reads.problems());
-      requireNone("ExactlyOnce", world.once.problems());
-      requireNone("Snapshots", world.snapshots.problems());
-      requireNone("Causality", world.diaries.problems());
-      requireNone("Streams", world.watchers.problems());
+      requireNone("MajorityReads", set.reads.problems());
+      requireNone("ExactlyOnce", set.once.problems());
+      requireNone("Snapshots", set.snapshots.problems());
+      requireNone("Causality", set.diaries.problems());
+      requireNone("Streams", set.watchers.problems());
     }
     return true;
   }
@@ -216,13 +216,13 @@ public final class SetSimulation {
    */
   private boolean stepThroughFailures(long until) {
     try {
-      return world.timeline.step(until);
+      return set.timeline.step(until);
     } catch (RuntimeException escaped) {
-      int owner = world.timeline.last().owner();
-      if (owner >= world.hosts.size() || !world.hosts.get(owner).hasFailingDisk()) {
+      int owner = set.timeline.last().owner();
+      if (owner >= set.hosts.size() || !set.hosts.get(owner).hasFailingDisk()) {
         throw escaped;
       }
-      world.hosts.get(owner).fault(escaped);
+      set.hosts.get(owner).fault(escaped);
       return true;
     }
   }
@@ -242,7 +242,7 @@ public final class SetSimulation {
   }
 
   private void checkLaws(SimMember member) {
-    for (Invariant invariant : world.invariants) {
+    for (Invariant invariant : set.invariants) {
       List<String> problems;
       try {
         problems = invariant.after(member);
@@ -269,7 +269,7 @@ public final class SetSimulation {
             Locale.ROOT,
             "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s",
             settings.seed(),
-            world.timeline.millis(),
+            set.timeline.millis(),
             invariant,
             problem,
             settings.seed(),

@@ -20,18 +20,18 @@ final class Upgrade {
   private static final long ASK_MILLIS = 1000;
 
   private final SetSimulation simulation;
-  private final SetWorld world;
+  private final SimSet set;
   private int upgraded;
   private boolean raised;
 
-  Upgrade(SetSimulation simulation, SetWorld world) {
+  Upgrade(SetSimulation simulation, SimSet set) {
     this.simulation = simulation;
-    this.world = world;
+    this.set = set;
   }
 
   /** All members start with version 0.1.0. */
   void prepare() {
-    world.hosts.forEach(host -> host.install(0));
+    set.hosts.forEach(host -> host.install(0));
   }
 
   void begin() {
@@ -40,14 +40,14 @@ final class Upgrade {
   }
 
   private void later(long millis, Runnable task) {
-    world.timeline.afterMillis(millis, world.operator.run(), task);
+    set.timeline.afterMillis(millis, set.operator.run(), task);
   }
 
   private void next() {
-    if (upgraded == world.hosts.size()) {
+    if (upgraded == set.hosts.size()) {
       return;
     }
-    SimMember host = world.hosts.get(upgraded++);
+    SimMember host = set.hosts.get(upgraded++);
     host.install(FeatureLevel.NEWEST);
     if (host.isRunning()) {
       host.kill();
@@ -57,7 +57,7 @@ final class Upgrade {
   }
 
   private void start(SimMember host) {
-    if (!host.isRunning() && !world.lost.contains(host)) {
+    if (!host.isRunning() && !set.lost.contains(host)) {
       try {
         host.start();
       } catch (IOException refused) {
@@ -67,7 +67,7 @@ final class Upgrade {
   }
 
   private void ask() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     if (primary != null && !primary.isPaused() && primary.node().levels().supported() > 0) {
       if (raised && !isStale(primary) && primary.node().levels().current() == 0) {
         throw simulation.violation(
@@ -85,7 +85,7 @@ final class Upgrade {
 
   /** Whether another member may have been elected since. */
   private boolean isStale(SimMember primary) {
-    return world.hosts.stream()
+    return set.hosts.stream()
         .anyMatch(host -> host.isRunning() && host.view().term() > primary.view().term());
   }
 
@@ -99,18 +99,18 @@ final class Upgrade {
   /** The data-bearing voters, in that member's configuration. */
   private Stream<SimMember> members(SimMember primary) {
     return primary.view().config().orElseThrow().dataVoters().stream()
-        .map(member -> world.hosts.get(world.network.place(member.host())));
+        .map(member -> set.hosts.get(set.network.place(member.host())));
   }
 
   /** Every data-bearing member of the healed set has the level. */
   void end() {
-    if (!simulation.runUntil(world.plan.recoveryMillis(), this::isOver)) {
+    if (!simulation.runUntil(set.plan.recoveryMillis(), this::isOver)) {
       throw simulation.violation("Liveness", "the level of the upgraded set is not raised", null);
     }
   }
 
   private boolean isOver() {
-    SimMember primary = world.primary();
+    SimMember primary = set.primary();
     return raised
         && primary != null
         && members(primary)

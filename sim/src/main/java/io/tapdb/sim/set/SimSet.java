@@ -45,7 +45,7 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /** The parts of one run: hosts, network, clients and invariants. */
-final class SetWorld {
+final class SimSet {
   private static final RandomGeneratorFactory<RandomGenerator> RANDOM =
       RandomGeneratorFactory.of("L64X128MixRandom");
 
@@ -87,7 +87,7 @@ final class SetWorld {
   /** Null without access control. */
   final Logins logins;
 
-  SetWorld(SetSimulation.Settings settings) {
+  SimSet(SetSimulation.Settings settings) {
     long seed = settings.seed();
     this.random = RANDOM.create(seed);
     this.plan = SetPlan.draw(random, settings.members());
