@@ -47,6 +47,11 @@ public final class Main implements Callable<Integer> {
       description = "in a set, members and clients log in, and users' rights change during the run")
   private boolean auth;
 
+  @Option(
+      names = "--links",
+      description = "simulates two sets, with mirrors, sources, cluster replication and clones")
+  private boolean links;
+
   @Option(names = "--log", description = "shows what the members of a set write to their logs")
   private boolean log;
 
@@ -70,8 +75,8 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (auth && members == ALONE) {
-      System.err.println("tapdb sim: --auth needs a set: add --members N");
+    if ((auth || links) && members == ALONE) {
+      System.err.println("tapdb sim: " + (auth ? "--auth" : "--links") + " needs a set: add --members N");
       return 2;
     }
     int failed = 0;
@@ -108,6 +113,9 @@ public final class Main implements Callable<Integer> {
     }
     if (auth) {
       settings = settings.withAuth();
+    }
+    if (links) {
+      settings = settings.with(SetSimulation.Feature.LINKS);
     }
     if (log) {
       settings = settings.withListener(Main::show);

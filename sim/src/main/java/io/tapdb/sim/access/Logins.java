@@ -104,7 +104,7 @@ public final class Logins implements Connections {
   }
 
   private void logIn(Link link, boolean isMember) {
-    Dispatcher node = hosts.get(link.to().owner()).dispatcher();
+    Dispatcher node = SimMember.at(hosts, link.to().owner()).dispatcher();
     Runnable ended =
         () -> {
           List<Runnable> due = List.copyOf(link.waiting());
@@ -121,7 +121,7 @@ public final class Logins implements Connections {
 
   /** A connection ends with either of its processes. */
   private Link link(ProcessRun caller, int to) {
-    ProcessRun listener = hosts.get(to).listener();
+    ProcessRun listener = SimMember.at(hosts, to).listener();
     return links.compute(
         List.of(caller.owner(), to),
         (places, known) ->

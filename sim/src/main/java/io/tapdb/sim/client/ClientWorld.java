@@ -38,8 +38,14 @@ public record ClientWorld(
     DiaryBook diaries,
     Doc safest,
     int padding) {
-  int members() {
-    return hosts.size();
+  /** The host at that place. */
+  SimMember host(int place) {
+    return SimMember.at(hosts, place);
+  }
+
+  /** The number of the client at that place; clients have the places after the hosts. */
+  int clientAt(int place) {
+    return place - hosts.getLast().place() - 1;
   }
 
   /** Reads all documents of a member at this moment, even in the middle of a write. */

@@ -125,13 +125,13 @@ final class Requests {
             .build();
     int from = client.anybody();
     long begun = world.timeline().now();
-    ProcessRun run = world.hosts().get(from).listener();
+    ProcessRun run = world.host(from).listener();
     client.send(
         from,
         command,
         reply -> {
           // a process that was started meanwhile may return older values
-          if (Replies.isOk(reply) && run == world.hosts().get(from).listener()) {
+          if (Replies.isOk(reply) && run == world.host(from).listener()) {
             read(run, document, reply, begun);
           }
         },

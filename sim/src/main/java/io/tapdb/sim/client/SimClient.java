@@ -42,7 +42,7 @@ public final class SimClient {
     this.run = new ProcessRun(place, 1);
     this.requests = new Requests(this, world);
     this.retried = new RetriedWrites(this, world, place);
-    this.session = new CausalSession(this, world, place - world.members());
+    this.session = new CausalSession(this, world, world.clientAt(place));
     this.transactions = new TransactionSession(this, world);
   }
 
@@ -69,7 +69,7 @@ public final class SimClient {
     resting = true;
   }
 
-  ProcessRun run() {
+  public ProcessRun run() {
     return run;
   }
 
@@ -131,7 +131,7 @@ public final class SimClient {
 
   /** Any member that may exist. */
   int anybody() {
-    return world.random().nextInt(world.members());
+    return world.hosts().get(world.random().nextInt(world.hosts().size())).place();
   }
 
   private void askForPrimary() {

@@ -75,6 +75,11 @@ public final class SimMember implements Endpoint {
         new SimProcess(address.toString(), world.trace(), event -> world.logged(this, event));
   }
 
+  /** The host at that place, among those of one set, whose places follow each other. */
+  public static SimMember at(List<SimMember> hosts, int place) {
+    return hosts.get(place - hosts.getFirst().place());
+  }
+
   public int place() {
     return place;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
+import io.tapdb.sim.client.SimClient;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
@@ -170,8 +171,8 @@ final class ElectionFaults {
         100,
         600,
         () -> {
-          for (int client = 0; client < set.plan.clients(); client++) {
-            set.network.reset(primary.place(), set.hosts.size() + client);
+          for (SimClient client : set.clients) {
+            set.network.reset(primary.place(), client.run().owner());
           }
         });
     injector.later(1000, 8000, () -> rejoin(primary));

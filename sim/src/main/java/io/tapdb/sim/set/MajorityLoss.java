@@ -62,7 +62,7 @@ final class MajorityLoss {
   }
 
   private SimMember host(Member member) {
-    return set.hosts.get(set.network.place(member.host()));
+    return set.host(member.host());
   }
 
   private List<SimMember> lostVoters(SetConfig config) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
+import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.NetworkFaultRates;
 import io.tapdb.sim.report.Coverage;
 import java.util.List;
@@ -78,12 +79,12 @@ final class NetworkFaults {
   private boolean isolate(int place, boolean incoming, boolean outgoing) {
     set.coverage.count(
         incoming && outgoing ? Coverage.Event.PARTITION : Coverage.Event.ONE_WAY_PARTITION);
-    for (int other = 0; other < set.hosts.size(); other++) {
+    for (SimMember other : set.hosts) {
       if (incoming) {
-        cut(other, place);
+        cut(other.place(), place);
       }
       if (outgoing) {
-        cut(place, other);
+        cut(place, other.place());
       }
     }
     injector.later(1500, 25_000, () -> rejoin(place));
@@ -97,9 +98,9 @@ final class NetworkFaults {
   }
 
   private void rejoin(int place) {
-    for (int other = 0; other < set.hosts.size(); other++) {
-      set.network.heal(other, place);
-      set.network.heal(place, other);
+    for (SimMember other : set.hosts) {
+      set.network.heal(other.place(), place);
+      set.network.heal(place, other.place());
     }
   }
 
@@ -121,10 +122,14 @@ final class NetworkFaults {
     for (int one = 0; one < set.hosts.size(); one++) {
       for (int other = 0; other < set.hosts.size(); other++) {
         if ((group >> one & 1) != (group >> other & 1)) {
-          way.from(one, other);
+          way.from(placeOf(one), placeOf(other));
         }
       }
     }
+  }
+
+  private int placeOf(int host) {
+    return set.hosts.get(host).place();
   }
 
   private boolean cutOneWay() {
@@ -145,7 +150,7 @@ final class NetworkFaults {
     int hosts = set.hosts.size();
     for (int way = 0; way < hosts * hosts; way++) {
       boolean slow = way / hosts != way % hosts && random.nextInt(3) == 0;
-      set.network.slow(way / hosts, way % hosts, slow ? random.nextLong(5_000, 300_000) : 0);
+      set.network.slow(placeOf(way / hosts), placeOf(way % hosts), slow ? random.nextLong(5_000, 300_000) : 0);
     }
     injector.later(1000, 10_000, this::clear);
     return true;
@@ -154,7 +159,7 @@ final class NetworkFaults {
   void clear() {
     int hosts = set.hosts.size();
     for (int way = 0; way < hosts * hosts; way++) {
-      set.network.slow(way / hosts, way % hosts, 0);
+      set.network.slow(placeOf(way / hosts), placeOf(way % hosts), 0);
     }
   }
 

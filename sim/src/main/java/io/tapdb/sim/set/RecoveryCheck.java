@@ -132,7 +132,7 @@ final class RecoveryCheck {
   }
 
   private SimMember host(Member member) {
-    return set.hosts.get(set.network.place(member.host()));
+    return set.host(member.host());
   }
 
   /** Whether there is a primary, and every member of its configuration is in its proper state. */

@@ -24,7 +24,7 @@ final class SetInitiation {
       host.start();
     }
     SetConfig config =
-        set.plan.config(set.hosts.stream().map(SimMember::address).toList(), set.random);
+        set.plan.config(set.name, set.hosts.stream().map(SimMember::address).toList(), set.random);
     set.operator.initiate(config, answer -> reply = answer);
     boolean answered = simulation.runUntil(LONGEST_MILLIS, () -> reply != null);
     if (!answered || !Operator.isOk(reply)) {

@@ -33,8 +33,6 @@ record SetPlan(
     int electionTimeoutMillis,
     boolean shortLog,
     boolean majorityJournals) {
-  static final String SET_NAME = "rs0";
-
   private static final int[] TIMEOUTS = {2000, 3000, 5000, 10_000};
   private static final int CLIENTS = 5;
   private static final OplogSettings LOG = new OplogSettings(8 << 20, 128 << 10, 512 << 10, 0);
@@ -78,7 +76,7 @@ record SetPlan(
   }
 
   /** The first configuration. */
-  SetConfig config(List<HostPort> hosts, RandomGenerator random) {
+  SetConfig config(String name, List<HostPort> hosts, RandomGenerator random) {
     List<Member> all = new ArrayList<>();
     for (int place = 0; place < members; place++) {
       boolean arbitrates = arbiter && place == members - 1;
@@ -89,8 +87,8 @@ record SetPlan(
     }
     SetTimeouts timeouts = SetTimeouts.DEFAULT.withElectionTimeout(electionTimeoutMillis);
     SetSettings settings = SetSettings.DEFAULT.withTimeouts(timeouts);
-    SetConfig first = SetConfig.of(SET_NAME, all);
-    return new SetConfig(SET_NAME, first.version(), all, settings, majorityJournals);
+    SetConfig first = SetConfig.of(name, all);
+    return new SetConfig(name, first.version(), all, settings, majorityJournals);
   }
 
   /**

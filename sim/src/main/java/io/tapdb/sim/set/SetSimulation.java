@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
+import java.util.EnumSet;
+import java.util.Set;
 import io.tapdb.sim.client.SimClient;
 import io.tapdb.sim.invariant.Invariant;
 import io.tapdb.sim.member.MemberTable;
@@ -17,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * One run of a set from one seed: clients write and read while faults are injected, and all
+ * One run of a set, or of two, from one seed: clients write and read while faults are injected, and all
  * invariants are checked after every event; then all faults are healed, and the set has to recover.
  */
 public final class SetSimulation {
@@ -29,9 +31,18 @@ public final class SetSimulation {
   private static final long MOST_EVENTS = 20_000_000;
 
   private final Settings settings;
-  private final SimSet set;
-  private final FaultInjector injector;
+  private final World world;
   private final MemberTable table;
+
+  /** What a run has in addition to a set and its clients. */
+  public enum Feature {
+    /** Members start with version 0.1.0 and are upgraded during the run. */
+    UPGRADE,
+    /** Members and clients log in, and privileges are enforced. */
+    AUTH,
+    /** A second set, with links and clones between the two. */
+    LINKS
+  }
 
   /**
    * The settings of a run.
@@ -39,8 +50,6 @@ public final class SetSimulation {
    * @param members the number of members at first, 0 to let the seed decide
    * @param seconds how long faults are injected
    * @param listener receives what members write to their logs
-   * @param upgrade whether members start with version 0.1.0 and are upgraded during the run
-   * @param auth whether members and clients log in, and privileges are enforced
    * @param table receives the rows of a {@link MemberTable}, or null for none
    */
   public record Settings(
@@ -49,43 +58,57 @@ public final class SetSimulation {
       int seconds,
       Strategies strategies,
       Consumer<String> listener,
-      boolean upgrade,
-      boolean auth,
+      Set<Feature> features,
       Consumer<String> table) {
     /** A run with correct members. */
     public static Settings of(long seed) {
-      return new Settings(seed, 0, SECONDS, Strategies.HONEST, event -> {}, false, false, null);
+      return new Settings(seed, 0, SECONDS, Strategies.HONEST, event -> {}, Set.of(), null);
     }
 
     public Settings withMembers(int count) {
-      return new Settings(seed, count, seconds, strategies, listener, upgrade, auth, table);
+      return new Settings(seed, count, seconds, strategies, listener, features, table);
     }
 
     public Settings withSeconds(int count) {
-      return new Settings(seed, members, count, strategies, listener, upgrade, auth, table);
+      return new Settings(seed, members, count, strategies, listener, features, table);
     }
 
     public Settings withStrategies(Strategies other) {
-      return new Settings(seed, members, seconds, other, listener, upgrade, auth, table);
+      return new Settings(seed, members, seconds, other, listener, features, table);
     }
 
     public Settings withListener(Consumer<String> other) {
-      return new Settings(seed, members, seconds, strategies, other, upgrade, auth, table);
+      return new Settings(seed, members, seconds, strategies, other, features, table);
+    }
+
+    /** Returns these settings with one more feature. */
+    public Settings with(Feature feature) {
+      Set<Feature> more = EnumSet.of(feature);
+      more.addAll(features);
+      return new Settings(seed, members, seconds, strategies, listener, more, table);
     }
 
     /** Returns these settings with members that are upgraded one by one. */
     public Settings withUpgrade() {
-      return new Settings(seed, members, seconds, strategies, listener, true, auth, table);
+      return with(Feature.UPGRADE);
     }
 
     /** Returns these settings with access control. */
     public Settings withAuth() {
-      return new Settings(seed, members, seconds, strategies, listener, upgrade, true, table);
+      return with(Feature.AUTH);
+    }
+
+    boolean has(Feature feature) {
+      return features.contains(feature);
+    }
+
+    boolean auth() {
+      return has(Feature.AUTH);
     }
 
     /** Returns these settings with a table of what happens to the members. */
     public Settings withTable(Consumer<String> rows) {
-      return new Settings(seed, members, seconds, strategies, listener, upgrade, auth, rows);
+      return new Settings(seed, members, seconds, strategies, listener, features, rows);
     }
   }
 
@@ -100,9 +123,8 @@ public final class SetSimulation {
 
   private SetSimulation(Settings settings) {
     this.settings = settings;
-    this.set = new SimSet(settings);
-    this.injector = new FaultInjector(set);
-    this.table = settings.table() == null ? null : new MemberTable(set.hosts, settings.table());
+    this.world = new World(settings);
+    this.table = settings.table() == null ? null : new MemberTable(world.hosts(), settings.table());
   }
 
   /**
@@ -122,54 +144,54 @@ public final class SetSimulation {
   }
 
   private Outcome run() throws IOException {
-    Upgrade upgrade = new Upgrade(this, set);
-    if (settings.upgrade()) {
+    Upgrade upgrade = new Upgrade(this, world.sets.getFirst());
+    if (settings.has(Feature.UPGRADE)) {
       upgrade.prepare();
     }
-    new SetInitiation(this, set).run();
-    if (settings.upgrade()) {
+    for (SimSet set : world.sets) {
+      new SetInitiation(this, set).run();
+    }
+    if (settings.has(Feature.UPGRADE)) {
       upgrade.begin();
     }
-    SetAccess access = new SetAccess(this, set);
+    List<SetAccess> access = world.sets.stream().map(set -> new SetAccess(this, set)).toList();
     if (settings.auth()) {
-      access.createUsers();
-      access.begin();
+      access.forEach(SetAccess::createUsers);
+      access.forEach(SetAccess::begin);
     }
-    set.clients.forEach(SimClient::begin);
-    set.watchers.begin();
-    injector.begin();
+    world.sets.forEach(SimSet::begin);
     runFor(settings.seconds() * 1000L);
-    injector.end();
-    access.rest();
-    set.clients.forEach(SimClient::rest);
-    set.watchers.rest();
-    new RecoveryCheck(this, set).run();
-    if (settings.upgrade()) {
+    access.forEach(SetAccess::rest);
+    world.sets.forEach(SimSet::rest);
+    for (SimSet set : world.sets) {
+      new RecoveryCheck(this, set).run();
+    }
+    if (settings.has(Feature.UPGRADE)) {
       upgrade.end();
     }
     return outcome();
   }
 
   private Outcome outcome() {
+    int faults = world.sets.stream().mapToInt(set -> set.injector.injected()).sum();
     String summary =
         String.format(
             Locale.ROOT,
-            "seed %d: %d members%s, %d s, %d events, %d faults; %s; trace %s",
+            "seed %d: %s, %d s, %d events, %d faults; %s; trace %s",
             settings.seed(),
-            set.plan.members(),
-            set.plan.arbiter() ? " with an arbiter" : "",
-            set.timeline.millis() / 1000,
-            set.timeline.steps(),
-            injector.injected(),
-            set.coverage,
-            set.trace.hash());
+            String.join(" and ", world.sets.stream().map(SimSet::toString).toList()),
+            world.timeline.millis() / 1000,
+            world.timeline.steps(),
+            faults,
+            world.coverage,
+            world.trace.hash());
     return new Outcome(
-        set.trace.hash(), set.coverage, injector.injected(), set.timeline.millis(), summary);
+        world.trace.hash(), world.coverage, faults, world.timeline.millis(), summary);
   }
 
   /** Lets that much virtual time pass. */
   void runFor(long millis) {
-    long end = set.timeline.now() + millis * MICROS_PER_MILLI;
+    long end = world.timeline.now() + millis * MICROS_PER_MILLI;
     while (step(end)) {
       // each event is checked by itself
     }
@@ -177,9 +199,9 @@ public final class SetSimulation {
 
   /** Lets time pass until the condition holds; false if it does not within that time. */
   boolean runUntil(long millis, BooleanSupplier so) {
-    long end = set.timeline.millis() + millis;
+    long end = world.timeline.millis() + millis;
     while (!so.getAsBoolean()) {
-      if (set.timeline.millis() >= end) {
+      if (world.timeline.millis() >= end) {
         return false;
       }
       runFor(POLL_MILLIS);
@@ -191,23 +213,28 @@ public final class SetSimulation {
     if (!stepThroughFailures(until)) {
       return false;
     }
-    if (set.timeline.steps() > MOST_EVENTS) {
+    if (world.timeline.steps() > MOST_EVENTS) {
       throw violation("Liveness", "the set does not come to rest", null);
     }
     if (table != null) {
-      table.update(set.timeline.millis());
+      table.update(world.timeline.millis());
     }
-    ProcessRun run = set.timeline.last();
-    if (run.owner() < set.hosts.size()) {
-      check(set.hosts.get(run.owner()));
+    int owner = world.timeline.last().owner();
+    SimSet set = world.setAt(owner);
+    if (set != null) {
+      check(set, SimMember.at(set.hosts, owner));
     } else {
-      requireNone("MajorityReads", set.reads.problems());
-      requireNone("ExactlyOnce", set.once.problems());
-      requireNone("Snapshots", set.snapshots.problems());
-      requireNone("Causality", set.diaries.problems());
-      requireNone("Streams", set.watchers.problems());
+      world.sets.forEach(this::checkClients);
     }
     return true;
+  }
+
+  private void checkClients(SimSet set) {
+    requireNone("MajorityReads", set.reads.problems());
+    requireNone("ExactlyOnce", set.once.problems());
+    requireNone("Snapshots", set.snapshots.problems());
+    requireNone("Causality", set.diaries.problems());
+    requireNone("Streams", set.watchers.problems());
   }
 
   /**
@@ -216,22 +243,23 @@ public final class SetSimulation {
    */
   private boolean stepThroughFailures(long until) {
     try {
-      return set.timeline.step(until);
+      return world.timeline.step(until);
     } catch (RuntimeException escaped) {
-      int owner = set.timeline.last().owner();
-      if (owner >= set.hosts.size() || !set.hosts.get(owner).hasFailingDisk()) {
+      int owner = world.timeline.last().owner();
+      SimSet set = world.setAt(owner);
+      if (set == null || !SimMember.at(set.hosts, owner).hasFailingDisk()) {
         throw escaped;
       }
-      set.hosts.get(owner).fault(escaped);
+      SimMember.at(set.hosts, owner).fault(escaped);
       return true;
     }
   }
 
-  private void check(SimMember member) {
+  private void check(SimSet set, SimMember member) {
     if (member.isRunning()) {
-      checkLaws(member);
+      checkInvariants(set, member);
     }
-    injector.endFailed(member);
+    set.injector.endFailed(member);
     if (!member.faults().isEmpty()) {
       Throwable fault = member.faults().getFirst();
       throw violation("Fault", member + " stopped: " + fault, fault);
@@ -241,7 +269,7 @@ public final class SetSimulation {
     }
   }
 
-  private void checkLaws(SimMember member) {
+  private void checkInvariants(SimSet set, SimMember member) {
     for (Invariant invariant : set.invariants) {
       List<String> problems;
       try {
@@ -267,15 +295,16 @@ public final class SetSimulation {
         invariant,
         String.format(
             Locale.ROOT,
-            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s",
+            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s",
             settings.seed(),
-            set.timeline.millis(),
+            world.timeline.millis(),
             invariant,
             problem,
             settings.seed(),
             settings.members(),
             settings.seconds() == SECONDS ? "" : " --steps " + settings.seconds(),
-            settings.auth() ? " --auth" : ""),
+            settings.auth() ? " --auth" : "",
+ settings.has(Feature.LINKS) ? " --links" : ""),
         cause);
   }
 }

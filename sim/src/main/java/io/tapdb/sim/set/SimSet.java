@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
+import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.view.CoreView;
 import io.tapdb.replica.port.NodeLog;
@@ -44,11 +45,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** The parts of one run: hosts, network, clients and invariants. */
+/** One set of a {@link World}: its hosts, clients, operator and invariants. */
 final class SimSet {
-  private static final RandomGeneratorFactory<RandomGenerator> RANDOM =
-      RandomGeneratorFactory.of("L64X128MixRandom");
-
   /** Transactions that clients abandon must not hold up others for long; passwords are cheap. */
   private static final Map<String, String> PARAMETERS =
       Map.of(
@@ -61,10 +59,10 @@ final class SimSet {
           "scramSHA256IterationCount",
           "5000");
 
+  final String name;
   final SetPlan plan;
   final RandomGenerator random;
-  final Trace trace = new Trace();
-  final Coverage coverage = new Coverage();
+  final Coverage coverage;
   final Timeline timeline;
   final List<SimMember> hosts = new ArrayList<>();
 
@@ -72,50 +70,44 @@ final class SimSet {
   final Set<SimMember> lost = new LinkedHashSet<>();
 
   final SimNetwork network;
-  final LogBook book = new LogBook(coverage);
+  final LogBook book;
   final List<Invariant> invariants = new ArrayList<>();
-  final CommittedLog committed = new CommittedLog(book);
+  final CommittedLog committed;
   final Histories histories = new Histories();
-  final MajorityReads reads = new MajorityReads(book);
+  final MajorityReads reads;
   final ExactlyOnce once = new ExactlyOnce();
-  final SnapshotBook snapshots = new SnapshotBook(book.documents());
+  final SnapshotBook snapshots;
   final DiaryBook diaries;
   final List<SimClient> clients = new ArrayList<>();
   final Operator operator;
   final Watchers watchers;
+  final FaultInjector injector;
 
   /** Null without access control. */
   final Logins logins;
 
-  SimSet(SetSimulation.Settings settings) {
-    long seed = settings.seed();
-    this.random = RANDOM.create(seed);
-    this.plan = SetPlan.draw(random, settings.members());
-    this.timeline = new Timeline(RANDOM.create(random.nextLong()), trace);
-    RandomGenerator nodes = RANDOM.create(random.nextLong());
-    OneVotePerTerm votes = new OneVotePerTerm();
-    this.network = new SimNetwork(timeline, RANDOM.create(random.nextLong()), coverage, votes);
-    MemberWorld memberWorld =
-        new MemberWorld(
-            timeline,
-            network,
-            nodes,
-            nodes,
-            trace,
-            coverage,
-            nodeSettings(settings.auth()),
-            settings.strategies(),
-            (member, event) -> logged(settings.listener(), member, event));
+  SimSet(World world, String name, SetPlan plan) {
+    this.name = name;
+    this.plan = plan;
+    this.random = world.random;
+    this.coverage = world.coverage;
+    this.timeline = world.timeline;
+    this.network = world.network;
+    this.book = new LogBook(coverage);
+    this.committed = new CommittedLog(book);
+    this.reads = new MajorityReads(book);
+    this.snapshots = new SnapshotBook(book.documents());
+    MemberWorld memberWorld = world.members(nodeSettings(world.settings.auth()));
     for (int host = 0; host < plan.hosts(); host++) {
       hosts.add(new SimMember(memberWorld));
     }
-    addInvariants(votes);
+    addInvariants(world.votes);
     this.diaries = new DiaryBook(plan.clients());
     ClientWorld clientWorld =
         new ClientWorld(
             timeline,
             network,
-            RANDOM.create(random.nextLong()),
+            World.random(random.nextLong()),
             coverage,
             hosts,
             histories,
@@ -130,14 +122,16 @@ final class SimSet {
       clients.add(new SimClient(clientWorld, network.addCaller()));
     }
     this.operator = new Operator(this, network.addCaller());
+    RandomGenerator watching = World.random(~world.settings.seed() + hosts.getFirst().place());
     this.watchers =
         new Watchers(
-            new WatchWorld(timeline, network, RANDOM.create(~seed), coverage, hosts), committed);
-    this.logins = settings.auth() ? requireLogins() : null;
+            new WatchWorld(timeline, network, watching, coverage, hosts), committed);
+    this.logins = world.settings.auth() ? requireLogins() : null;
+    this.injector = new FaultInjector(this);
   }
 
   private NodeSettings nodeSettings(boolean auth) {
-    NodeSettings open = MemberWorld.settings(SetPlan.SET_NAME, plan.log(), PARAMETERS);
+    NodeSettings open = MemberWorld.settings(name, plan.log(), PARAMETERS);
     return auth ? open.withAccess(Logins.SETTINGS) : open;
   }
 
@@ -160,23 +154,33 @@ final class SimSet {
 
   private Logins requireLogins() {
     Logins required =
-        new Logins(network, hosts, operator.run().owner(), RANDOM.create(random.nextLong()));
-    network.logInBy(required);
+        new Logins(network, hosts, operator.run().owner(), World.random(random.nextLong()));
     invariants.add(new RightsFollowUsers(timeline, coverage, required));
     return required;
   }
 
-  private void logged(Consumer<String> listener, SimMember member, NodeLog.Event event) {
-    listener.accept(
-        timeline.millis()
-            + " m"
-            + member.place()
-            + " "
-            + event.component()
-            + " "
-            + event.message()
-            + " "
-            + event.attributes());
+  /** Starts clients and faults. */
+  void begin() {
+    clients.forEach(SimClient::begin);
+    watchers.begin();
+    injector.begin();
+  }
+
+  /** Begins no more faults and writes. */
+  void rest() {
+    injector.end();
+    clients.forEach(SimClient::rest);
+    watchers.rest();
+  }
+
+  /** Whether one of its hosts is at that place. */
+  boolean hasHostAt(int place) {
+    return place >= hosts.getFirst().place() && place <= hosts.getLast().place();
+  }
+
+  /** Its host with that address. */
+  SimMember host(HostPort address) {
+    return SimMember.at(hosts, network.place(address));
   }
 
   /** The writable primary, of the newest term if there are two; or null. */
@@ -211,7 +215,7 @@ final class SimSet {
     SetConfig config = primary.view().config().orElseThrow();
     List<SimMember> others =
         config.dataVoters().stream()
-            .map(member -> hosts.get(network.place(member.host())))
+            .map(member -> host(member.host()))
             .filter(host -> host != without)
             .toList();
     long holders = others.stream().filter(host -> book.holdsAllCommitted(host.place())).count();
@@ -221,5 +225,10 @@ final class SimSet {
   /** A random host. */
   SimMember anyHost() {
     return hosts.get(random.nextInt(hosts.size()));
+  }
+
+  @Override
+  public String toString() {
+    return plan.members() + " members" + (plan.arbiter() ? " with an arbiter" : "");
   }
 }

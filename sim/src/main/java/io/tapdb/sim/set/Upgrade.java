@@ -99,7 +99,7 @@ final class Upgrade {
   /** The data-bearing voters, in that member's configuration. */
   private Stream<SimMember> members(SimMember primary) {
     return primary.view().config().orElseThrow().dataVoters().stream()
-        .map(member -> set.hosts.get(set.network.place(member.host())));
+        .map(member -> set.host(member.host()));
   }
 
   /** Every data-bearing member of the healed set has the level. */

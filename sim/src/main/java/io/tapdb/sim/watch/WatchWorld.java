@@ -55,8 +55,13 @@ public record WatchWorld(
     return reply != null && reply.get("code").isNumber() ? reply.get("code").int32() : 0;
   }
 
-  /** A random host, which may have no member. */
+  /** The host at that place. */
+  SimMember host(int place) {
+    return SimMember.at(hosts, place);
+  }
+
+  /** The place of a random host, which may have no member. */
   int anyHost() {
-    return random.nextInt(hosts.size());
+    return hosts.get(random.nextInt(hosts.size())).place();
   }
 }

@@ -32,6 +32,7 @@ final class WatchedWrites {
   WatchedWrites(WatchWorld world) {
     this.world = world;
     this.run = new ProcessRun(world.network().addCaller(), 1);
+    this.primary = world.hosts().getFirst().place();
   }
 
   void begin() {

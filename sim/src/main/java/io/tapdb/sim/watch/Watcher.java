@@ -116,7 +116,7 @@ public final class Watcher {
             ? world.anyHost()
             : lasting.get(world.random().nextInt(lasting.size())).place();
     String from = place;
-    ProcessRun process = world.hosts().get(next).listener();
+    ProcessRun process = world.host(next).listener();
     send(
         next,
         scope.database() == null ? "admin" : scope.database(),
@@ -124,7 +124,7 @@ public final class Watcher {
         reply -> {
           lastError = WatchWorld.isOk(reply) ? null : reply;
           // a process that was started meanwhile has another log, and not this cursor
-          if (process != null && process == world.hosts().get(next).listener()) {
+          if (process != null && process == world.host(next).listener()) {
             opened(next, from, reply);
           }
           begin();
@@ -136,7 +136,7 @@ public final class Watcher {
   }
 
   private void opened(int next, String from, Doc reply) {
-    SimMember member = world.hosts().get(next);
+    SimMember member = world.host(next);
     if (WatchWorld.code(reply) == HISTORY_LOST && from != null) {
       lost(member);
     } else if (WatchWorld.isOk(reply)) {
@@ -200,7 +200,7 @@ public final class Watcher {
     if (WatchWorld.isOk(reply)) {
       take(reply, "nextBatch");
     } else if (WatchWorld.code(reply) == HISTORY_LOST) {
-      lost(world.hosts().get(host));
+      lost(world.host(host));
     } else {
       cursor = 0;
     }
@@ -213,7 +213,7 @@ public final class Watcher {
     while (each.next()) {
       shown.add(each.value().doc());
     }
-    SimMember member = world.hosts().get(host);
+    SimMember member = world.host(host);
     String next = StreamRequests.place(reply);
     long imagesFrom = member.isRunning() ? member.log().first().timestamp() : Long.MAX_VALUE;
     book.shown(
