@@ -41,6 +41,19 @@ public final class ChaosCommand implements Callable<Integer> {
   @Option(names = "--auth", description = "members and clients have to log in")
   private boolean auth;
 
+  @Option(names = "--links", description = "two sets, with links between them in both directions")
+  private boolean links;
+
+  @Option(
+      names = "--rate",
+      description = "the most operations per second of all clients (default: hardly any limit)")
+  private int rate;
+
+  @Option(
+      names = "--peace",
+      description = "the most seconds between two faults of a set (default: ${DEFAULT-VALUE})")
+  private double peace = Schedule.LONGEST_PEACE_MILLIS / 1000.0;
+
   @Option(names = "--keep", description = "keeps data and logs even after a success")
   private boolean keep;
 
@@ -53,26 +66,20 @@ public final class ChaosCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (rate < 0 || peace < 0.001 || (links && auth)) {
+      System.err.println("chaos: --rate and --peace must be positive, and --links has no --auth");
+      return 2;
+    }
     SetKind shape =
         kind == null ? List.of(SetKind.values()).get((int) (seed % SetKind.values().length)) : kind;
     Path folder = Files.createTempDirectory("tapdb-chaos");
-    String line =
-        String.format(
-            Locale.ROOT,
-            "perf/bench chaos --seed %d --shape %s --minutes %s%s",
-            seed,
-            shape.name().toLowerCase(Locale.ROOT),
-            minutes,
-            auth ? " --auth" : "");
+    String line = commandLine(shape);
     System.out.println(line);
+    ChaosPlan plan = new ChaosPlan(seed, shape, ofSeconds(minutes * 60), rate, ofSeconds(peace));
     Outcome outcome =
-        new ChaosRun(
-                seed,
-                shape,
-                Duration.ofMillis((long) (minutes * 60_000)),
-                folder,
-                auth ? SetAccess.withLogins(folder) : SetAccess.OPEN)
-            .run();
+        links
+            ? new LinkedChaosRun(plan, folder).run()
+            : new ChaosRun(plan, folder, auth ? SetAccess.withLogins(folder) : SetAccess.OPEN).run();
     outcome.summary().forEach(System.out::println);
     if (outcome.problems().isEmpty()) {
       System.out.println(
@@ -90,5 +97,22 @@ public final class ChaosCommand implements Callable<Integer> {
       NodeUnderTest.delete(folder);
     }
     return outcome.problems().isEmpty() ? 0 : 1;
+  }
+
+  private String commandLine(SetKind shape) {
+    return String.format(
+        Locale.ROOT,
+        "perf/bench chaos --seed %d --shape %s --minutes %s --rate %d --peace %s%s%s",
+        seed,
+        shape.name().toLowerCase(Locale.ROOT),
+        minutes,
+        rate,
+        peace,
+        links ? " --links" : "",
+        auth ? " --auth" : "");
+  }
+
+  private static Duration ofSeconds(double seconds) {
+    return Duration.ofMillis((long) (seconds * 1000));
   }
 }

@@ -37,19 +37,13 @@ import org.bson.Document;
 
 /** One run: a set under faults while clients work, then healed, compared and checked. */
 final class ChaosRun {
-  private static final List<Integer> ELECTION_MILLIS = List.of(1000, 2000, 4000);
-  private static final int HEAP_MEGABYTES = 512;
-  private static final int OPLOG_MEGABYTES = 512;
   private static final int DISK_MEGABYTES = 1536;
   private static final Duration EQUAL = Duration.ofMinutes(2);
-  private static final String OPTIONS = "&w=majority&wtimeoutMS=6000";
+  static final String OPTIONS = "&w=majority&wtimeoutMS=6000";
 
-  private final long seed;
-  private final SetKind kind;
-  private final Duration length;
+  private final ChaosPlan plan;
   private final Path folder;
   private final SetAccess access;
-  private final int electionMillis;
   private final List<String> problems = new ArrayList<>();
   private PrintWriter log;
 
@@ -58,18 +52,10 @@ final class ChaosRun {
    *
    * @param folder for data and logs
    */
-  ChaosRun(long seed, SetKind kind, Duration length, Path folder, SetAccess access) {
-    this.seed = seed;
-    this.kind = kind;
-    this.length = length;
+  ChaosRun(ChaosPlan plan, Path folder, SetAccess access) {
+    this.plan = plan;
     this.folder = folder;
     this.access = access;
-    this.electionMillis = ELECTION_MILLIS.get(random(0).nextInt(ELECTION_MILLIS.size()));
-  }
-
-  /** A random generator for one purpose, derived from the seed. */
-  private RandomGenerator random(int use) {
-    return RandomGeneratorFactory.of("L64X128MixRandom").create(seed * 31 + use);
   }
 
   /** Runs and returns the outcome. */
@@ -92,17 +78,8 @@ final class ChaosRun {
     log.println(Instant.now() + " " + line);
   }
 
-  private SetShape shape() {
-    return kind.shape()
-        .withHeap(HEAP_MEGABYTES)
-        .withOplog(OPLOG_MEGABYTES)
-        .withSetting("electionTimeoutMillis", electionMillis)
-        .withSetting("heartbeatIntervalMillis", electionMillis / 4)
-        .withParameter("enableTestCommands", 1);
-  }
-
   private Outcome run(SmallDisk disk) throws IOException, InterruptedException {
-    try (TestCluster set = TestCluster.start(folder, shape(), access);
+    try (TestCluster set = TestCluster.start(folder, plan.shape(), access);
         TapClient client = set.connect(OPTIONS);
         CausalSessions diaries = new CausalSessions(client);
         Watchers watchers = new Watchers(set, client)) {
@@ -118,9 +95,9 @@ final class ChaosRun {
               diaries,
               new RollbackVisibility(client),
               watchers);
-      ClientThreads crowd = new ClientThreads(workloads, seed);
-      FaultInjector storm = new FaultInjector(set, schedules(disk), this::log);
-      Thread.sleep(length);
+      ClientThreads crowd = new ClientThreads(workloads, plan.seed(), plan.rate());
+      FaultInjector storm = new FaultInjector(set, plan.schedules(0, disk), this::log);
+      Thread.sleep(plan.length());
       storm.calm();
       problems.addAll(storm.problems());
       try {
@@ -138,15 +115,7 @@ final class ChaosRun {
     }
   }
 
-  private List<Schedule> schedules(SmallDisk disk) {
-    List<Schedule> schedules = new ArrayList<>();
-    for (int i = 1; i <= kind.victims(); i++) {
-      schedules.add(new Schedule(random(i), electionMillis, disk));
-    }
-    return schedules;
-  }
-
-  private static long term(TestCluster set) {
+  static long term(TestCluster set) {
     int primary = set.primary();
     return primary < 0 ? 0 : set.status(primary).get("term", 0L);
   }
@@ -160,19 +129,26 @@ final class ChaosRun {
   }
 
   private void compare(TestCluster set, TapClient client, List<Workload> workloads) {
-    for (String database : List.of("test", FullDisk.DATABASE)) {
-      try {
-        TestCluster.await("equal data", EQUAL, () -> hashes(set, database).size() == 1);
-      } catch (IllegalStateException different) {
-        problems.add("members differ in " + database + ": " + hashes(set, database));
-      }
-    }
+    problems.addAll(differences(set, List.of("test", FullDisk.DATABASE)));
     for (Workload workload : workloads) {
       workload.collections().forEach(collection -> validate(set, collection));
       workload
           .check(client.withReadConcern(TapReadConcern.MAJORITY).database())
           .forEach(problem -> problems.add(workload.name() + ": " + problem));
     }
+  }
+
+  /** Waits until all members have the same data; names the databases in which they do not. */
+  static List<String> differences(TestCluster set, List<String> databases) {
+    List<String> found = new ArrayList<>();
+    for (String database : databases) {
+      try {
+        TestCluster.await("equal data", EQUAL, () -> hashes(set, database).size() == 1);
+      } catch (IllegalStateException different) {
+        found.add("members differ in " + database + ": " + hashes(set, database));
+      }
+    }
+    return found;
   }
 
   /** Runs {@code validate} on every member, which compares its indexes with its documents. */
@@ -213,7 +189,7 @@ final class ChaosRun {
     return hashes;
   }
 
-  private static List<String> remarks(List<Workload> workloads) {
+  static List<String> remarks(List<Workload> workloads) {
     return workloads.stream()
         .filter(workload -> !workload.remark().isEmpty())
         .map(workload -> workload.name() + ": " + workload.remark())

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos;
 
+import java.util.List;
+import io.tapdb.acceptance.chaos.fault.Separation;
 import io.tapdb.acceptance.chaos.PlannedFault.Aim;
 import io.tapdb.acceptance.chaos.fault.ClockJump;
 import io.tapdb.acceptance.chaos.fault.CutOff;
@@ -16,13 +18,17 @@ import java.util.random.RandomGenerator;
 
 /** A random sequence of faults. */
 final class Schedule {
-  private static final long LONGEST_PEACE_MILLIS = 1500;
+  static final long LONGEST_PEACE_MILLIS = 1500;
+
   private static final long LONGEST_JUMP_MILLIS = 120_000;
   private static final int PRIMARY_PERCENT = 55;
+  private static final int SEPARATION_PERCENT = 15;
 
   private final RandomGenerator random;
   private final int electionMillis;
   private final SmallDisk disk;
+  private long longestPeaceMillis = LONGEST_PEACE_MILLIS;
+  private List<String> otherSet = List.of();
 
   /**
    * An endless sequence.
@@ -36,11 +42,24 @@ final class Schedule {
     this.disk = disk;
   }
 
+  /** Leaves up to that much time between faults. */
+  Schedule withPeace(long longestMillis) {
+    longestPeaceMillis = longestMillis;
+    return this;
+  }
+
+  /** Also separates members from the set with these addresses. */
+  Schedule nextTo(List<String> hosts) {
+    otherSet = hosts;
+    return this;
+  }
+
   PlannedFault next() {
-    long peace = random.nextLong(LONGEST_PEACE_MILLIS);
+    long peace = random.nextLong(longestPeaceMillis);
     boolean primary = random.nextInt(100) < PRIMARY_PERCENT;
     int choice = random.nextInt(1 << 16);
-    Fault fault = fault(random.nextInt(22));
+    boolean separates = !otherSet.isEmpty() && random.nextInt(100) < SEPARATION_PERCENT;
+    Fault fault = separates ? new Separation(otherSet) : fault(random.nextInt(22));
     Aim aim =
         switch (fault) {
           case StepDown any -> Aim.PRIMARY;

@@ -32,6 +32,13 @@ class ChaosRunTest {
 
   @Test
   @Tag("soak")
+  void linkedSetsAreEqualAfterAnHourOfFaults() {
+    long seed = RandomGenerator.getDefault().nextLong(1, 1_000_000);
+    assertThat(run(seed, "--links", "--minutes=60", "--shape=pss", "--rate=200")).isZero();
+  }
+
+  @Test
+  @Tag("soak")
   void setsOfAllShapesKeepThemForAnHour() {
     RandomGenerator random = RandomGenerator.getDefault();
     long seed = random.nextLong(1, 1_000_000);

@@ -19,17 +19,24 @@ public record CutOff(int others, boolean outgoingOnly) implements Fault {
     for (int i = 1; i <= Math.min(others, set.size() - 1); i++) {
       hosts.add(set.host((member + i) % set.size()));
     }
-    Document data = new Document("hosts", hosts).append("outgoingOnly", outgoingOnly);
+    drop(set, member, new Document("hosts", hosts).append("outgoingOnly", outgoingOnly));
+    return true;
+  }
+
+  static void drop(TestCluster set, int member, Document data) {
     set.admin(
         member,
         new Document("configureFailPoint", "dropConnections")
             .append("mode", "alwaysOn")
             .append("data", data));
-    return true;
   }
 
   @Override
   public void end(TestCluster set, int member) {
+    rejoin(set, member);
+  }
+
+  static void rejoin(TestCluster set, int member) {
     set.admin(member, new Document("configureFailPoint", "dropConnections").append("mode", "off"));
   }
 

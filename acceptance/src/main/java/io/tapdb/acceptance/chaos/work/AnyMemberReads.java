@@ -12,7 +12,7 @@ import org.bson.Document;
 import org.bson.conversions.Bson;
 
 /** Reads with a random read preference, so that any member may answer them. */
-final class AnyMemberReads {
+public final class AnyMemberReads {
   private static final List<TapReadPreference> PREFERENCES =
       List.of(
           TapReadPreference.PRIMARY,
@@ -31,7 +31,8 @@ final class AnyMemberReads {
         .maxTime(MOST_SECONDS, TimeUnit.SECONDS);
   }
 
-  static TapReadPreference preference(RandomGenerator random) {
+  /** A random read preference. */
+  public static TapReadPreference preference(RandomGenerator random) {
     return PREFERENCES.get(random.nextInt(PREFERENCES.size()));
   }
 }

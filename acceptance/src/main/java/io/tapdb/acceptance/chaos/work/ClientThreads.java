@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos.work;
 
+import java.util.concurrent.TimeUnit;
 import io.tapdb.driver.TapException;
 import io.tapdb.perf.set.TestCluster;
 import java.util.ArrayList;
@@ -23,11 +24,19 @@ public final class ClientThreads {
   private final WorkloadStatistics tally = new WorkloadStatistics(System.nanoTime());
   private final List<Thread> threads = new ArrayList<>();
   private final List<String> problems = new CopyOnWriteArrayList<>();
+  private final long longestThoughtNanos;
   private volatile boolean over;
 
-  /** Starts the clients; the seed determines what they do. */
-  public ClientThreads(List<Workload> workloads, long seed) {
+  /**
+   * Starts the clients; the seed determines what they do.
+   *
+   * @param rate the most operations per second of all clients together; 0 for hardly any limit
+   */
+  public ClientThreads(List<Workload> workloads, long seed, int rate) {
     this.workloads = List.copyOf(workloads);
+    int clients = workloads.stream().mapToInt(Workload::clients).sum();
+    this.longestThoughtNanos =
+        rate == 0 ? LONGEST_THOUGHT_NANOS : 2 * TimeUnit.SECONDS.toNanos(clients) / rate;
     for (Workload workload : workloads) {
       for (int i = 0; i < workload.clients(); i++) {
         int client = i;
@@ -53,7 +62,7 @@ public final class ClientThreads {
         } catch (TapException failed) {
           tally.failed(failed);
         }
-        LockSupport.parkNanos(random.nextLong(LONGEST_THOUGHT_NANOS));
+        LockSupport.parkNanos(random.nextLong(longestThoughtNanos));
       }
     } catch (RuntimeException broken) {
       problems.add(workload.name() + " broke off: " + broken);

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.chaos;
+
+import io.tapdb.acceptance.chaos.work.Accounts;
+import java.util.ArrayList;
+import io.tapdb.acceptance.chaos.work.ClientThreads;
+import io.tapdb.acceptance.chaos.link.Clones;
+import io.tapdb.acceptance.chaos.link.Copies;
+import java.time.Duration;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import io.tapdb.acceptance.chaos.link.Orders;
+import java.nio.file.Path;
+import java.io.PrintWriter;
+import io.tapdb.acceptance.chaos.link.Replica;
+import io.tapdb.acceptance.chaos.work.RollbackVisibility;
+import io.tapdb.acceptance.chaos.link.Side;
+import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapException;
+import io.tapdb.driver.TapReadConcern;
+import io.tapdb.perf.set.TestCluster;
+import java.util.TreeMap;
+import io.tapdb.acceptance.chaos.work.Workload;
+
+/**
+ * One run of two sets, both under faults. Each has mirrors, an archive and clones of the other's
+ * orders, and b replicates a database of a; at the end they are healed, compared and checked.
+ */
+final class LinkedChaosRun {
+  private static final List<String> DATABASES = List.of("test", "shop", "copies");
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+
+  private final ChaosPlan plan;
+  private final Path folder;
+  private final List<String> problems = new ArrayList<>();
+  private final Map<String, Integer> struck = new TreeMap<>();
+
+  /**
+   * A run that has not started.
+   *
+   * @param folder for data and logs
+   */
+  LinkedChaosRun(ChaosPlan plan, Path folder) {
+    this.plan = plan;
+    this.folder = folder;
+  }
+
+  /** Runs and returns the outcome. */
+  Outcome run() throws IOException, InterruptedException {
+    try (TestCluster ofA = start("a", "clusterReplicationSlaveNum", 1);
+        TapClient toA = ofA.connect(ChaosRun.OPTIONS)) {
+      Side a = new Side("a", ofA, toA);
+      try (TestCluster ofB = start("b", "clusterReplicationMasterCtl", a.uri());
+          TapClient toB = ofB.connect(ChaosRun.OPTIONS)) {
+        return run(a, new Side("b", ofB, toB));
+      }
+    }
+  }
+
+  private TestCluster start(String name, String parameter, Object value) throws IOException {
+    Path own = Files.createDirectories(folder.resolve(name));
+    return TestCluster.start(own, plan.shape().withParameter(parameter, value));
+  }
+
+  private Outcome run(Side a, Side b) throws IOException, InterruptedException {
+    List<Side> sides = List.of(a, b);
+    sides.forEach(side -> side.set().awaitHealthy());
+    long firstTerms = terms(sides);
+    List<Workload> workloads = workloads(a, b);
+    ClientThreads crowd = new ClientThreads(workloads, plan.seed(), plan.rate());
+    inject(sides, crowd);
+    try {
+      sides.forEach(side -> side.set().awaitHealthy());
+      if (crowd.problems().isEmpty()) {
+        crowd.awaitProgress();
+      }
+    } catch (IllegalStateException | TapException stuck) {
+      problems.add("after all faults have ended: " + stuck.getMessage());
+    }
+    crowd.stop();
+    problems.addAll(crowd.problems());
+    if (problems.isEmpty()) {
+      workloads.forEach(workload -> check(workload, a));
+      sides.forEach(side -> problems.addAll(ChaosRun.differences(side.set(), DATABASES)));
+    }
+    return new Outcome(
+        problems, struck, crowd, terms(sides) - firstTerms, ChaosRun.remarks(workloads));
+  }
+
+  private static List<Workload> workloads(Side a, Side b) {
+    Orders ofA = new Orders(a);
+    Orders ofB = new Orders(b);
+    return List.of(
+        ofA,
+        ofB,
+        new Copies(ofA, b),
+        new Copies(ofB, a),
+        new Clones(ofB, a),
+        new Accounts(a.client()),
+        new RollbackVisibility(a.client()),
+        new Replica(a, b));
+  }
+
+  /** Injects faults into both sets until the time is over, or something is wrong. */
+  private void inject(List<Side> sides, ClientThreads crowd)
+      throws IOException, InterruptedException {
+    try (PrintWriter log =
+        new PrintWriter(Files.newBufferedWriter(folder.resolve("chaos.log")), true)) {
+      List<FaultInjector> storms = List.of(storm(sides, 0, log), storm(sides, 1, log));
+      long end = System.nanoTime() + plan.length().toNanos();
+      while (System.nanoTime() < end
+          && crowd.problems().isEmpty()
+          && storms.stream().allMatch(storm -> storm.problems().isEmpty())) {
+        Thread.sleep(BETWEEN_LOOKS);
+      }
+      for (FaultInjector storm : storms) {
+        storm.calm();
+        problems.addAll(storm.problems());
+        storm.struck().forEach((kind, count) -> struck.merge(kind, count, Integer::sum));
+      }
+    }
+  }
+
+  private FaultInjector storm(List<Side> sides, int number, PrintWriter log) {
+    Side side = sides.get(number);
+    List<String> others = sides.get(1 - number).hosts();
+    return new FaultInjector(
+        side.set(),
+        plan.schedules(number, null).stream().map(schedule -> schedule.nextTo(others)).toList(),
+        line -> log.println(Instant.now() + " " + side.name() + " " + line));
+  }
+
+  private void check(Workload workload, Side a) {
+    try {
+      workload
+          .check(a.client().withReadConcern(TapReadConcern.MAJORITY).database())
+          .forEach(problem -> problems.add(workload.name() + ": " + problem));
+    } catch (IllegalStateException | TapException failed) {
+      problems.add(workload.name() + ": " + failed.getMessage());
+    }
+  }
+
+  private static long terms(List<Side> sides) {
+    return sides.stream().mapToLong(side -> ChaosRun.term(side.set())).sum();
+  }
+}

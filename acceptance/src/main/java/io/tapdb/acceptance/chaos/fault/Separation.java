@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.chaos.fault;
+
+import org.bson.Document;
+import java.util.List;
+import io.tapdb.perf.set.TestCluster;
+
+/**
+ * A network partition between one member and all members of another set.
+ *
+ * @param hosts the addresses of that set
+ */
+public record Separation(List<String> hosts) implements Fault {
+  @Override
+  public boolean begin(TestCluster set, int member) {
+    CutOff.drop(set, member, new Document("hosts", hosts));
+    return true;
+  }
+
+  @Override
+  public void end(TestCluster set, int member) {
+    CutOff.rejoin(set, member);
+  }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.chaos.link;
+
+import io.tapdb.acceptance.chaos.work.AnyMemberReads;
+import java.util.ArrayList;
+import org.bson.Document;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import io.tapdb.driver.TapCollection;
+import io.tapdb.driver.TapDatabase;
+import io.tapdb.driver.TapReadConcern;
+import io.tapdb.perf.set.TestCluster;
+import io.tapdb.acceptance.chaos.work.Workload;
+
+/**
+ * A mirror, a filtered mirror and an archive of the orders of the other set. Every read of any
+ * member must show consecutive numbers, the mirror must go through the same changes as its origin,
+ * and in the end nothing may be missing.
+ */
+public final class Copies implements Workload {
+  static final String DATABASE = "copies";
+
+  private static final String MIRROR = "mirror";
+  private static final String FILTERED = "large";
+  private static final String ARCHIVE = "archive";
+  private static final Document ALL = new Document();
+  private static final int READER = 0;
+
+  /** The archive grows, so only its end is read during the run. */
+  private static final int LOOKS_BACK = 500;
+
+  private final Orders origin;
+  private final Side target;
+  private final TapDatabase copies;
+  private final Events ofOrigin;
+  private final Events ofMirror;
+  private long matched;
+
+  /** Creates the links; the archive also has the orders of its own set as a source. */
+  public Copies(Orders origin, Side target) {
+    this.origin = origin;
+    this.target = target;
+    this.copies = target.client().database(DATABASE);
+    String from = origin.side().uri() + "/" + Orders.NAMESPACE;
+    copies.createCollection(MIRROR, new Document("mirror", from));
+    copies.createCollection(
+        FILTERED, new Document("mirror", new Document("from", from).append("filter", Orders.LARGE)));
+    copies.createCollection(ARCHIVE, new Document("sources", List.of(from, Orders.NAMESPACE)));
+    copies.collection(ARCHIVE).createIndex(new Document("set", 1).append("n", 1));
+    TapCollection<Document> committed =
+        copies.collection(MIRROR).withReadConcern(TapReadConcern.MAJORITY);
+    if (!Side.becomesTrue(() -> Orders.lastIn(committed, ALL) == origin.inserted())) {
+      throw new IllegalStateException("the mirror does not begin: " + target.links());
+    }
+    this.ofOrigin = new Events(origin.side().set(), Orders.DATABASE, Orders.COLLECTION);
+    this.ofMirror = new Events(target.set(), DATABASE, MIRROR);
+  }
+
+  @Override
+  public String name() {
+    return "copies in " + target.name();
+  }
+
+  @Override
+  public int clients() {
+    return 2;
+  }
+
+  @Override
+  public boolean step(int client, RandomGenerator random) {
+    if (client == READER) {
+      read(copies.withReadPreference(AnyMemberReads.preference(random)), random);
+    } else {
+      ofOrigin.read(random.nextInt(origin.side().set().size()));
+      ofMirror.read(random.nextInt(target.set().size()));
+      matched += ofOrigin.match(ofMirror);
+    }
+    return false;
+  }
+
+  private void read(TapDatabase anyMember, RandomGenerator random) {
+    if (random.nextBoolean()) {
+      Orders.lastIn(anyMember.collection(MIRROR), ALL);
+    } else {
+      Orders.lastIn(anyMember.collection(ARCHIVE), from(origin.inserted() - LOOKS_BACK));
+    }
+  }
+
+  /** The filter of the origin's orders from that number on. */
+  private Document from(long number) {
+    return new Document("set", origin.side().name()).append("n", new Document("$gte", number));
+  }
+
+  @Override
+  public List<String> check(TapDatabase end) {
+    origin.insert();
+    List<String> problems = new ArrayList<>();
+    List<Document> orders = origin.find(ALL);
+    compare(MIRROR, ALL, orders, problems);
+    compare(FILTERED, ALL, origin.find(Orders.LARGE), problems);
+    compare(ARCHIVE, from(orders.getFirst().getLong("n")), orders, problems);
+    long archived = copies.collection(ARCHIVE).countDocuments(from(1));
+    if (archived != origin.inserted()) {
+      problems.add("the archive has " + archived + " of " + origin.inserted() + " orders");
+    }
+    if (readToEnd(ofOrigin, origin.side().set()) && readToEnd(ofMirror, target.set())) {
+      matched += ofOrigin.match(ofMirror);
+    } else {
+      problems.add("a change stream does not show the last order");
+    }
+    return problems;
+  }
+
+  private void compare(String name, Document filter, List<Document> expected, List<String> problems) {
+    TapCollection<Document> copy = copies.collection(name);
+    if (!Side.becomesTrue(() -> Orders.sorted(copy, filter).equals(expected))) {
+      List<Document> found = Orders.sorted(copy, filter);
+      List<Document> missing = expected.stream().filter(each -> !found.contains(each)).toList();
+      List<Document> surplus = found.stream().filter(each -> !expected.contains(each)).toList();
+      problems.add(name + " lacks " + missing + " and has " + surplus + "; " + target.links());
+    }
+  }
+
+  private boolean readToEnd(Events events, TestCluster set) {
+    String last = origin.id(origin.inserted()).toJson();
+    return Side.becomesTrue(
+        () -> {
+          events.read(set.primary());
+          return events.endsWith(last);
+        });
+  }
+
+  @Override
+  public String remark() {
+    return origin.inserted() + " orders; the mirror has repeated " + matched + " changes in order";
+  }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.chaos.link;
+
+import java.util.function.BooleanSupplier;
+import org.bson.Document;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapException;
+import io.tapdb.perf.set.TestCluster;
+
+/**
+ * One of the two sets.
+ *
+ * @param name a letter
+ * @param client writes at {@code majority}
+ */
+public record Side(String name, TestCluster set, TapClient client) {
+  private static final Duration CATCHING_UP = Duration.ofMinutes(2);
+
+  /** The addresses of its members. */
+  public List<String> hosts() {
+    return IntStream.range(0, set.size()).mapToObj(set::host).toList();
+  }
+
+  /** How a link of the other set names this one. */
+  public String uri() {
+    return "tapdb://" + String.join(",", hosts());
+  }
+
+  /** Runs an administrator's command on the primary. */
+  Document admin(Document command) {
+    TestCluster.await("a primary of " + name, () -> set.primary() >= 0);
+    return set.admin(set.primary(), command);
+  }
+
+  /** The links of this set with their states. */
+  public List<Document> links() {
+    return admin(new Document("replicationReport", 1)).getList("links", Document.class);
+  }
+
+  /** Whether the condition holds once links have had time to catch up. */
+  static boolean becomesTrue(BooleanSupplier condition) {
+    long end = System.nanoTime() + CATCHING_UP.toNanos();
+    while (!holds(condition)) {
+      if (System.nanoTime() > end) {
+        return false;
+      }
+      LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+    }
+    return true;
+  }
+
+  private static boolean holds(BooleanSupplier condition) {
+    try {
+      return condition.getAsBoolean();
+    } catch (TapException notNow) {
+      return false;
+    }
+  }
+}
