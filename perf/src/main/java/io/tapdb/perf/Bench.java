@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf;
 
+import io.tapdb.perf.set.LinkBenchmark;
 import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Command;
       StreamBenchmark.class,
       QueryBenchmark.class,
       ReplicationBenchmark.class,
+      LinkBenchmark.class,
       YcsbBenchmark.class,
       StartupBenchmark.class,
       PartsBenchmark.class,

@@ -67,6 +67,23 @@ class BenchTest {
 
   @Test
   @Tag("soak")
+  void linksAreMeasuredAfterBothSetsAreEqual() throws IOException {
+    List<Document> findings =
+        run(
+            "links",
+            "--trial",
+            "--documents=3001",
+            "--loads=1",
+            "--warm-up=0.2",
+            "--seconds=0.3",
+            "--rounds=1");
+    assertThat(findings)
+        .hasSizeGreaterThanOrEqualTo(11)
+        .allSatisfy(finding -> assertThat(finding.getDouble("value")).isPositive());
+  }
+
+  @Test
+  @Tag("soak")
   void replicationMeasuresASetBesideASingleNode() throws IOException {
     List<Document> findings =
         run(

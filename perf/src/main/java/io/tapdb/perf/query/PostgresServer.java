@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * A PostgreSQL server of its own, on a free port of the loopback address. It has the default
  * settings, except for as much memory as a node has for its cache and its sorts.
  */
-final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements AutoCloseable {
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
   private static final String MEMORY = "-c shared_buffers=1GB -c work_mem=100MB";
 
@@ -33,24 +33,52 @@ final class PostgresServer implements AutoCloseable {
   private final int port;
 
   /** Starts a server in an empty folder that any user can reach. */
-  PostgresServer(Path programs, Path folder) throws IOException {
+  public PostgresServer(Path programs, Path folder) throws IOException {
+    this(programs, folder, freePort());
+    run("initdb", "--username=bench", "--auth=trust", "--no-locale", "--no-sync");
+    start();
+  }
+
+  private PostgresServer(Path programs, Path folder, int port) throws IOException {
     this.programs = programs;
     this.folder = folder;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      this.port = free.getLocalPort();
-    }
+    this.port = port;
     if (IS_ROOT) {
       Files.setOwner(
           folder,
           folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
     }
-    run("initdb", "--username=bench", "--auth=trust", "--no-locale", "--no-sync");
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return free.getLocalPort();
+    }
+  }
+
+  private void start() throws IOException {
     String options = "-h 127.0.0.1 -k '' -p " + port + " " + MEMORY;
     run("pg_ctl", "--log=" + folder.resolve("log"), "--options=" + options, "start");
   }
 
+  /** Runs {@code pg_basebackup} with these options, into an empty folder that any user can reach. */
+  public void baseBackup(Path into, String... options) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.addAll(List.of("--host=127.0.0.1", "--port=" + port, "--username=bench"));
+    arguments.add("--checkpoint=fast");
+    new PostgresServer(programs, into, 0).run("pg_basebackup", arguments.toArray(String[]::new));
+  }
+
+  /** Starts a standby of this server in an empty folder that any user can reach. */
+  public PostgresServer standby(Path in) throws IOException {
+    baseBackup(in, "--write-recovery-conf");
+    PostgresServer standby = new PostgresServer(programs, in, freePort());
+    standby.start();
+    return standby;
+  }
+
   /** The folder of the programs of the newest version that Debian's packages have installed. */
-  static Optional<Path> installed() throws IOException {
+  public static Optional<Path> installed() throws IOException {
     if (!Files.isDirectory(DEBIAN)) {
       return Optional.empty();
     }
@@ -62,7 +90,7 @@ final class PostgresServer implements AutoCloseable {
     }
   }
 
-  Connection connect() throws SQLException {
+  public Connection connect() throws SQLException {
     return DriverManager.getConnection(
         "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench");
   }
