@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf;
 
-import io.tapdb.perf.set.LinkBenchmark;
 import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.query.QueryBenchmark;
 import io.tapdb.perf.set.FailoverBenchmark;
 import io.tapdb.perf.set.FlowBenchmark;
+import io.tapdb.perf.set.LinkBenchmark;
 import io.tapdb.perf.set.MirrorBenchmark;
 import io.tapdb.perf.set.ReplicationBenchmark;
 import io.tapdb.perf.startup.StartupBenchmark;

@@ -76,7 +76,8 @@ public final class Main implements Callable<Integer> {
   @Override
   public Integer call() {
     if ((auth || links) && members == ALONE) {
-      System.err.println("tapdb sim: " + (auth ? "--auth" : "--links") + " needs a set: add --members N");
+      System.err.println(
+          "tapdb sim: " + (auth ? "--auth" : "--links") + " needs a set: add --members N");
       return 2;
     }
     int failed = 0;

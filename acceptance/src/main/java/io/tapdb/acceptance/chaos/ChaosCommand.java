@@ -79,7 +79,8 @@ public final class ChaosCommand implements Callable<Integer> {
     Outcome outcome =
         links
             ? new LinkedChaosRun(plan, folder).run()
-            : new ChaosRun(plan, folder, auth ? SetAccess.withLogins(folder) : SetAccess.OPEN).run();
+            : new ChaosRun(plan, folder, auth ? SetAccess.withLogins(folder) : SetAccess.OPEN)
+                .run();
     outcome.summary().forEach(System.out::println);
     if (outcome.problems().isEmpty()) {
       System.out.println(

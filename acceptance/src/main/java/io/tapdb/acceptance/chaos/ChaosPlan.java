@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos;
 
+import io.tapdb.perf.node.SmallDisk;
+import io.tapdb.perf.set.SetShape;
 import java.time.Duration;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.node.SmallDisk;
+import java.util.stream.IntStream;
 
 /**
  * What a run does.

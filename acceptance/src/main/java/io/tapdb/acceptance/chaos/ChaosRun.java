@@ -17,7 +17,6 @@ import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.perf.node.SmallDisk;
 import io.tapdb.perf.set.SetAccess;
-import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,8 +30,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
-import java.util.random.RandomGeneratorFactory;
 import org.bson.Document;
 
 /** One run: a set under faults while clients work, then healed, compared and checked. */

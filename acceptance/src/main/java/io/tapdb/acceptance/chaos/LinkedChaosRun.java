@@ -1,29 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos;
 
-import io.tapdb.acceptance.chaos.work.Accounts;
-import java.util.ArrayList;
-import io.tapdb.acceptance.chaos.work.ClientThreads;
 import io.tapdb.acceptance.chaos.link.Clones;
 import io.tapdb.acceptance.chaos.link.Copies;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import io.tapdb.acceptance.chaos.link.Orders;
-import java.nio.file.Path;
-import java.io.PrintWriter;
 import io.tapdb.acceptance.chaos.link.Replica;
-import io.tapdb.acceptance.chaos.work.RollbackVisibility;
 import io.tapdb.acceptance.chaos.link.Side;
+import io.tapdb.acceptance.chaos.work.Accounts;
+import io.tapdb.acceptance.chaos.work.ClientThreads;
+import io.tapdb.acceptance.chaos.work.RollbackVisibility;
+import io.tapdb.acceptance.chaos.work.Workload;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.perf.set.TestCluster;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
-import io.tapdb.acceptance.chaos.work.Workload;
 
 /**
  * One run of two sets, both under faults. Each has mirrors, an archive and clones of the other's

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos;
 
-import java.util.List;
-import io.tapdb.acceptance.chaos.fault.Separation;
 import io.tapdb.acceptance.chaos.PlannedFault.Aim;
 import io.tapdb.acceptance.chaos.fault.ClockJump;
 import io.tapdb.acceptance.chaos.fault.CutOff;
@@ -11,9 +9,11 @@ import io.tapdb.acceptance.chaos.fault.FullDisk;
 import io.tapdb.acceptance.chaos.fault.Kill;
 import io.tapdb.acceptance.chaos.fault.Pause;
 import io.tapdb.acceptance.chaos.fault.Restart;
+import io.tapdb.acceptance.chaos.fault.Separation;
 import io.tapdb.acceptance.chaos.fault.SlowApply;
 import io.tapdb.acceptance.chaos.fault.StepDown;
 import io.tapdb.perf.node.SmallDisk;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** A random sequence of faults. */

@@ -61,7 +61,9 @@ public final class PostgresServer implements AutoCloseable {
     run("pg_ctl", "--log=" + folder.resolve("log"), "--options=" + options, "start");
   }
 
-  /** Runs {@code pg_basebackup} with these options, into an empty folder that any user can reach. */
+  /**
+   * Runs {@code pg_basebackup} with these options, into an empty folder that any user can reach.
+   */
   public void baseBackup(Path into, String... options) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.addAll(List.of("--host=127.0.0.1", "--port=" + port, "--username=bench"));

@@ -1,27 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
-import java.util.Arrays;
-import java.util.concurrent.Callable;
-import io.tapdb.perf.load.ClosedLoop;
-import picocli.CommandLine.Command;
-import java.util.function.Consumer;
-import org.bson.Document;
-import java.io.IOException;
-import java.util.List;
-import io.tapdb.perf.load.LoadResult;
-import java.util.Locale;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.tapdb.perf.query.PostgresServer;
-import io.tapdb.perf.load.Report;
-import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapWriteConcern;
+import io.tapdb.perf.load.ClosedLoop;
+import io.tapdb.perf.load.LoadResult;
+import io.tapdb.perf.load.Report;
+import io.tapdb.perf.load.ReportOptions;
+import io.tapdb.perf.query.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.bson.Document;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Measures links, each figure as a ratio to another one of the same run. */
 @Command(

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import org.bson.Document;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.nio.file.Path;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bson.Document;
 
 /** An origin and a target set of local processes, for benchmarks of links. */
 final class LinkedSets implements AutoCloseable {

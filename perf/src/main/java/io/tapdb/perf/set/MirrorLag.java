@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
+import io.tapdb.driver.TapCollection;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.bson.Document;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import io.tapdb.driver.TapCollection;
 import java.util.concurrent.TimeUnit;
+import org.bson.Document;
 
 /**
  * Watches a collection that only grows, and its mirror. The lag is the time since the origin had

@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
-import org.bson.BsonValue;
-import java.util.concurrent.CompletableFuture;
-import java.sql.Connection;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import io.tapdb.shell.demo.MarketData;
-import org.postgresql.PGConnection;
-import java.nio.file.Path;
 import io.tapdb.perf.query.PostgresServer;
+import io.tapdb.shell.demo.MarketData;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.io.StringReader;
+import java.time.Instant;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.bson.BsonValue;
+import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /**

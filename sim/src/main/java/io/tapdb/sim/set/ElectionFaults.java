@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import io.tapdb.sim.client.SimClient;
 import io.tapdb.election.message.MemberState;
+import io.tapdb.sim.client.SimClient;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
 import java.util.List;

@@ -150,7 +150,8 @@ final class NetworkFaults {
     int hosts = set.hosts.size();
     for (int way = 0; way < hosts * hosts; way++) {
       boolean slow = way / hosts != way % hosts && random.nextInt(3) == 0;
-      set.network.slow(placeOf(way / hosts), placeOf(way % hosts), slow ? random.nextLong(5_000, 300_000) : 0);
+      set.network.slow(
+          placeOf(way / hosts), placeOf(way % hosts), slow ? random.nextLong(5_000, 300_000) : 0);
     }
     injector.later(1000, 10_000, this::clear);
     return true;

@@ -71,8 +71,7 @@ final class SetAccess {
   void begin() {
     if (!rests) {
       guest.change();
-      set.timeline.afterMillis(
-          set.random.nextLong(200, 600), set.operator.run(), this::begin);
+      set.timeline.afterMillis(set.random.nextLong(200, 600), set.operator.run(), this::begin);
     }
   }
 

@@ -1,26 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import java.util.EnumSet;
-import java.util.Set;
-import io.tapdb.sim.client.SimClient;
 import io.tapdb.sim.invariant.Invariant;
 import io.tapdb.sim.member.MemberTable;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.report.Violation;
-import io.tapdb.sim.time.ProcessRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * One run of a set, or of two, from one seed: clients write and read while faults are injected, and all
- * invariants are checked after every event; then all faults are healed, and the set has to recover.
+ * One run of a set, or of two, from one seed: clients write and read while faults are injected, and
+ * all invariants are checked after every event; then all faults are healed, and the set has to
+ * recover.
  */
 public final class SetSimulation {
   /** How many seconds of virtual time faults are injected for by default. */
@@ -304,7 +303,7 @@ public final class SetSimulation {
             settings.members(),
             settings.seconds() == SECONDS ? "" : " --steps " + settings.seconds(),
             settings.auth() ? " --auth" : "",
- settings.has(Feature.LINKS) ? " --links" : ""),
+            settings.has(Feature.LINKS) ? " --links" : ""),
         cause);
   }
 }

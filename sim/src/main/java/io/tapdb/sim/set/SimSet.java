@@ -4,7 +4,6 @@ package io.tapdb.sim.set;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.view.CoreView;
-import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.sim.access.Logins;
 import io.tapdb.sim.access.RightsFollowUsers;
@@ -32,7 +31,6 @@ import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.time.Timeline;
-import io.tapdb.sim.time.Trace;
 import io.tapdb.sim.watch.CommittedLog;
 import io.tapdb.sim.watch.WatchWorld;
 import io.tapdb.sim.watch.Watchers;
@@ -41,9 +39,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.random.RandomGeneratorFactory;
 
 /** One set of a {@link World}: its hosts, clients, operator and invariants. */
 final class SimSet {
@@ -124,8 +120,7 @@ final class SimSet {
     this.operator = new Operator(this, network.addCaller());
     RandomGenerator watching = World.random(~world.settings.seed() + hosts.getFirst().place());
     this.watchers =
-        new Watchers(
-            new WatchWorld(timeline, network, watching, coverage, hosts), committed);
+        new Watchers(new WatchWorld(timeline, network, watching, coverage, hosts), committed);
     this.logins = world.settings.auth() ? requireLogins() : null;
     this.injector = new FaultInjector(this);
   }

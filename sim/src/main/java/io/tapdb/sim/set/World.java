@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import java.util.ArrayList;
-import io.tapdb.sim.report.Coverage;
-import java.util.List;
-import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.sim.invariant.OneVotePerTerm;
-import java.util.random.RandomGenerator;
-import java.util.random.RandomGeneratorFactory;
+import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.SimNetwork;
+import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.time.Timeline;
 import io.tapdb.sim.time.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
 
 /** What the sets of a run share: one timeline and one network. */
 final class World {
@@ -58,7 +58,15 @@ final class World {
   /** The surroundings of members that are started with these settings. */
   MemberWorld members(NodeSettings node) {
     return new MemberWorld(
-        timeline, network, nodes, nodes, trace, coverage, node, settings.strategies(), this::logged);
+        timeline,
+        network,
+        nodes,
+        nodes,
+        trace,
+        coverage,
+        node,
+        settings.strategies(),
+        this::logged);
   }
 
   private void logged(SimMember member, NodeLog.Event event) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos.fault;
 
-import org.bson.Document;
-import java.util.List;
 import io.tapdb.perf.set.TestCluster;
+import java.util.List;
+import org.bson.Document;
 
 /**
  * A network partition between one member and all members of another set.

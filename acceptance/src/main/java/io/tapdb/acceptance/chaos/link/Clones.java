@@ -2,13 +2,12 @@
 package io.tapdb.acceptance.chaos.link;
 
 import io.tapdb.acceptance.chaos.work.AnyMemberReads;
-import org.bson.Document;
-import java.util.List;
-import java.util.random.RandomGenerator;
+import io.tapdb.acceptance.chaos.work.Workload;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
-import io.tapdb.driver.TapReadConcern;
-import io.tapdb.acceptance.chaos.work.Workload;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.bson.Document;
 
 /**
  * Clones the orders of the other set now and then. A clone replaces the one before it, so every

@@ -2,15 +2,15 @@
 package io.tapdb.acceptance.chaos.link;
 
 import io.tapdb.acceptance.chaos.work.AnyMemberReads;
-import java.util.ArrayList;
-import org.bson.Document;
-import java.util.List;
-import java.util.random.RandomGenerator;
+import io.tapdb.acceptance.chaos.work.Workload;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.perf.set.TestCluster;
-import io.tapdb.acceptance.chaos.work.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.bson.Document;
 
 /**
  * A mirror, a filtered mirror and an archive of the orders of the other set. Every read of any
@@ -44,7 +44,8 @@ public final class Copies implements Workload {
     String from = origin.side().uri() + "/" + Orders.NAMESPACE;
     copies.createCollection(MIRROR, new Document("mirror", from));
     copies.createCollection(
-        FILTERED, new Document("mirror", new Document("from", from).append("filter", Orders.LARGE)));
+        FILTERED,
+        new Document("mirror", new Document("from", from).append("filter", Orders.LARGE)));
     copies.createCollection(ARCHIVE, new Document("sources", List.of(from, Orders.NAMESPACE)));
     copies.collection(ARCHIVE).createIndex(new Document("set", 1).append("n", 1));
     TapCollection<Document> committed =
@@ -111,7 +112,8 @@ public final class Copies implements Workload {
     return problems;
   }
 
-  private void compare(String name, Document filter, List<Document> expected, List<String> problems) {
+  private void compare(
+      String name, Document filter, List<Document> expected, List<String> problems) {
     TapCollection<Document> copy = copies.collection(name);
     if (!Side.becomesTrue(() -> Orders.sorted(copy, filter).equals(expected))) {
       List<Document> found = Orders.sorted(copy, filter);

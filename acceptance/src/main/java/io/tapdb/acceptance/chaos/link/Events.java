@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos.link;
 
-import java.util.ArrayDeque;
-import io.tapdb.perf.stream.CommandStream;
-import java.util.Deque;
-import org.bson.Document;
-import java.util.List;
-import java.util.Set;
-import io.tapdb.perf.stream.StreamTarget;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapException;
 import io.tapdb.perf.set.TestCluster;
+import io.tapdb.perf.stream.CommandStream;
+import io.tapdb.perf.stream.StreamTarget;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import org.bson.Document;
 
 /** The events of a collection, read from changing members of its set. Not thread-safe. */
 final class Events {
@@ -53,7 +53,8 @@ final class Events {
   /** What an event says, without where and when it happened. */
   private static String change(Document event) {
     Document change = new Document();
-    for (String field : List.of("operationType", "documentKey", "fullDocument", "updateDescription")) {
+    for (String field :
+        List.of("operationType", "documentKey", "fullDocument", "updateDescription")) {
       change.append(field, event.get(field));
     }
     return change.toJson();

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos.link;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import org.bson.Document;
-import java.util.List;
-import java.util.random.RandomGenerator;
+import io.tapdb.acceptance.chaos.work.Workload;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapOptions;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.acceptance.chaos.work.Workload;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.bson.Document;
 
 /**
  * The origin of links. One client inserts numbered orders and deletes the oldest, each only after
@@ -29,7 +29,8 @@ public final class Orders implements Workload {
   private static final int MOST_AMOUNT = 100;
   private static final int INSERTER = 0;
   private static final Document SPAN =
-      Document.parse("{$group: {_id: 1, first: {$min: '$n'}, last: {$max: '$n'}, count: {$sum: 1}}}");
+      Document.parse(
+          "{$group: {_id: 1, first: {$min: '$n'}, last: {$max: '$n'}, count: {$sum: 1}}}");
 
   private final Side side;
   private final TapCollection<Document> orders;
@@ -83,7 +84,8 @@ public final class Orders implements Workload {
   void insert() {
     long number = inserted + 1;
     Document order = new Document("n", number).append("set", side.name()).append("amount", 0);
-    orders.updateOne(id(number), new Document("$setOnInsert", order), new TapOptions().upsert(true));
+    orders.updateOne(
+        id(number), new Document("$setOnInsert", order), new TapOptions().upsert(true));
     inserted = number;
   }
 

@@ -2,12 +2,12 @@
 package io.tapdb.acceptance.chaos.link;
 
 import io.tapdb.acceptance.chaos.work.AnyMemberReads;
-import org.bson.Document;
-import java.util.List;
-import java.util.random.RandomGenerator;
+import io.tapdb.acceptance.chaos.work.Workload;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapDatabase;
-import io.tapdb.acceptance.chaos.work.Workload;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.bson.Document;
 
 /**
  * Cluster replication of the database of {@link Accounts}: no member of the replica shows a part of

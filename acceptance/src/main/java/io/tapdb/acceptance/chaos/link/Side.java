@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos.link;
 
-import java.util.function.BooleanSupplier;
-import org.bson.Document;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
 import io.tapdb.perf.set.TestCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.bson.Document;
 
 /**
  * One of the two sets.
