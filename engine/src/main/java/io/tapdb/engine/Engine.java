@@ -280,6 +280,11 @@ public final class Engine implements AutoCloseable {
     return replicated.store().dropHistory();
   }
 
+  /** Earlier states of the replicated data. */
+  public CommittedStates states() {
+    return new CommittedStates(replicated);
+  }
+
   /** The stored images of documents before changes. */
   public StoredImages images() {
     return new StoredImages(replicated, ports.stableStore());

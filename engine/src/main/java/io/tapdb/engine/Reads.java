@@ -6,10 +6,13 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.projection.Projection;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -85,6 +88,14 @@ public final class Reads {
   /** The same as a filter that says which paths it reads. */
   public Filter parseFilter(Doc condition, Collation collation, Operation operation) {
     return Filters.parse(condition, queries.parsing(operation).withCollation(collation));
+  }
+
+  /** The projection that keeps these paths and {@code _id}. */
+  public Projection parseFields(List<String> paths, Operation operation) {
+    DocWriter specification = new DocWriter();
+    // strings may contain characters that are not allowed in field names
+    paths.forEach(path -> specification.put(ExpressionPaths.parse(path).text(), 1));
+    return Projection.stage(specification.build(), queries.parsing(operation));
   }
 
   /** The number of matching documents. */

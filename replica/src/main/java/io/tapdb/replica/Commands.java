@@ -84,6 +84,8 @@ import io.tapdb.replica.command.document.MirroredReadCommand;
 import io.tapdb.replica.command.document.NodeStages;
 import io.tapdb.replica.command.document.UpdateCommand;
 import io.tapdb.replica.command.document.WritingAggregation;
+import io.tapdb.replica.command.feed.FeedCommand;
+import io.tapdb.replica.command.feed.FeedHoldCommand;
 import io.tapdb.replica.command.replset.AppendOplogNoteCommand;
 import io.tapdb.replica.command.replset.HelloCommand;
 import io.tapdb.replica.command.replset.ReplSetAbortPrimaryCatchUpCommand;
@@ -173,6 +175,8 @@ public final class Commands {
     commands.addAll(all.set());
     commands.addAll(all.settings());
     commands.add(new ReplSetCheckpointCommand(checkpoints));
+    commands.add(new FeedCommand(node.feeds()));
+    commands.add(new FeedHoldCommand(node.feeds().holds()));
     commands.addAll(SearchIndexCommand.all());
     commands.addAll(UserCommands.of(node, all.acknowledgement));
     CommandTable table = new CommandTable(commands);

@@ -14,6 +14,8 @@ import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.feed.FeedParts;
+import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.member.Member;
 import io.tapdb.replica.member.MemberParts;
 import io.tapdb.replica.member.Membership;
@@ -123,6 +125,7 @@ final class NodeAssembly {
   /** A node with the given membership. */
   ReplicaNode node(Membership member) throws IOException {
     concerns = Concerns.of(member, data, parameters, ports.clock(), ports.workers());
+    Watching watching = Watching.of(ports.workers(), ports.clock(), member, data, rules.streams());
     NodeContext context =
         new NodeContext(
             data,
@@ -136,7 +139,8 @@ final class NodeAssembly {
             parameters,
             operations,
             cursors,
-            Watching.of(ports.workers(), ports.clock(), member, data, rules.streams()),
+            watching,
+            feeds(member, watching),
             new Sessions(ports.clock(), settings.limits().sessions()),
             new OpenTransactions(
                 new OpenTransactions.Parts(
@@ -157,6 +161,11 @@ final class NodeAssembly {
             ports.process(),
             ports.onFault());
     return ReplicaNode.begin(ports, context, settings);
+  }
+
+  private Feeds feeds(Membership member, Watching watching) {
+    return new Feeds(
+        new FeedParts(data, member, watching.tail(), watching.requests(), rules.feeds(), ports));
   }
 
   private RequestHooks traffic(Membership member) {

@@ -11,6 +11,7 @@ import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.FeatureLevels;
@@ -125,6 +126,7 @@ public final class ReplicaNode implements AutoCloseable {
     }
     repeat(CURSOR_SWEEP_MILLIS, this::sweepCursors);
     repeat(IMAGE_SWEEP_MILLIS, this::expireImages);
+    repeat(Feeds.TICK_MILLIS, context.feeds()::tick);
     sealLater();
     new RequestedUsers(context, ports.stores().userRequests()).start();
   }

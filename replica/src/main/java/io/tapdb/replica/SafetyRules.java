@@ -3,6 +3,7 @@ package io.tapdb.replica;
 
 import io.tapdb.election.core.VotingRule;
 import io.tapdb.engine.write.TransactionRules;
+import io.tapdb.replica.feed.FeedRules;
 import io.tapdb.replica.sync.CommitRule;
 import io.tapdb.replica.watch.StreamRules;
 
@@ -14,30 +15,44 @@ import io.tapdb.replica.watch.StreamRules;
  * @param commit what is committed, and what may be flushed
  * @param transactions what keeps transactions apart
  * @param streams what change streams show
+ * @param feeds what links are sent
  */
 public record SafetyRules(
-    VotingRule voting, CommitRule commit, TransactionRules transactions, StreamRules streams) {
+    VotingRule voting,
+    CommitRule commit,
+    TransactionRules transactions,
+    StreamRules streams,
+    FeedRules feeds) {
   public static final SafetyRules SOUND =
       new SafetyRules(
-          VotingRule.RULES, CommitRule.SOUND, TransactionRules.SOUND, StreamRules.SOUND);
+          VotingRule.RULES,
+          CommitRule.SOUND,
+          TransactionRules.SOUND,
+          StreamRules.SOUND,
+          FeedRules.SOUND);
 
   /** Returns these rules with another way to vote. */
   public SafetyRules with(VotingRule other) {
-    return new SafetyRules(other, commit, transactions, streams);
+    return new SafetyRules(other, commit, transactions, streams, feeds);
   }
 
   /** Returns these rules with another way to commit entries. */
   public SafetyRules with(CommitRule other) {
-    return new SafetyRules(voting, other, transactions, streams);
+    return new SafetyRules(voting, other, transactions, streams, feeds);
   }
 
   /** Returns these rules with others for transactions. */
   public SafetyRules with(TransactionRules other) {
-    return new SafetyRules(voting, commit, other, streams);
+    return new SafetyRules(voting, commit, other, streams, feeds);
   }
 
   /** Returns these rules with others for change streams. */
   public SafetyRules with(StreamRules other) {
-    return new SafetyRules(voting, commit, transactions, other);
+    return new SafetyRules(voting, commit, transactions, other, feeds);
+  }
+
+  /** Returns these rules with others for feeds. */
+  public SafetyRules with(FeedRules other) {
+    return new SafetyRules(voting, commit, transactions, streams, other);
   }
 }

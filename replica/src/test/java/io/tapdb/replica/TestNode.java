@@ -17,6 +17,7 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.AccessSettings;
@@ -309,6 +310,10 @@ public final class TestNode implements AutoCloseable {
   /** The newest stable entries of its oplog. */
   public Tail tail() {
     return node.context().watching().tail();
+  }
+
+  public Feeds feeds() {
+    return node.context().feeds();
   }
 
   /** The memory that its open cursors hold. */

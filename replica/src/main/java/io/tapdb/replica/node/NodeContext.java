@@ -6,6 +6,7 @@ import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.parameter.FailPoints;
@@ -37,6 +38,7 @@ import java.util.random.RandomGenerator;
  * @param operations operations in progress
  * @param cursors open cursors of clients
  * @param watching requests that wait for data
+ * @param feeds what links read
  * @param sessions logical sessions of clients
  * @param transactions transactions of these sessions
  * @param clusterClock the latest known cluster time
@@ -62,6 +64,7 @@ public record NodeContext(
     OperationRegistry operations,
     Cursors cursors,
     Watching watching,
+    Feeds feeds,
     Sessions sessions,
     OpenTransactions transactions,
     ClusterClock clusterClock,

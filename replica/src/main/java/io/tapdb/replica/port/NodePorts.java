@@ -6,6 +6,7 @@ import io.tapdb.engine.io.Flusher;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.Peers;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import java.util.random.RandomGenerator;
  * @param workers threads for requests, and a timer
  * @param threads background threads that sync the oplog and flush
  * @param peers the other members of the set
+ * @param otherSets the origins of links
  * @param log the structured log
  * @param process facts about the process
  * @param onFault called when it is unsafe to continue; must stop the node
@@ -36,26 +38,65 @@ public record NodePorts(
     Workers workers,
     Threads threads,
     Peers peers,
+    OtherSets otherSets,
     NodeLog log,
     ProcessFacts process,
     Consumer<Throwable> onFault) {
 
+  /** Ports from which no other set can be reached. */
+  public NodePorts(
+      LogDisk oplogDisk,
+      StoreFiles stores,
+      Supplier<Spill> spills,
+      NodeClock clock,
+      RandomGenerator random,
+      Workers workers,
+      Threads threads,
+      Peers peers,
+      NodeLog log,
+      ProcessFacts process,
+      Consumer<Throwable> onFault) {
+    this(
+        oplogDisk,
+        stores,
+        spills,
+        clock,
+        random,
+        workers,
+        threads,
+        peers,
+        OtherSets.NONE,
+        log,
+        process,
+        onFault);
+  }
+
   /** A copy with another clock. */
   public NodePorts withClock(NodeClock other) {
     return new NodePorts(
-        oplogDisk, stores, spills, other, random, workers, threads, peers, log, process, onFault);
+        oplogDisk, stores, spills, other, random, workers, threads, peers, otherSets, log, process,
+        onFault);
   }
 
   /** A copy with other peers. */
   public NodePorts withPeers(Peers other) {
     return new NodePorts(
-        oplogDisk, stores, spills, clock, random, workers, threads, other, log, process, onFault);
+        oplogDisk, stores, spills, clock, random, workers, threads, other, otherSets, log, process,
+        onFault);
+  }
+
+  /** A copy with another way to other sets. */
+  public NodePorts withOtherSets(OtherSets other) {
+    return new NodePorts(
+        oplogDisk, stores, spills, clock, random, workers, threads, peers, other, log, process,
+        onFault);
   }
 
   /** A copy with another log. */
   public NodePorts withLog(NodeLog other) {
     return new NodePorts(
-        oplogDisk, stores, spills, clock, random, workers, threads, peers, other, process, onFault);
+        oplogDisk, stores, spills, clock, random, workers, threads, peers, otherSets, other,
+        process, onFault);
   }
 
   /** The background work of a node, on its own threads or controlled by a simulator. */

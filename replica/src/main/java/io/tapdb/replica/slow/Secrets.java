@@ -18,6 +18,9 @@ public final class Secrets {
   private static final Set<String> FIELDS =
       Set.of("pwd", "password", "payload", "credentials", "speculativeAuthenticate", "token");
 
+  /** In an option, or in a parameter of {@code --setParameter}. */
+  private static final String ASSIGNED = "Password=";
+
   private static final String USERS = "system.users";
 
   private Secrets() {}
@@ -64,7 +67,7 @@ public final class Secrets {
   }
 
   /** Whether the value of that field of a command is never shown. */
-  static boolean isSecret(String field) {
+  public static boolean isSecret(String field) {
     return FIELDS.contains(field) || field.endsWith("Password");
   }
 
@@ -142,11 +145,9 @@ public final class Secrets {
     List<String> shown = new ArrayList<>();
     boolean follows = false;
     for (String each : arguments) {
-      int equals = each.indexOf('=');
-      String name = equals < 0 ? each : each.substring(0, equals);
-      boolean takesPassword = !follows && name.startsWith("--") && name.endsWith("Password");
-      shown.add(follows ? MASK : takesPassword && equals >= 0 ? name + "=" + MASK : each);
-      follows = takesPassword && equals < 0;
+      int secret = each.indexOf(ASSIGNED);
+      shown.add(follows ? MASK : secret < 0 ? each : each.substring(0, secret) + ASSIGNED + MASK);
+      follows = !follows && secret < 0 && each.matches("--[^=]*Password");
     }
     return shown;
   }

@@ -38,6 +38,7 @@ public final class Tail {
 
   private final ScopeWaiters waiters = new ScopeWaiters();
   private final Runnable onDurable = this::moved;
+  private volatile Runnable onRead = () -> {};
   private boolean standalone;
   private int readers;
   private long bytes;
@@ -86,6 +87,7 @@ public final class Tail {
     int asked = due.get();
     var unused = data.use(this::read);
     endRound().forEach(Runnable::run);
+    onRead.run();
     if (due.addAndGet(-asked) > 0) {
       workers.execute(this::advance);
     }
@@ -182,6 +184,16 @@ public final class Tail {
   /** The newest entry that can never be rolled back. */
   long stable() {
     return stable.get().timestamp();
+  }
+
+  /** The same with its term. */
+  public OpTime stableEntry() {
+    return stable.get();
+  }
+
+  /** Sets what is called whenever more entries may be readable; it must be fast. */
+  public void onRead(Runnable listener) {
+    onRead = listener;
   }
 
   /**

@@ -31,6 +31,9 @@ import io.tapdb.replica.command.CommandDispatcher;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.feed.FeedParts;
+import io.tapdb.replica.feed.FeedRules;
+import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.member.StandaloneMembership;
 import io.tapdb.replica.node.Cursors;
@@ -149,6 +152,7 @@ final class HeapMember implements DirectPeers.Party {
     Membership membership = membership();
     Concerns concerns = Concerns.of(membership, data, parameters, clock, threads);
     Cursors cursors = new Cursors(new Random(1), clock, 100, 1 << 20);
+    Watching watching = Watching.of(threads, clock, membership, data, StreamRules.SOUND);
     context =
         new NodeContext(
             data,
@@ -162,7 +166,15 @@ final class HeapMember implements DirectPeers.Party {
             parameters,
             new OperationRegistry(clock, 1 << 26),
             cursors,
-            Watching.of(threads, clock, membership, data, StreamRules.SOUND),
+            watching,
+            new Feeds(
+                new FeedParts(
+                    data,
+                    membership,
+                    watching.tail(),
+                    watching.requests(),
+                    FeedRules.SOUND,
+                    ports)),
             new Sessions(clock, 1000),
             new OpenTransactions(
                 new OpenTransactions.Parts(

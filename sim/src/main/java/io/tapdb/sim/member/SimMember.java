@@ -186,6 +186,7 @@ public final class SimMember implements Endpoint {
                 threads,
                 threads,
                 isFirstVersion ? FirstVersion.connecting(peers) : peers,
+                route -> peers,
                 process,
                 process,
                 fault -> fault(now, fault)),

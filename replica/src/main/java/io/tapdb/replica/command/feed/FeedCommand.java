@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.feed;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.AccessCheck;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.RunsOn;
+import io.tapdb.replica.feed.Feed;
+import io.tapdb.replica.feed.FeedOrigin;
+import io.tapdb.replica.feed.FeedRequest;
+import io.tapdb.replica.feed.FeedSubject;
+import io.tapdb.replica.feed.Feeds;
+import io.tapdb.replica.feed.OriginSet;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Resource;
+
+/** Answers a link, a clone or a tool with the next round of its feed. */
+public final class FeedCommand extends Command {
+  private static final CommandSpec SPEC =
+      CommandSpec.of(FeedRequest.COMMAND, "sends the next round of a feed to a link; internal")
+          .mayNeed(
+              FeedCommand::check, Action.FIND.onCollection(), Action.CHANGE_STREAM.onCollection())
+          .adminOnly()
+          .runsOn(RunsOn.READABLE_MEMBER)
+          .build();
+
+  private final Feeds feeds;
+
+  public FeedCommand(Feeds feeds) {
+    super(SPEC);
+    this.feeds = feeds;
+  }
+
+  private static void check(AccessCheck request) {
+    switch (FeedRequest.parse(request.command()).subject()) {
+      case FeedSubject.OneCollection one -> need(request, resource(one.namespace()));
+      case FeedSubject.Databases databases ->
+          databases.names().forEach(name -> need(request, Resource.database(name)));
+    }
+  }
+
+  private static Resource resource(Namespace collection) {
+    return Resource.collection(collection.database(), collection.collection());
+  }
+
+  private static void need(AccessCheck request, Resource resource) {
+    request.need(Action.FIND, resource);
+    // the role backup has no changeStream, but may read the oplog itself
+    if (!request.has(Action.FIND, Resource.ANY)) {
+      request.need(Action.CHANGE_STREAM, resource);
+    }
+  }
+
+  @Override
+  public void run(Invocation invocation) {
+    FeedRequest request = FeedRequest.parse(invocation.command());
+    FeedOrigin origin = feeds.origin();
+    checkSet(invocation.command().get(OriginSet.SET_NAME), origin.setName(), origin);
+    checkSet(invocation.command().get(OriginSet.SET_ID), origin.setId(), origin);
+    invocation.showsCommittedOnly();
+    AccessCheck rights =
+        new AccessCheck(invocation.identity(), invocation.database(), invocation.command());
+    feeds.serve(
+        request,
+        new Feed.Caller(
+            invocation.operation(),
+            collection -> {
+              if (invocation.isRestricted()) {
+                need(rights, resource(collection));
+              }
+            },
+            message -> invocation.reply(message.toReply()),
+            invocation::fail));
+  }
+
+  private static void checkSet(Value wanted, String own, FeedOrigin origin) {
+    if (wanted.isString() && !wanted.string().isEmpty() && !wanted.string().equals(own)) {
+      throw new TapdbException(
+          ErrorCode.NOT_PRIMARY_OR_SECONDARY,
+          origin.setName().isEmpty()
+              ? "this node is no member of a set"
+              : "this node is a member of another set, which is named '" + origin.setName() + "'");
+    }
+  }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.feed;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.feed.FeedHolds;
+import io.tapdb.replica.identity.Action;
+import java.util.Set;
+
+/** Takes the row of a reader from the secondary that serves it. */
+public final class FeedHoldCommand extends Command {
+  private static final CommandSpec SPEC =
+      CommandSpec.of(FeedHolds.COMMAND, "tells the primary how far a link has read; internal")
+          .needs(Action.INTERNAL.onCluster())
+          .adminOnly()
+          .withoutData()
+          .build();
+
+  private final FeedHolds holds;
+
+  public FeedHoldCommand(FeedHolds holds) {
+    super(SPEC);
+    this.holds = holds;
+  }
+
+  @Override
+  public void run(Invocation invocation) {
+    Value row = Arguments.strict(invocation.command(), Set.of()).first();
+    holds.heard(FeedHolds.Row.parse(row.isDocument() ? row.doc() : Doc.EMPTY));
+    invocation.replyOk();
+  }
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.feed;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.oplog.OpTime;
+import java.util.Set;
+
+/** Lets the operations in some databases through as they are. */
+final class DatabaseSieve implements Sieve {
+  private static final String ROLES = "clusterReplication";
+
+  private final Set<String> databases;
+  private final FeedPosition position;
+  private final Value copying;
+
+  DatabaseSieve(FeedSubject.Databases subject, FeedPosition position) {
+    this.databases = Set.copyOf(subject.names());
+    this.position = position;
+    this.copying = CollectionEntry.valueOf(position.collection());
+  }
+
+  @Override
+  public Doc sent(OpTime at, Doc operation, int number, boolean alone) {
+    String op = operation.get("op").string();
+    boolean wanted =
+        op.equals("c") ? wantsDefinition(operation) : !op.equals("n") && wantsDocument(operation);
+    return wanted ? Operations.asLogged(operation) : null;
+  }
+
+  private boolean wantsDefinition(Doc operation) {
+    Doc command = operation.get("o").doc();
+    return has(operation.get("ns"))
+        || ROLES.equals(command.firstName())
+        || (command.has("renameCollection") && has(command.get("to")));
+  }
+
+  private boolean wantsDocument(Doc operation) {
+    return has(operation.get("ns"))
+        && (!operation.get("ui").sameBytes(copying)
+            || position.covers(operation.get("rid").int64()));
+  }
+
+  private boolean has(Value namespace) {
+    String name = namespace.string();
+    return databases.contains(name.substring(0, Math.max(0, name.indexOf('.'))));
+  }
+}

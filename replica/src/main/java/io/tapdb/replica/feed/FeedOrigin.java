@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.feed;
+
+import io.tapdb.oplog.OpTime;
+import java.util.List;
+
+/**
+ * The member that answered, and its set.
+ *
+ * @param setName empty for a standalone node
+ * @param setId tells sets of the same name apart; empty for a standalone node
+ * @param me its address in the configuration; empty for a standalone node
+ * @param primary empty if none is known
+ * @param members the addresses of the members that hold data
+ * @param committed the newest entry that it could have sent
+ */
+public record FeedOrigin(
+    String setName,
+    String setId,
+    String me,
+    String primary,
+    List<String> members,
+    OpTime committed) {}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.feed;
+
+import io.tapdb.election.config.SetConfig;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.port.NodePorts;
+import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.watch.Tail;
+import io.tapdb.replica.watch.WaitingRequests;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the feeds of a node use.
+ *
+ * @param tail the stable entries of the oplog, which are all that a feed may send
+ * @param waiting requests that wait for entries
+ */
+public record FeedParts(
+    NodeData data,
+    Membership member,
+    Tail tail,
+    WaitingRequests waiting,
+    FeedRules rules,
+    NodePorts ports) {
+
+  /** This member and its set, with the newest entry that it may send. */
+  FeedOrigin origin() {
+    SetView view = member.view();
+    Optional<SetConfig> config = view.config();
+    return new FeedOrigin(
+        config.map(SetConfig::name).orElse(""),
+        config.flatMap(set -> set.settings().replicaSetId()).map(Object::toString).orElse(""),
+        view.self().map(self -> self.host().toString()).orElse(""),
+        view.primary().map(primary -> primary.host().toString()).orElse(""),
+        config.map(SetConfig::members).orElse(List.of()).stream()
+            .filter(each -> !each.isArbiter())
+            .map(each -> each.host().toString())
+            .toList(),
+        tail.stableEntry());
+  }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.feed;
+
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+
+/**
+ * A request for the next round of a feed. It says everything, so any member can answer it.
+ *
+ * @param copy what is sent of the records that are not copied yet
+ * @param definitions whether the answer has to describe the databases as of its position
+ * @param waitMillis how long the origin waits if there is nothing to send
+ */
+public record FeedRequest(
+    FeedSubject subject,
+    FeedPosition position,
+    Copy copy,
+    FeedReader reader,
+    boolean definitions,
+    long waitMillis) {
+  /** The command that carries a request. */
+  public static final String COMMAND = "_feed";
+
+  /** The usual and longest wait, so that an idle origin is heard from once a second. */
+  public static final long WAIT_MILLIS = 1000;
+
+  /** What is sent of the next range of records. */
+  public enum Copy {
+    DOCUMENTS,
+    DIGEST,
+    NOTHING
+  }
+
+  /** A request for entries and documents by an unnamed reader. */
+  public static FeedRequest of(FeedSubject subject, FeedPosition position) {
+    return new FeedRequest(
+        subject, position, Copy.DOCUMENTS, FeedReader.UNNAMED, false, WAIT_MILLIS);
+  }
+
+  public FeedRequest at(FeedPosition other) {
+    return new FeedRequest(subject, other, copy, reader, definitions, waitMillis);
+  }
+
+  public FeedRequest with(Copy other) {
+    return new FeedRequest(subject, position, other, reader, definitions, waitMillis);
+  }
+
+  public FeedRequest by(FeedReader other) {
+    return new FeedRequest(subject, position, copy, other, definitions, waitMillis);
+  }
+
+  public FeedRequest withDefinitions() {
+    return new FeedRequest(subject, position, copy, reader, true, waitMillis);
+  }
+
+  public FeedRequest waiting(long millis) {
+    return new FeedRequest(subject, position, copy, reader, definitions, millis);
+  }
+
+  /** The request as a command for the {@code admin} database. */
+  public Doc toDoc() {
+    return RequestFormat.write(this);
+  }
+
+  /**
+   * Reads a command.
+   *
+   * @throws TapdbException if it is malformed, or of a version that this one does not know
+   */
+  public static FeedRequest parse(Doc command) {
+    return RequestFormat.read(command);
+  }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.feed;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import java.util.List;
+
+/** Makes the operations that a feed sends out of those in the oplog. */
+final class Operations {
+  /** Fields that concern the entry as a whole, the origin's sessions, or its own links. */
+  private static final List<String> LEFT_BEHIND =
+      List.of("ts", "t", "v", "wall", "lsid", "txnNumber", "stmtId", "needsRetryImage", "from");
+
+  private Operations() {}
+
+  /** The operation as it was logged. */
+  static Doc asLogged(Doc logged) {
+    return logged.has("ts") ? withObject(logged, null) : logged;
+  }
+
+  /** The operation with another field {@code o}, unless that is null. */
+  static Doc withObject(Doc logged, Doc object) {
+    DocWriter sent = new DocWriter(object == null ? logged.length() : object.length() + 256);
+    FieldCursor field = logged.fields();
+    while (field.next()) {
+      if (object != null && field.nameIs("o")) {
+        sent.put("o", object);
+      } else if (!isLeftBehind(field)) {
+        sent.copy(field);
+      }
+    }
+    return sent.build();
+  }
+
+  private static boolean isLeftBehind(FieldCursor field) {
+    for (String name : LEFT_BEHIND) {
+      if (field.nameIs(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** An update as a whole document that the reader may not have yet. */
+  static Doc put(Doc update, Doc document, long born) {
+    return begin("u", update).put("born", born).put("o", document).build();
+  }
+
+  /** An update as the delete of a document that has left the filter. */
+  static Doc leaving(Doc update) {
+    return begin("d", update).put("o", update.get("o2")).build();
+  }
+
+  private static DocWriter begin(String op, Doc update) {
+    return new DocWriter(256)
+        .put("rid", update.get("rid"))
+        .put("op", op)
+        .put("ns", update.get("ns"))
+        .put("ui", update.get("ui"));
+  }
+}
