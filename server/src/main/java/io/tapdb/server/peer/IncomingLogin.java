@@ -9,6 +9,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Dispatcher;
@@ -22,11 +23,15 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the login commands with which a member begins a connection, and passes the connection on
- * when HTTP/2 follows. The login counts for every call on it, so calls cost nothing extra.
+ * when HTTP/2 follows. The login counts for every call on it, so calls cost nothing extra. Links
+ * and tools log in the same way, as users: their commands name the user's database.
  *
  * <p>Confined to the connection's event loop.
  */
 final class IncomingLogin extends ByteToMessageDecoder {
+  static final String DATABASE = "$db";
+  static final String ONLY_MEMBERS = "only members log in this way";
+
   /** The commands that are run, and their databases. */
   private static final Map<String, String> COMMANDS =
       Map.of("saslStart", "admin", "saslContinue", "admin", "authenticate", "$external");
@@ -38,6 +43,7 @@ final class IncomingLogin extends ByteToMessageDecoder {
   private Future<?> timeout;
   private boolean greeted;
   private boolean running;
+  private boolean asUser;
 
   /**
    * The login of one connection.
@@ -89,10 +95,12 @@ final class IncomingLogin extends ByteToMessageDecoder {
     if (database == null) {
       throw new IOException("a command that is no login");
     }
+    Value named = command.get(DATABASE);
+    asUser = named.isString();
     running = true;
     dispatcher.dispatch(
         connection,
-        database,
+        asUser ? named.string() : database,
         command.toByteArray(),
         new ReplySink() {
           @Override
@@ -112,12 +120,14 @@ final class IncomingLogin extends ByteToMessageDecoder {
     Identity identity = connection.identity();
     if (identity.isMember()) {
       caller.provedMember();
+    } else if (asUser && identity.isLoggedIn()) {
+      caller.provedUser(connection);
     }
     if (!context.channel().isWritable()) {
       close(context);
       return;
     }
-    Doc sent = identity.isLoggedIn() && !identity.isMember() ? notMember() : reply;
+    Doc sent = identity.isLoggedIn() && !identity.isMember() && !asUser ? notMember() : reply;
     var unused = context.writeAndFlush(LoginFrames.of(sent));
   }
 
@@ -125,7 +135,7 @@ final class IncomingLogin extends ByteToMessageDecoder {
   private static Doc notMember() {
     return new DocWriter()
         .put("ok", 0.0)
-        .put("errmsg", "only members log in this way")
+        .put("errmsg", ONLY_MEMBERS)
         .put("code", ErrorCode.AUTHENTICATION_FAILED.code())
         .build();
   }

@@ -27,6 +27,9 @@ import javax.net.ssl.SSLSession;
  * <p>Confined to the connection's event loop.
  */
 final class OutgoingLogin extends ByteToMessageDecoder {
+  /** Begins the reason of a connection whose login was refused. */
+  static final String FAILED = "the login failed: ";
+
   private static final int LOG_FAILED = 7312220;
   private static final int LOG_WITHOUT_LOGIN = 7312221;
 
@@ -126,7 +129,7 @@ final class OutgoingLogin extends ByteToMessageDecoder {
 
   private void refused(String reason) {
     if (peers.security().isLoginRequired()) {
-      fail("the login failed: " + reason);
+      fail(FAILED + reason);
     } else if (!ended) {
       warnWithoutLogin(reason);
       open();

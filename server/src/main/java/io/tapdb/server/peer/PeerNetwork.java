@@ -21,6 +21,7 @@ public final class PeerNetwork implements AutoCloseable {
   private final PeerThreads threads;
   private final Partition partition;
   private final GrpcPeers peers;
+  private final Consumer<Throwable> onFault;
 
   /**
    * A network without connections.
@@ -39,6 +40,7 @@ public final class PeerNetwork implements AutoCloseable {
       Names names,
       MemberSecurity security,
       NodeLog log) {
+    this.onFault = onFault;
     threads = new PeerThreads(onFault);
     partition = new Partition(names);
     PeerContext.Guard guard = new PeerContext.Guard(security, new RepeatedWarnings(log));
@@ -48,6 +50,16 @@ public final class PeerNetwork implements AutoCloseable {
   /** Outgoing calls and streams. */
   public Peers peers() {
     return peers;
+  }
+
+  /** Connections to other sets, which {@link #cutOff} cuts too; closed by the caller. */
+  public LinkNetwork otherSets(LinkNetwork.Ways ways) {
+    PeerContext context = peers.context();
+    return new LinkNetwork(
+        () ->
+            new RemotePeers.Network(
+                new PeerThreads(onFault), partition, context.naming(), context.warnings()),
+        ways);
   }
 
   /** The service for incoming ones. */

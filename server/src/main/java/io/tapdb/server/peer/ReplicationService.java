@@ -7,7 +7,9 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.proto.v1.PeerMessage;
 import io.tapdb.proto.v1.PeerReply;
 import io.tapdb.proto.v1.PeerRequest;
@@ -22,13 +24,15 @@ import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.server.port.Caller;
 import io.tapdb.server.port.MessageBytes;
+import io.tapdb.server.port.PortListener;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The service that this node offers to the other members of its set. */
+/** The service that this node offers to the other members of its set, to links and tools. */
 public final class ReplicationService extends ReplicationGrpc.ReplicationImplBase {
   private static final String DATABASE = "admin";
+  private static final int NESTING = 200;
 
   private final PeerContext context;
   private final Dispatcher dispatcher;
@@ -68,13 +72,26 @@ public final class ReplicationService extends ReplicationGrpc.ReplicationImplBas
     if (context.partition().isCutOff(sender)) {
       return;
     }
+    byte[] command = MessageBytes.unwrap(request.getCommand());
+    answer.running = dispatcher.dispatch(connection(sender), database(command), command, answer);
+  }
+
+  private Connection connection(Sender sender) {
+    if (sender.user() != null) {
+      return sender.user();
+    }
     Connection connection = new Connection(connectionIds.incrementAndGet(), sender.text());
     if (sender.isMember()) {
       connection.identity(Identity.MEMBER);
     }
-    answer.running =
-        dispatcher.dispatch(
-            connection, DATABASE, MessageBytes.unwrap(request.getCommand()), answer);
+    return connection;
+  }
+
+  /** The database that a tool names; the dispatcher refuses a command that is damaged. */
+  private static String database(byte[] command) {
+    boolean sound = BsonCheck.problem(command, 0, command.length, NESTING) == null;
+    Value named = sound ? new Doc(command).get(IncomingLogin.DATABASE) : Value.MISSING;
+    return named.isString() ? named.string() : DATABASE;
   }
 
   /** The single reply to a call. */

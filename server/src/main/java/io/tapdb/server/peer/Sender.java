@@ -14,6 +14,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.tapdb.replica.port.Connection;
 import io.tapdb.server.port.CallerLookup;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,12 +27,14 @@ import java.util.function.IntSupplier;
  * @param remotePort its end of the connection
  * @param port the port it serves on, as it reports it; 0 if it does not
  * @param isMember whether it has logged in, which it need not where nothing is enforced
+ * @param user the login of a link or tool, in place of a member's; otherwise null
  */
-record Sender(InetAddress address, int remotePort, int port, boolean isMember) {
+record Sender(InetAddress address, int remotePort, int port, boolean isMember, Connection user) {
   private static final Metadata.Key<String> HEADER =
       Metadata.Key.of("tapdb-port", Metadata.ASCII_STRING_MARSHALLER);
   private static final Context.Key<Sender> KEY = Context.key("sender");
-  private static final Sender UNKNOWN = new Sender(InetAddress.getLoopbackAddress(), 0, 0, false);
+  private static final Sender UNKNOWN =
+      new Sender(InetAddress.getLoopbackAddress(), 0, 0, false, null);
 
   /** The sender of the call that is being served. */
   static Sender current() {
@@ -62,7 +65,8 @@ record Sender(InetAddress address, int remotePort, int port, boolean isMember) {
               remote.getAddress(),
               remote.getPort(),
               sound && !port.isEmpty() ? Integer.parseInt(port) : 0,
-              CallerLookup.of(call).isMember())
+              CallerLookup.of(call).isMember(),
+              CallerLookup.of(call).user())
           : UNKNOWN;
     }
   }

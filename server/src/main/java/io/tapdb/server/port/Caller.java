@@ -34,6 +34,7 @@ public final class Caller {
   private volatile X509Certificate certificate;
   private volatile boolean limited;
   private volatile boolean member;
+  private volatile Connection user;
 
   private Caller(Channel channel, Admission admission) {
     this.channel = channel;
@@ -106,6 +107,17 @@ public final class Caller {
     limited = false;
     admission.loggedIn(channel);
     admission.isMember(channel);
+  }
+
+  /** Records that the whole socket belongs to a link or tool, which has logged in as a user. */
+  public void provedUser(Connection login) {
+    user = login;
+    noteLogin(login);
+  }
+
+  /** The connection on which that user has logged in; null if none has. */
+  public Connection user() {
+    return user;
   }
 
   public boolean isMember() {

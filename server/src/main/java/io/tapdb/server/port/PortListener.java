@@ -231,7 +231,7 @@ public final class PortListener implements AutoCloseable {
    * @param member whether only members of the set make such calls
    */
   public boolean isCallAllowed(Caller caller, boolean member) {
-    if (member) {
+    if (member && caller.user() == null) {
       caller.claimsMember();
     } else if (!caller.claimsClient()) {
       refused(caller.channel());

@@ -17,6 +17,7 @@ import io.tapdb.server.config.DataFolder;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.grpc.GrpcFrontEnd;
 import io.tapdb.server.log.ServerLog;
+import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.PeerNetwork;
 import io.tapdb.server.peer.ReplicationService;
 import io.tapdb.server.port.FreeAddress;
@@ -77,6 +78,7 @@ public final class NodeProcess implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final RealProcess process;
   private final PeerNetwork network;
+  private final LinkNetwork otherSets;
   private final ReplicationService replication;
   private volatile int boundPort;
 
@@ -114,6 +116,7 @@ public final class NodeProcess implements AutoCloseable {
     this.port = new PortListener(portSettings(OpenFiles.ofProcess(), limits, oplog));
     this.process = new RealProcess(options, addresses, arguments, log, port, security);
     this.network = new PeerNetwork(() -> boundPort, this::fault, security, log);
+    this.otherSets = network.otherSets(security::wayOf);
     this.node =
         ReplicaNode.open(
             new NodeSettings(
@@ -146,6 +149,7 @@ public final class NodeProcess implements AutoCloseable {
   private void protect() {
     security.parameters().forEach(node.parameters()::addOfProcess);
     security.onNewWayToConnect(network::reconnect);
+    security.onNewLinkCredential(otherSets::reconnect);
     grpc.takeLogins(node.access(), node.log());
     port.protect(
         new PortListener.Security(
@@ -280,6 +284,7 @@ public final class NodeProcess implements AutoCloseable {
         workers,
         new Threads(this::fault),
         network.peers(),
+        otherSets,
         log,
         process,
         this::fault);
@@ -354,6 +359,7 @@ public final class NodeProcess implements AutoCloseable {
     replication.goodbye();
     grpc.close();
     node.close();
+    otherSets.close();
     network.close();
     packers.stop();
     port.close();

@@ -8,6 +8,7 @@ import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.replica.port.TransportSecurity;
+import io.tapdb.replica.slow.Secrets;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.port.ListenAddresses;
@@ -113,7 +114,9 @@ final class RealProcess implements ProcessFacts {
     options.security().show("security", shown);
     if (!options.parameters().isEmpty()) {
       shown.open("setParameter");
-      options.parameters().forEach(shown::put);
+      options
+          .parameters()
+          .forEach((name, value) -> shown.put(name, Secrets.isSecret(name) ? Secrets.MASK : value));
       shown.close();
     }
     return shown.build();

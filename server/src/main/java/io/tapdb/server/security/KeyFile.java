@@ -38,13 +38,7 @@ final class KeyFile {
    */
   static List<String> read(Path file) throws IOException {
     String named = "the key file " + file;
-    if (!Files.isRegularFile(file)) {
-      throw new IOException(
-          named + (Files.exists(file) ? " is not a file" : " does not exist or cannot be reached"));
-    }
-    if (file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-      checkMode(file);
-    }
+    checkPrivate(file, named);
     if (Files.size(file) > MOST_BYTES) {
       throw new IOException(named + " is too large for keys" + MAKE_ONE);
     }
@@ -55,12 +49,22 @@ final class KeyFile {
     return List.copyOf(keys);
   }
 
-  private static void checkMode(Path file) throws IOException {
+  /** Checks that a file with secrets exists, and that only this user can read it. */
+  static void checkPrivate(Path file, String named) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      throw new IOException(
+          named + (Files.exists(file) ? " is not a file" : " does not exist or cannot be reached"));
+    }
+    if (file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+      checkMode(file, named);
+    }
+  }
+
+  private static void checkMode(Path file, String named) throws IOException {
     int mode = (Integer) Files.getAttribute(file, "unix:mode") & 0777;
     boolean ofRoot = Files.getAttribute(file, "unix:uid").equals(0);
     String found =
-        String.format(
-            Locale.ROOT, "the key file %s (owner %s, mode %04o)", file, Files.getOwner(file), mode);
+        String.format(Locale.ROOT, "%s (owner %s, mode %04o)", named, Files.getOwner(file), mode);
     if (!Files.isReadable(file)) {
       String user = System.getProperty("user.name");
       throw new IOException(

@@ -2,10 +2,13 @@
 package io.tapdb.server.security;
 
 import io.netty.handler.ssl.SslHandler;
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.identity.AddressRange;
 import io.tapdb.replica.parameter.Parameter;
+import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.TransportSecurity;
@@ -15,7 +18,9 @@ import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.config.TlsMode;
 import io.tapdb.server.metrics.MetricsTls;
+import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.MemberSecurity;
+import io.tapdb.server.peer.RemoteTls;
 import io.tapdb.server.port.Encryption;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -104,6 +109,41 @@ public final class NodeSecurity implements TransportSecurity, MemberSecurity, Au
             reconnect.run();
           }
         });
+  }
+
+  /** Sets what is called when a credential of links has changed. */
+  public void onNewLinkCredential(Runnable reconnect) {
+    parameters.links.onChange(reconnect);
+  }
+
+  /**
+   * How a link connects to another set: with the files of its credential, or else with those of
+   * this node.
+   *
+   * @throws TapdbException if there is no such credential
+   */
+  public LinkNetwork.Way wayOf(OtherSets.Route route) {
+    LinkNetwork.Way stored = parameters.links.find(route.credential());
+    RemoteTls encryption;
+    if (!route.tls().orElse(true)) {
+      encryption = RemoteTls.NONE;
+    } else if (stored.tls() != null) {
+      encryption = stored.tls();
+    } else {
+      encryption = route.tls().isEmpty() ? this::tlsTo : alwaysTls();
+    }
+    return new LinkNetwork.Way(stored.login(), encryption);
+  }
+
+  private RemoteTls alwaysTls() {
+    if (tls.isPresent()) {
+      return host -> Optional.of(tls.get().connecting(host));
+    }
+    try {
+      return RemoteTls.Files.SYSTEM.read();
+    } catch (IOException unusable) {
+      throw new TapdbException(ErrorCode.AUTHENTICATION_FAILED, unusable.getMessage());
+    }
   }
 
   public AccessSettings access() {

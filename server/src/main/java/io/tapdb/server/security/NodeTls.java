@@ -125,9 +125,12 @@ final class NodeTls implements Encryption, AutoCloseable {
 
   /** The handler for a connection to a member; empty while such connections are plain. */
   Optional<SslHandler> handlerFor(HostPort member) {
-    return parameters.tlsMode.get().opensTls()
-        ? Optional.of(new SslHandler(files().connecting(member), handshakes))
-        : Optional.empty();
+    return parameters.tlsMode.get().opensTls() ? Optional.of(connecting(member)) : Optional.empty();
+  }
+
+  /** The handler for a connection that this node opens. */
+  SslHandler connecting(HostPort host) {
+    return new SslHandler(files().connecting(host), handshakes);
   }
 
   /** Writes its fields of {@code serverStatus.security}. */

@@ -11,15 +11,17 @@ import io.tapdb.server.config.ClusterAuthMode;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.TlsMode;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The parameters for TLS and for the login of members. */
+/** The parameters for TLS and for the logins of members and links. */
 final class SecurityParameters {
   private static final Value NO_DOCUMENT = Value.of(Doc.EMPTY);
 
+  final LinkCredentials links = new LinkCredentials();
   final Parameter<TlsMode> tlsMode;
   final Parameter<ClusterAuthMode> clusterAuthMode;
   final Parameter<Boolean> useSystemAuthorities = Parameter.flag("tlsUseSystemCA", false, false);
@@ -60,8 +62,11 @@ final class SecurityParameters {
   }
 
   List<Parameter<?>> all() {
-    return List.of(
-        tlsMode, clusterAuthMode, useSystemAuthorities, warningDays, otherSubject, otherRule);
+    List<Parameter<?>> all = new ArrayList<>(links.parameters());
+    all.addAll(
+        List.of(
+            tlsMode, clusterAuthMode, useSystemAuthorities, warningDays, otherSubject, otherRule));
+    return all;
   }
 
   /** Sets those that are given at startup, and returns the others. */

@@ -129,10 +129,13 @@ class ParametersTest {
       writePeriodicNoops | ALWAYS | true | false | 'maybe'
       """;
 
-  /** These belong to the port, and have an effect only on a node with certificates. */
+  /** These belong to the port, and have an effect only with certificates or credentials. */
   private static final List<String> WITH_CERTIFICATES =
       List.of(
           "tlsMode",
+          "clusterReplicationExecutionUsername",
+          "clusterReplicationExecutionPassword",
+          "linkCredentialsFile",
           "tlsUseSystemCA",
           "tlsX509ExpirationWarningThresholdDays",
           "clusterAuthMode",

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.peer;
+
+import io.netty.handler.ssl.SslHandler;
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.port.NodeLog;
+import io.tapdb.server.port.RepeatedWarnings;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
+
+/**
+ * The nodes of another set, for a link or a tool. Commands run there with the privileges of a user,
+ * on {@code admin} or the database in their field {@code $db}. A login that is refused, or missing,
+ * comes back as the error reply that a client would get. Thread-safe.
+ */
+public final class RemotePeers extends CallsOnly implements AutoCloseable {
+  private final GrpcPeers peers;
+  private final RemoteLogin login;
+  private final Runnable afterClose;
+
+  RemotePeers(Network network, RemoteLogin login, RemoteTls tls, Runnable afterClose) {
+    this.login = login;
+    this.afterClose = afterClose;
+    this.peers =
+        new GrpcPeers(
+            network.threads(),
+            InetAddress::getAllByName,
+            network.partition(),
+            network.naming(),
+            new PeerContext.Guard(security(login, tls), network.warnings()));
+  }
+
+  /** What the connections of a process to other sets share. */
+  record Network(
+      PeerThreads threads, Partition partition, Sender.Naming naming, RepeatedWarnings warnings) {}
+
+  /**
+   * Connections with their own threads, for a tool.
+   *
+   * @param login null for none
+   * @param onFault called with exceptions that escape a listener
+   */
+  public static RemotePeers open(
+      RemoteLogin login, RemoteTls tls, NodeLog log, Consumer<Throwable> onFault) {
+    PeerThreads threads = new PeerThreads(onFault);
+    Network network =
+        new Network(
+            threads,
+            new Partition(InetAddress::getAllByName),
+            new Sender.Naming(() -> 0),
+            new RepeatedWarnings(log));
+    return new RemotePeers(network, login, tls, threads::close);
+  }
+
+  private static MemberSecurity security(RemoteLogin login, RemoteTls tls) {
+    return new MemberSecurity() {
+      @Override
+      public Optional<SslHandler> tlsTo(HostPort member) {
+        return tls.to(member);
+      }
+
+      @Override
+      public Optional<Proof> proof(SSLSession session) {
+        return Optional.ofNullable(login).map(RemoteLogin::begin);
+      }
+
+      @Override
+      public boolean isLoginRequired() {
+        return true;
+      }
+    };
+  }
+
+  @Override
+  public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+    peers.call(
+        to,
+        command,
+        timeoutMillis,
+        new ReplyListener() {
+          @Override
+          public void replied(Doc reply) {
+            Value message = reply.get("errmsg");
+            if (message.isString() && message.string().endsWith("requires authentication")) {
+              // the user was dropped, and a login happens only when a connection is opened
+              peers.reconnect();
+            }
+            listener.replied(reply);
+          }
+
+          @Override
+          public void failed(String reason) {
+            Doc refusal = refusal(reason);
+            if (refusal == null) {
+              listener.failed(reason);
+            } else {
+              listener.replied(refusal);
+            }
+          }
+        });
+  }
+
+  /** The reply for a connection that failed over its login; null for other failures. */
+  private Doc refusal(String reason) {
+    if (reason.contains(IncomingLogin.ONLY_MEMBERS)) {
+      // what versions answer that have no logins for other sets
+      return error(ErrorCode.COMMAND_NOT_FOUND, "this version of TapDB is too old; upgrade it");
+    }
+    if (reason.contains(MembersOnly.REASON)) {
+      return error(ErrorCode.UNAUTHORIZED, "a login is required, and no credential was given");
+    }
+    int at = reason.indexOf(OutgoingLogin.FAILED);
+    return at < 0
+        ? null
+        : error(
+            ErrorCode.AUTHENTICATION_FAILED,
+            "cannot log in with "
+                + login
+                + ": "
+                + reason.substring(at + OutgoingLogin.FAILED.length()));
+  }
+
+  static Doc error(ErrorCode code, String message) {
+    return new DocWriter()
+        .put("ok", 0.0)
+        .put("errmsg", message)
+        .put("code", code.code())
+        .put("codeName", code.codeName())
+        .build();
+  }
+
+  @Override
+  public void close() {
+    peers.close();
+    afterClose.run();
+  }
+}
