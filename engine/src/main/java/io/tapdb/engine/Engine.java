@@ -391,8 +391,16 @@ public final class Engine implements AutoCloseable {
     return ports.stableStore().checkpoint(id, accepted);
   }
 
-  /** The checkpoints that an earlier process had left open. */
+  /** The same for the data that are not replicated, for a backup. */
+  public Checkpoint localCheckpoint(long id, List<String> accepted) throws IOException {
+    return ports.localStore().checkpoint(id, accepted);
+  }
+
+  /** The checkpoints that an earlier process had left open; those of local data are deleted. */
   public List<Checkpoint> leftoverCheckpoints() throws IOException {
+    for (Checkpoint each : ports.localStore().leftoverCheckpoints()) {
+      each.close();
+    }
     return ports.stableStore().leftoverCheckpoints();
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.backup.BackupSource;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
@@ -8,6 +9,7 @@ import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.command.admin.BackupCommand;
 import io.tapdb.replica.command.admin.BuildInfoCommand;
 import io.tapdb.replica.command.admin.ConfigureFailPointCommand;
 import io.tapdb.replica.command.admin.ConnPoolStatsCommand;
@@ -177,6 +179,7 @@ public final class Commands {
     commands.add(new ReplSetCheckpointCommand(checkpoints));
     commands.add(new FeedCommand(node.feeds()));
     commands.add(new FeedHoldCommand(node.feeds().holds()));
+    commands.add(new BackupCommand(new BackupSource(node)));
     commands.addAll(SearchIndexCommand.all());
     commands.addAll(UserCommands.of(node, all.acknowledgement));
     CommandTable table = new CommandTable(commands);

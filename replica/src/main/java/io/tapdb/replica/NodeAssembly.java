@@ -89,6 +89,9 @@ final class NodeAssembly {
                     parameters::logLevels));
     this.files = new MemberFiles(ports.oplogDisk());
     checkMemberLogin();
+    if (settings.isMember() && !files.readOnlyBackup().isEmpty()) {
+      throw new IOException("these data were restored with --read-only; start without --replSet");
+    }
     this.failPoints = new FailPoints(ports.random());
     this.data = NodeData.open(ports, settings, files, rules.transactions());
     this.operations = new OperationRegistry(ports.clock(), settings.limits().valueBytes());
@@ -113,6 +116,9 @@ final class NodeAssembly {
 
   /** The node as it was started: standalone, or as a member of a set. */
   ReplicaNode node() throws IOException {
+    if (!files.readOnlyBackup().isEmpty()) {
+      return node(StandaloneMembership.ofBackup(processId(), files.readOnlyBackup()));
+    }
     if (!settings.isMember()) {
       return node(new StandaloneMembership(processId(), formerSet()));
     }

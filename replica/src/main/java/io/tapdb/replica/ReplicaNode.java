@@ -121,6 +121,8 @@ public final class ReplicaNode implements AutoCloseable {
     } else if (context.member().formerSet().isEmpty()) {
       context.engine().role().lead(STANDALONE_TERM);
       context.engine().resumeBuilds(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
+    } else if (context.member().isBackup()) {
+      context.engine().role().refuseWrites(ErrorCode.ILLEGAL_OPERATION, Membership.READ_ONLY);
     } else {
       refuseWrites(context.member().formerSet());
     }

@@ -87,6 +87,9 @@ public final class Admission {
 
   private void checkAlone(CommandSpec command, Invocation invocation) {
     boolean ofSet = command.runsOn().apply(invocation.command()) == RunsOn.PRIMARY;
+    if (ofSet && member.isBackup() && !invocation.database().equals(LOCAL)) {
+      throw new TapdbException(ErrorCode.ILLEGAL_OPERATION, Membership.READ_ONLY);
+    }
     if (ofSet && !member.formerSet().isEmpty() && !invocation.database().equals(LOCAL)) {
       throw new TapdbException(
           ErrorCode.ILLEGAL_OPERATION,

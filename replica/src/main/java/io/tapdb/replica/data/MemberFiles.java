@@ -31,6 +31,7 @@ public final class MemberFiles {
   private static final String SYNC = "SYNC";
   private static final String DELAY = "DELAY";
   private static final String PLACE = "PLACE";
+  private static final String READ_ONLY = "READ_ONLY";
   private static final int CHECKSUM_BYTES = 4;
 
   private final LogDisk disk;
@@ -140,6 +141,17 @@ public final class MemberFiles {
   /** Records that the data are complete. */
   public void clearSync() throws IOException {
     disk.delete(SYNC);
+  }
+
+  /** The backup that the data were restored from only to be read; empty for ordinary data. */
+  public String readOnlyBackup() throws IOException {
+    Doc stored = read(READ_ONLY);
+    return stored == null ? "" : stored.get("backup").string();
+  }
+
+  /** Records that the data are those of a backup, and must stay as they are. */
+  public void storeReadOnlyBackup(String name) throws IOException {
+    write(READ_ONLY, new DocWriter().put("backup", name).build());
   }
 
   private Doc read(String name) throws IOException {

@@ -23,6 +23,9 @@ import java.util.function.LongFunction;
  * come on any thread.
  */
 public interface Membership {
+  /** Why a node that {@link #isBackup} refuses a write. */
+  String READ_ONLY = "this node shows a backup that was restored with --read-only";
+
   /** Whether the node was started as a member of a set; otherwise it stays standalone. */
   boolean isInSet();
 
@@ -32,6 +35,11 @@ public interface Membership {
    */
   default String formerSet() {
     return "";
+  }
+
+  /** Whether the data are a read-only backup; {@link #formerSet} is its name then. */
+  default boolean isBackup() {
+    return false;
   }
 
   /** Accepts the streams that other members open. */

@@ -27,6 +27,7 @@ import org.bson.types.ObjectId;
 public final class StandaloneMembership implements Membership {
   private final SetView view;
   private final String formerSet;
+  private final boolean backup;
   private final Progress progress = new Progress();
 
   /**
@@ -36,8 +37,23 @@ public final class StandaloneMembership implements Membership {
    * @param formerSet the set that this node's data belong to, empty if none
    */
   public StandaloneMembership(ObjectId processId, String formerSet) {
+    this(processId, formerSet, false);
+  }
+
+  private StandaloneMembership(ObjectId processId, String formerSet, boolean backup) {
     this.view = new SetView(nothing(), processId, 0, 0);
     this.formerSet = formerSet;
+    this.backup = backup;
+  }
+
+  /** The membership of a node that shows a backup, and changes nothing in it. */
+  public static StandaloneMembership ofBackup(ObjectId processId, String name) {
+    return new StandaloneMembership(processId, name, true);
+  }
+
+  @Override
+  public boolean isBackup() {
+    return backup;
   }
 
   private static CoreView nothing() {

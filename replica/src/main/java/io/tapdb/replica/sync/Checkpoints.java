@@ -67,7 +67,8 @@ public final class Checkpoints {
   /** Restores the checkpoints that were open when the previous process ended. */
   public void restore() throws IOException {
     for (Checkpoint each : data.engine().leftoverCheckpoints()) {
-      if (data.oplog().has(each.at())) {
+      // those of backups have negative ids
+      if (each.id() >= 0 && data.oplog().has(each.at())) {
         register(each);
         report(
             LOG_OPENED,

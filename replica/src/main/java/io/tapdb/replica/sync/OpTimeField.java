@@ -9,10 +9,10 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.OpTime;
 
 /** An optime as a field of a message: {@code {ts: Timestamp, t: term}}. */
-final class OpTimeField {
+public final class OpTimeField {
   private OpTimeField() {}
 
-  static DocWriter put(DocWriter to, String name, OpTime opTime) {
+  public static DocWriter put(DocWriter to, String name, OpTime opTime) {
     return fields(to.open(name), opTime).close();
   }
 
@@ -21,7 +21,7 @@ final class OpTimeField {
   }
 
   /** The optime in that field, or null if there is none. */
-  static OpTime read(Value value) {
+  public static OpTime read(Value value) {
     if (!value.isDocument()) {
       return null;
     }

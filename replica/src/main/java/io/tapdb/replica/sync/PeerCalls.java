@@ -9,24 +9,24 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Calls other members and delivers the answers on one executor. */
-final class PeerCalls {
+public final class PeerCalls {
   /**
    * Why a call failed.
    *
    * @param code the error code of the reply, 0 if there was no reply
    */
-  record Failure(int code, String reason) {}
+  public record Failure(int code, String reason) {}
 
   private final Peers peers;
   private final Executor loop;
 
-  PeerCalls(Peers peers, Executor loop) {
+  public PeerCalls(Peers peers, Executor loop) {
     this.peers = peers;
     this.loop = loop;
   }
 
   /** Sends a command; exactly one of the two callbacks is called. */
-  void ask(
+  public void ask(
       HostPort to,
       Doc command,
       long timeoutMillis,

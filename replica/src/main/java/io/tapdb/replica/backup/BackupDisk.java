@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+
+/**
+ * The file operations that a backup folder needs. Names are relative to the folder, with at most
+ * one slash. Confined to one thread.
+ */
+public interface BackupDisk {
+  /** A file that is being written. */
+  interface Output extends Closeable {
+    void write(byte[] bytes, int from, int length) throws IOException;
+
+    /** Makes everything written so far durable. */
+    void force() throws IOException;
+  }
+
+  /** A file without a name; closing it before it has one deletes it. */
+  interface Draft extends Output {
+    /**
+     * Gives the file its name, in place of another one, and closes it. Even after a crash the name
+     * stands for all of the content, but it is certain to exist only after {@link #settle}.
+     */
+    void finish(String name) throws IOException;
+  }
+
+  /**
+   * The files of a subfolder with their lengths, by their names in it.
+   *
+   * @param folder empty for the backup folder itself
+   */
+  Map<String, Long> list(String folder) throws IOException;
+
+  /** Opens a file for reading; null if there is none. */
+  InputStream read(String name) throws IOException;
+
+  /** Begins a file in {@code files}; a crash may leave it there under any other name. */
+  Draft draft() throws IOException;
+
+  /** Waits until all finished drafts are durable under their names. */
+  void settle() throws IOException;
+
+  /** Creates or empties a file, whose name is durable when this returns. */
+  Output create(String name) throws IOException;
+
+  /** Durably deletes a file, if it exists. */
+  void delete(String name) throws IOException;
+
+  /** Takes a lock, which ends with the process at the latest; null if it is held already. */
+  Closeable lock(String name) throws IOException;
+
+  /** How messages refer to a file, or to the folder if the name is empty. */
+  String show(String name);
+}

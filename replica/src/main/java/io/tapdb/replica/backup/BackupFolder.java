@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.oplog.OpTime;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * A folder of backups: a description for each, the files that they share, and the oplog that was
+ * followed. A backup exists from the moment at which its description does. Confined to one thread.
+ */
+public final class BackupFolder {
+  private static final String SUFFIX = ".json";
+  private static final String UNFINISHED = "UNFINISHED";
+  private static final Pattern NAME =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d{6}Z(?:-\\d{1,9})?\\.json");
+  private static final DateTimeFormatter NAMES =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** By time, and within a second by number. */
+  private static final Comparator<String> OLDEST_FIRST =
+      Comparator.comparing((String name) -> name.substring(0, name.indexOf('Z')))
+          .thenComparing(String::length)
+          .thenComparing(Comparator.naturalOrder());
+
+  private final BackupDisk disk;
+
+  public BackupFolder(BackupDisk disk) {
+    this.disk = disk;
+  }
+
+  BackupDisk disk() {
+    return disk;
+  }
+
+  /** The names of the backups, oldest first. */
+  public List<String> names() throws IOException {
+    return disk.list("").keySet().stream()
+        .filter(file -> NAME.matcher(file).matches())
+        .map(file -> file.substring(0, file.length() - SUFFIX.length()))
+        .sorted(OLDEST_FIRST)
+        .toList();
+  }
+
+  /**
+   * One backup.
+   *
+   * @throws TapdbException if there is none of that name, or its description cannot be read
+   */
+  public Description description(String name) throws IOException {
+    String file = name + SUFFIX;
+    try (InputStream in = NAME.matcher(file).matches() ? disk.read(file) : null) {
+      if (in == null) {
+        throw new TapdbException(
+            ErrorCode.OPERATION_FAILED,
+            disk.show("") + " has no backup '" + name + "'; it has " + names());
+      }
+      return DescriptionFile.read(name, in.readAllBytes(), disk.show(file));
+    }
+  }
+
+  /** All backups, oldest first; fails if one of their descriptions cannot be read. */
+  public List<Description> descriptions() throws IOException {
+    List<Description> all = new ArrayList<>();
+    for (String name : names()) {
+      all.add(description(name));
+    }
+    return all;
+  }
+
+  /** The newest backup whose description can be read. */
+  Optional<Description> newestReadable() throws IOException {
+    for (String name : names().reversed()) {
+      try {
+        return Optional.of(description(name));
+      } catch (TapdbException unreadable) {
+        // a check of the folder reports it; it must not prevent new backups
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether a backup was begun after the newest one, and is still running or was interrupted. */
+  public boolean hasUnfinished() throws IOException {
+    return disk.list("").containsKey(UNFINISHED);
+  }
+
+  /** The error for a folder without a backup. */
+  TapdbException nothingComplete() throws IOException {
+    return new TapdbException(
+        ErrorCode.OPERATION_FAILED,
+        disk.show("")
+            + (hasUnfinished()
+                ? " has no complete backup: one was begun and is not complete; run tapdb backup again"
+                : " has no backup: give the folder that tapdb backup --dir was given"));
+  }
+
+  /** Notes that a backup is under way. */
+  void begin() throws IOException {
+    disk.create(UNFINISHED).close();
+  }
+
+  /**
+   * A free name for a backup of that time, which sorts after all others even if a clock is wrong.
+   */
+  String nameFor(long millis) throws IOException {
+    String name = NAMES.format(Instant.ofEpochMilli(millis));
+    List<String> names = names();
+    if (names.isEmpty() || OLDEST_FIRST.compare(name, names.getLast()) > 0) {
+      return name;
+    }
+    String last = names.getLast();
+    int end = last.indexOf('Z') + 1;
+    int number = end == last.length() ? 1 : Integer.parseInt(last.substring(end + 1));
+    return last.substring(0, end) + "-" + (number + 1);
+  }
+
+  /** Makes a backup exist; its files must be durable. */
+  void publish(Description description) throws IOException {
+    byte[] bytes = DescriptionFile.write(description);
+    try (BackupDisk.Draft draft = disk.draft()) {
+      draft.write(bytes, 0, bytes.length);
+      draft.finish(description.name() + SUFFIX);
+    }
+    disk.settle();
+    disk.delete(UNFINISHED);
+  }
+
+  /**
+   * Drops old backups, and all files that no other backup needs. No backup may be under way.
+   *
+   * @param keep how many stay, 0 for all
+   * @return how many were dropped
+   */
+  public int prune(int keep) throws IOException {
+    List<String> names = names();
+    List<String> dropped = names.subList(0, keep == 0 ? 0 : Math.max(0, names.size() - keep));
+    for (String name : dropped) {
+      disk.delete(name + SUFFIX);
+    }
+    List<Description> kept;
+    try {
+      kept = descriptions();
+    } catch (TapdbException unreadable) {
+      // which files that backup needs is unknown
+      return dropped.size();
+    }
+    Set<String> unused = new TreeSet<>(disk.list(StoredFile.FOLDER).keySet());
+    kept.forEach(each -> each.files().forEach(file -> unused.remove(file.storedName())));
+    for (String file : unused) {
+      disk.delete(StoredFile.FOLDER + "/" + file);
+    }
+    if (keep > 0 && !kept.isEmpty()) {
+      dropLogBefore(kept.getFirst().end().entry());
+    }
+    return dropped.size();
+  }
+
+  private void dropLogBefore(OpTime needed) throws IOException {
+    List<LogSegment> segments = LogSegment.list(disk);
+    for (int i = 0; i + 1 < segments.size() && segments.get(i + 1).reachesBackTo(needed); i++) {
+      disk.delete(segments.get(i).path());
+    }
+  }
+
+  /** Receives the content of a file. */
+  interface Pieces {
+    void take(long offset, byte[] bytes, int length) throws IOException;
+  }
+
+  /**
+   * Reads a file from beginning to end.
+   *
+   * @throws TapdbException if it is missing or damaged, at the latest after its last piece
+   */
+  void read(StoredFile file, byte[] buffer, Pieces to) throws IOException {
+    FileSum sum = new FileSum();
+    try (InputStream in = open(file.path())) {
+      int length;
+      do {
+        length = in.readNBytes(buffer, 0, buffer.length);
+        to.take(sum.bytes(), buffer, length);
+        sum.add(buffer, 0, length);
+      } while (length == buffer.length);
+    }
+    if (sum.bytes() != file.bytes()) {
+      throw damaged(
+          disk.show(file.path()), "it has " + sum.bytes() + " bytes instead of " + file.bytes());
+    }
+    if (!sum.text().equals(file.checksum())) {
+      throw damaged(disk.show(file.path()), "its checksum is wrong");
+    }
+  }
+
+  /** Opens a file that a backup needs. */
+  InputStream open(String path) throws IOException {
+    InputStream in = disk.read(path);
+    if (in == null) {
+      throw new TapdbException(ErrorCode.CHECKSUM_MISMATCH, disk.show(path) + " is missing");
+    }
+    return in;
+  }
+
+  static TapdbException damaged(String shown, String why) {
+    return new TapdbException(ErrorCode.CHECKSUM_MISMATCH, shown + " is damaged: " + why);
+  }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.port.Workers;
+import java.util.concurrent.Executor;
+
+/**
+ * What taking a backup needs.
+ *
+ * @param peers the way to the source
+ * @param loop runs all steps, one at a time; they write to the disk
+ * @param workers only their timer is used
+ */
+public record BackupParts(
+    Peers peers,
+    Executor loop,
+    Workers workers,
+    NodeClock clock,
+    BackupFolder folder,
+    BackupRules rules) {}

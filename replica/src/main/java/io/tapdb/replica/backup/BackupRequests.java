@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.sync.OpTimeField;
+import java.nio.ByteBuffer;
+
+/** The requests of a backup to its source, and their replies. */
+public final class BackupRequests {
+  public static final String COMMAND = "_backup";
+  public static final String OPEN = "open";
+  public static final String READ = "read";
+  public static final String CHECKSUM = "checksum";
+  public static final String LOG = "log";
+  public static final String CLOSE = "close";
+  public static final String PART = "part";
+  public static final String FILE = "file";
+  public static final String OFFSET = "offset";
+  public static final String BYTES = "bytes";
+  public static final String UP_TO = "upTo";
+
+  /** The version of these requests, which {@link #OPEN} names. */
+  public static final int VERSION = 1;
+
+  /** The largest chunk of a file. */
+  public static final int MOST_BYTES = 8 << 20;
+
+  private static final String DATA = "data";
+  private static final int BINARY_HEADER = 5;
+
+  private BackupRequests() {}
+
+  /** A backup that the source keeps ready. */
+  record Opened(long id, Description description) {
+    static Opened read(Doc reply) {
+      return new Opened(
+          reply.get("id").int64(),
+          Description.read("", reply, reply.get("details").doc().detached()));
+    }
+
+    DocWriter fields() {
+      return new DocWriter()
+          .put("id", id)
+          .copyAll(description.fields())
+          .put("details", description.details());
+    }
+  }
+
+  private static DocWriter command() {
+    return new DocWriter().put(COMMAND, 1);
+  }
+
+  static Doc open() {
+    return command().put(OPEN, VERSION).build();
+  }
+
+  static Doc close(long id) {
+    return command().put(CLOSE, id).build();
+  }
+
+  static Doc read(long id, StoredFile file, long offset, int bytes) {
+    return about(READ, id, file).put(OFFSET, offset).put(BYTES, bytes).build();
+  }
+
+  static Doc checksum(long id, StoredFile file) {
+    return about(CHECKSUM, id, file).build();
+  }
+
+  private static DocWriter about(String request, long id, StoredFile file) {
+    return command().put(request, id).put(PART, file.part()).put(FILE, file.name());
+  }
+
+  /** Asks for the committed entries after one, and up to another unless that is null. */
+  static Doc log(OpTime after, OpTime upTo) {
+    DocWriter request = OpTimeField.put(command(), LOG, after);
+    return (upTo == null ? request : OpTimeField.put(request, UP_TO, upTo)).build();
+  }
+
+  /** A reply with bytes and their checksum. */
+  static DocWriter data(byte[] bytes) {
+    return new DocWriter(bytes.length + 512)
+        .put(DATA, Value.binary(0, bytes))
+        .put("crc32c", FileSum.crc32c(bytes, 0, bytes.length));
+  }
+
+  /** The bytes in such a reply, in place; null if they are damaged. */
+  static ByteBuffer data(Doc reply) {
+    Value data = reply.get(DATA);
+    int from = data.offset() + BINARY_HEADER;
+    int length = data.length() - BINARY_HEADER;
+    return FileSum.crc32c(data.bytes(), from, length) == reply.get("crc32c").int32()
+        ? ByteBuffer.wrap(data.bytes(), from, length)
+        : null;
+  }
+
+  /**
+   * A reply with entries.
+   *
+   * @param more whether further entries can be fetched at once
+   * @param primary whether the source takes writes
+   */
+  record Entries(LogBatch batch, boolean more, boolean primary) {
+    DocWriter fields() {
+      DocWriter reply = data(batch.entries().array());
+      OpTimeField.put(reply, "last", batch.last()).putDate("time", batch.millis());
+      return reply.put("level", batch.featureLevel()).put("more", more).put("primary", primary);
+    }
+
+    /** Null if the entries are damaged. */
+    static Entries read(Doc reply, OpTime after) {
+      ByteBuffer entries = data(reply);
+      return entries == null
+          ? null
+          : new Entries(
+              new LogBatch(
+                  after,
+                  OpTimeField.read(reply.get("last")),
+                  reply.get("time").int64(),
+                  reply.get("level").int32(),
+                  entries),
+              reply.get("more").bool(),
+              reply.get("primary").bool());
+    }
+  }
+}

@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.election.config.SetConfig;
+import io.tapdb.engine.Engine;
+import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.engine.store.EntriesFile;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.OplogHold;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.SetView;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * A node's side of backups: it keeps checkpoints of its stores ready and serves them with its
+ * oplog. Writes are never held up, and members in initial sync have checkpoints of their own.
+ * Thread-safe.
+ */
+public final class BackupSource {
+  private static final int LOG_OPENED = 60600;
+  private static final int LOG_CLOSED = 60601;
+  private static final int MOST_OPEN = 4;
+  private static final long POLL_MILLIS = 10;
+  private static final long SWEEP_MILLIS = 60_000;
+  private static final long FLUSH_NANOS = 1_000_000_000L;
+  private static final long COMMIT_NANOS = 10_000_000_000L;
+  private static final long IDLE_NANOS = 600_000_000_000L;
+
+  /** A backup that is idle for so long makes room for a new one: its tool is probably dead. */
+  private static final long ABANDONED_NANOS = 10_000_000_000L;
+
+  private static final List<String> BASE_FORMATS = List.of("rocksdb-1", EntriesFile.FORMAT);
+
+  private final NodeContext node;
+  private final CommittedLog log;
+  private final Map<Long, OpenBackup> open = new TreeMap<>();
+  private Oplog storeOf;
+  private long store;
+  private boolean sweeping;
+
+  public BackupSource(NodeContext node) {
+    this.node = node;
+    this.log = new CommittedLog(node);
+  }
+
+  /**
+   * Makes a backup ready. It waits a moment for a flush, since files are smaller than entries and
+   * restore faster. One of the callbacks is called, on any thread.
+   */
+  public void open(Consumer<DocWriter> reply, Consumer<TapdbException> refused) {
+    makeRoom();
+    OpTime committed = node.member().progress().committed().opTime();
+    Opening opening = new Opening(node.engine().published(), committed, reply, refused);
+    node.engine().seal(false, last -> opening.sealed = last);
+    opening.look();
+  }
+
+  private final class Opening {
+    /** The last entry that has changed data; null until the memtable is sealed. */
+    volatile OpTime sealed;
+
+    private final long begun = node.clock().nanos();
+    private final OpTime written;
+    private final OpTime committed;
+    private final Consumer<DocWriter> reply;
+    private final Consumer<TapdbException> refused;
+
+    Opening(
+        OpTime written,
+        OpTime committed,
+        Consumer<DocWriter> reply,
+        Consumer<TapdbException> refused) {
+      this.written = written;
+      this.committed = committed;
+      this.reply = reply;
+      this.refused = refused;
+    }
+
+    void look() {
+      long waited = node.clock().nanos() - begun;
+      boolean flushed =
+          sealed != null && !sealed.isAfter(node.engine().flushed()) && !written.isAfter(log.end());
+      if ((flushed || waited > FLUSH_NANOS) && hasAllAcknowledged()) {
+        answer();
+      } else if (waited > COMMIT_NANOS) {
+        refused.accept(
+            new TapdbException(
+                ErrorCode.READ_CONCERN_MAJORITY_NOT_AVAILABLE_YET,
+                "this primary does not know yet which writes are committed"));
+      } else {
+        node.data().wakeFlusher();
+        node.workers().schedule(POLL_MILLIS, this::lookAgain);
+      }
+    }
+
+    private void lookAgain() {
+      if (!node.data().use(this::look)) {
+        refused.accept(NodeData.closedForNow());
+      }
+    }
+
+    /** Writes of earlier terms are known to be committed once one of this term is. */
+    private boolean hasAllAcknowledged() {
+      if (!node.member().isInSet() || !log.isPrimary()) {
+        return true;
+      }
+      OpTime end = log.end();
+      return !committed.isAfter(end) && end.term() == node.member().view().term();
+    }
+
+    private void answer() {
+      try {
+        reply.accept(prepare().fields());
+      } catch (IOException failed) {
+        refused.accept(unreadable(failed));
+      } catch (TapdbException failed) {
+        refused.accept(failed);
+      }
+    }
+  }
+
+  /** The local data come first, so that no mirror in them is ahead of the end. */
+  private BackupRequests.Opened prepare() throws IOException {
+    // checkpoints with a negative id are deleted at the next start
+    long id = node.random().nextLong() | Long.MIN_VALUE;
+    Engine engine = node.engine();
+    Map<String, Checkpoint> parts = new TreeMap<>();
+    OplogHold hold = node.oplog().hold(engine.flushed());
+    OpenBackup backup = new OpenBackup(parts, hold, node.clock().nanos());
+    try {
+      parts.put(StoredFile.LOCAL, engine.localCheckpoint(id, List.of(EntriesFile.FORMAT)));
+      if (!hold.from().equals(OpTime.NULL)) {
+        parts.put(StoredFile.BASE, engine.checkpoint(id, BASE_FORMATS));
+      }
+      OpTime end = log.end();
+      Description.End moment = log.moment(end, log.writtenMillis(end));
+      Description description = SourceContents.describe(node, source(), moment, parts);
+      register(id, backup.used(node.clock().nanos()));
+      report(LOG_OPENED, "A backup of this node has begun", id);
+      return new BackupRequests.Opened(id, description);
+    } catch (IOException | TapdbException failed) {
+      backup.close();
+      throw failed;
+    }
+  }
+
+  private synchronized Description.Source source() {
+    if (storeOf != node.oplog()) {
+      // the data were reopened, perhaps with the files of another member
+      storeOf = node.oplog();
+      store = node.random().nextLong();
+    }
+    SetView view = node.member().view();
+    return new Description.Source(
+        view.config().map(SetConfig::name).orElse(""),
+        view.self().map(self -> self.host().toString()).orElse(""),
+        log.isPrimary(),
+        store,
+        node.data().levels().data());
+  }
+
+  private synchronized void register(long id, OpenBackup backup) {
+    checkRoom();
+    open.put(id, backup);
+    if (!sweeping) {
+      sweeping = true;
+      node.workers().schedule(SWEEP_MILLIS, this::sweep);
+    }
+  }
+
+  private void makeRoom() {
+    if (size() >= MOST_OPEN) {
+      idle(ABANDONED_NANOS).forEach(this::close);
+    }
+    checkRoom();
+  }
+
+  private void checkRoom() {
+    if (size() >= MOST_OPEN) {
+      throw new TapdbException(
+          ErrorCode.RESOURCE_EXHAUSTED, MOST_OPEN + " backups of this node are under way already");
+    }
+  }
+
+  private synchronized List<Long> idle(long nanos) {
+    long now = node.clock().nanos();
+    return open.keySet().stream().filter(id -> now - open.get(id).usedNanos() >= nanos).toList();
+  }
+
+  private void sweep() {
+    idle(IDLE_NANOS).forEach(this::close);
+    synchronized (this) {
+      sweeping = !open.isEmpty();
+      if (sweeping) {
+        node.workers().schedule(SWEEP_MILLIS, this::sweep);
+      }
+    }
+  }
+
+  /** A chunk of a file, as a reply. */
+  public DocWriter read(long id, String part, String file, long offset, int bytes)
+      throws IOException {
+    return BackupRequests.data(find(id).read(part, file, offset, bytes));
+  }
+
+  /** The checksum of a file, as a reply. */
+  public DocWriter checksum(long id, String part, String file) throws IOException {
+    return new DocWriter().put(BackupRequests.CHECKSUM, find(id).checksum(part, file));
+  }
+
+  /**
+   * Committed entries, as a reply.
+   *
+   * @param upTo the last one that is wanted, null for any
+   */
+  public DocWriter log(OpTime after, OpTime upTo) throws IOException {
+    return log.after(after, upTo).fields();
+  }
+
+  private synchronized OpenBackup find(long id) {
+    OpenBackup backup = open.get(id);
+    if (backup == null) {
+      throw new TapdbException(ErrorCode.CURSOR_NOT_FOUND, "there is no open backup " + id);
+    }
+    return backup.used(node.clock().nanos());
+  }
+
+  /** Releases the files of a backup; no error if they are gone already. */
+  public void close(long id) {
+    OpenBackup backup;
+    synchronized (this) {
+      backup = open.remove(id);
+    }
+    if (backup != null) {
+      backup.close();
+      report(LOG_CLOSED, "Released the files of a backup", id);
+    }
+  }
+
+  /** The number of open backups. */
+  public synchronized int size() {
+    return open.size();
+  }
+
+  /** The error for a file that cannot be read or made. */
+  public static TapdbException unreadable(IOException failed) {
+    return new TapdbException(
+        ErrorCode.OPERATION_FAILED, "the data cannot be read for a backup: " + failed.getMessage());
+  }
+
+  private void report(int number, String message, long id) {
+    node.log().info(NodeLog.Component.STORAGE, number, message, new DocWriter().put("backup", id));
+  }
+}

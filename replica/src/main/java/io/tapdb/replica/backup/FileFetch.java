@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.election.config.HostPort;
+import io.tapdb.oplog.OpTime;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Brings the files of one open backup into the folder: first the oplog, which the source may drop,
+ * then the files of its stores, except for those that the folder has. Confined to the loop.
+ */
+final class FileFetch implements Closeable {
+  private static final int CHUNK_BYTES = 2 << 20;
+  private static final int UNDER_WAY = 4;
+
+  /** A slow disk reads 10 MB a second. */
+  private static final long BYTES_PER_MILLI = 10_000;
+
+  /** Receives progress and the end. */
+  interface Listener {
+    /**
+     * More is in the folder.
+     *
+     * @param done bytes of the stores' files, fetched or found
+     * @param received bytes that were transferred for it
+     */
+    void moved(long done, int received);
+
+    void fetched(List<StoredFile> files) throws IOException;
+  }
+
+  private static final class Chunk {
+    final StoredFile file;
+    final long offset;
+    final int bytes;
+    ByteBuffer content;
+
+    Chunk(StoredFile file, long offset) {
+      this.file = file;
+      this.offset = offset;
+      this.bytes = (int) Math.min(CHUNK_BYTES, file.bytes() - offset);
+    }
+
+    boolean isLast() {
+      return offset + bytes == file.bytes();
+    }
+  }
+
+  private final BackupParts parts;
+  private final SourceCalls calls;
+  private final HostPort source;
+  private final BackupRequests.Opened opened;
+  private final Listener listener;
+  private final List<StoredFile> stored = new ArrayList<>();
+  private final Deque<StoredFile> toCompare = new ArrayDeque<>();
+  private final Deque<StoredFile> toFetch = new ArrayDeque<>();
+
+  /** In the order in which they are written. */
+  private final Deque<Chunk> asked = new ArrayDeque<>();
+
+  private final NavigableMap<String, Long> present = new TreeMap<>();
+  private long nextOffset;
+  private StoringFile writing;
+
+  FileFetch(
+      BackupParts parts,
+      SourceCalls calls,
+      HostPort source,
+      BackupRequests.Opened opened,
+      Listener listener) {
+    this.parts = parts;
+    this.calls = calls;
+    this.source = source;
+    this.opened = opened;
+    this.listener = listener;
+  }
+
+  /**
+   * Begins.
+   *
+   * @param previous the newest backup in the folder, or null
+   */
+  void start(Description previous) throws IOException {
+    parts.folder().disk().settle();
+    present.putAll(parts.folder().disk().list(StoredFile.FOLDER));
+    Description wanted = opened.description();
+    Map<String, StoredFile> unchanged = new HashMap<>();
+    if (previous != null && previous.source().store() == wanted.source().store()) {
+      previous.files().stream()
+          .filter(file -> file.isTable() && isPresent(file))
+          .forEach(file -> unchanged.put(file.prefix(), file));
+    }
+    for (StoredFile file : wanted.files()) {
+      String similar = present.ceilingKey(file.prefix());
+      if (unchanged.containsKey(file.prefix())) {
+        found(unchanged.get(file.prefix()));
+      } else {
+        (similar != null && similar.startsWith(file.prefix()) ? toCompare : toFetch).add(file);
+      }
+    }
+    if (wanted.end().entry().isAfter(wanted.baseAt()) && parts.rules().beginsWithBase()) {
+      writing = new StoringFile(parts.folder().disk());
+      fetchLog(wanted.baseAt());
+    } else {
+      compare();
+    }
+  }
+
+  private boolean isPresent(StoredFile file) {
+    return present.getOrDefault(file.storedName(), -1L) == file.bytes();
+  }
+
+  private void found(StoredFile file) {
+    stored.add(file);
+    listener.moved(file.bytes(), 0);
+  }
+
+  private void fetchLog(OpTime after) {
+    OpTime end = opened.description().end().entry();
+    calls.ask(
+        source,
+        BackupRequests.log(after, end),
+        SourceCalls.ANSWER_MILLIS,
+        reply -> {
+          BackupRequests.Entries entries = BackupRequests.Entries.read(reply, after);
+          if (entries == null || entries.batch().isEmpty()) {
+            calls.breakOff(0, source + " did not send the oplog after " + after);
+            return;
+          }
+          byte[] bytes = entries.batch().encode();
+          writing.write(bytes, 0, bytes.length);
+          listener.moved(0, bytes.length);
+          if (entries.batch().last().equals(end)) {
+            finish(StoredFile.LOG, "entries");
+            compare();
+          } else {
+            fetchLog(entries.batch().last());
+          }
+        });
+  }
+
+  /** A file of the same name and length may be of another member, or of an earlier store. */
+  private void compare() throws IOException {
+    StoredFile file = toCompare.poll();
+    if (file == null) {
+      fetch();
+      return;
+    }
+    calls.ask(
+        source,
+        BackupRequests.checksum(opened.id(), file),
+        SourceCalls.ANSWER_MILLIS + file.bytes() / BYTES_PER_MILLI,
+        reply -> {
+          StoredFile theirs = file.withChecksum(reply.get(BackupRequests.CHECKSUM).string());
+          if (isPresent(theirs)) {
+            found(theirs);
+          } else {
+            toFetch.add(file);
+          }
+          compare();
+        });
+  }
+
+  private void fetch() throws IOException {
+    while (asked.size() < UNDER_WAY && !toFetch.isEmpty()) {
+      Chunk chunk = new Chunk(toFetch.element(), nextOffset);
+      nextOffset = chunk.isLast() ? 0 : nextOffset + chunk.bytes;
+      if (chunk.isLast()) {
+        toFetch.remove();
+      }
+      asked.add(chunk);
+      calls.ask(
+          source,
+          BackupRequests.read(opened.id(), chunk.file, chunk.offset, chunk.bytes),
+          SourceCalls.ANSWER_MILLIS,
+          reply -> arrived(chunk, BackupRequests.data(reply)));
+    }
+    if (asked.isEmpty()) {
+      stored.sort(Comparator.comparing(StoredFile::storedName));
+      listener.fetched(stored);
+    }
+  }
+
+  private void arrived(Chunk chunk, ByteBuffer content) throws IOException {
+    if (content == null || content.remaining() != chunk.bytes) {
+      calls.breakOff(0, "a chunk of " + chunk.file.name() + " from " + source + " is damaged");
+      return;
+    }
+    chunk.content = content;
+    while (!asked.isEmpty() && asked.element().content != null) {
+      write(asked.remove());
+    }
+    fetch();
+  }
+
+  private void write(Chunk chunk) throws IOException {
+    if (writing == null) {
+      writing = new StoringFile(parts.folder().disk());
+    }
+    writing.write(chunk.content.array(), chunk.content.position(), chunk.bytes);
+    if (chunk.isLast()) {
+      finish(chunk.file.part(), chunk.file.name());
+    }
+    listener.moved(chunk.bytes, chunk.bytes);
+  }
+
+  private void finish(String part, String name) throws IOException {
+    stored.add(writing.finish(part, name));
+    writing = null;
+  }
+
+  /** Deletes the file that is incomplete. */
+  @Override
+  public void close() throws IOException {
+    if (writing != null) {
+      writing.close();
+    }
+  }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import java.util.HexFormat;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+
+/**
+ * The checksum of a file in a backup: CRC-32C and CRC-32, 64 bits that processors compute faster
+ * than a disk delivers the bytes.
+ */
+final class FileSum {
+  private final CRC32C first = new CRC32C();
+  private final CRC32 second = new CRC32();
+  private long bytes;
+
+  void add(byte[] content, int from, int length) {
+    first.update(content, from, length);
+    second.update(content, from, length);
+    bytes += length;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  /** Sixteen hexadecimal digits. */
+  String text() {
+    return HexFormat.of().toHexDigits(first.getValue() << 32 | second.getValue());
+  }
+
+  /** The CRC-32C alone, for small pieces. */
+  static int crc32c(byte[] content, int from, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(content, from, length);
+    return (int) crc.getValue();
+  }
+}

@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.sync.PeerCalls;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Keeps fetching the committed entries of a source, so that any moment since a backup can be
+ * restored. It takes a backup by itself if there is none that the oplog continues, and when the
+ * oplog has outgrown the newest one. Confined to the loop.
+ */
+public final class Following {
+  private static final long POLL_MILLIS = 200;
+  private static final long PAUSE_MILLIS = 500;
+  private static final long BUSY_MILLIS = 5000;
+
+  /** How often an idle source's time is stored. */
+  private static final long IDLE_MILLIS = 1000;
+
+  /** After so long without entries, a secondary may be cut off, and another member is sought. */
+  private static final long STALE_NANOS = 15_000_000_000L;
+
+  private static final String LOCK = "follow.lock";
+
+  /**
+   * The sizes of a followed oplog.
+   *
+   * @param keep how many backups stay, 0 for all
+   * @param segmentBytes the size from which a file is ended
+   * @param leastLogBytes an oplog below this size never causes a new backup
+   */
+  public record Limits(int keep, long segmentBytes, long leastLogBytes) {
+    /** The usual sizes. */
+    public static Limits keeping(int keep) {
+      return new Limits(keep, 64L << 20, 256L << 20);
+    }
+  }
+
+  /** Receives what happens, also in each backup; {@link #failed} is the end. */
+  public interface Listener extends BackupRun.Listener {
+    /** A member sends the entries, for the first time or after an interruption. */
+    default void following(HostPort source) {}
+
+    /** The oplog is durable up to that entry and time. */
+    default void reached(OpTime entry, long millis) {}
+
+    /** The source no longer has the next entries; nothing from here to a new backup is covered. */
+    default void lost(OpTime after) {}
+  }
+
+  private final BackupParts parts;
+  private final SourceAddress address;
+  private final SourceChoice choice;
+  private final Limits limits;
+  private final Listener listener;
+  private Closeable lock;
+  private SourceCalls calls;
+  private FollowedLog log;
+  private BackupRun run;
+  private boolean wantsBackup;
+  private boolean stopped;
+
+  /** Whether the source has ever answered; from then on it is waited for without a limit. */
+  private boolean established;
+
+  private boolean connected;
+  private long movedNanos;
+  private long storedMillis;
+
+  public Following(BackupParts parts, SourceAddress address, int keep, Listener listener) {
+    this(parts, address, Limits.keeping(keep), listener);
+  }
+
+  public Following(BackupParts parts, SourceAddress address, Limits limits, Listener listener) {
+    this.parts = parts;
+    this.address = address;
+    this.choice = new SourceChoice(address);
+    this.limits = limits;
+    this.listener = listener;
+  }
+
+  /** Begins; on any thread. */
+  public void start() {
+    parts.loop().execute(() -> newCalls().run(this::begin));
+  }
+
+  /** Ends without notifying the listener; on any thread. */
+  public void stop() {
+    parts.loop().execute(this::end);
+  }
+
+  private SourceCalls newCalls() {
+    if (calls != null) {
+      calls.end();
+    }
+    connected = false;
+    calls = new SourceCalls(parts, this::broken, this::fail);
+    return calls;
+  }
+
+  private void begin() throws IOException {
+    BackupFolder folder = parts.folder();
+    lock = folder.disk().lock(LOCK);
+    if (lock == null) {
+      throw new TapdbException(
+          ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
+          "another process follows the oplog into " + folder.disk().show(""));
+    }
+    movedNanos = parts.clock().nanos();
+    OpTime newest = newestEnd();
+    List<LogSegment> segments = LogSegment.list(folder.disk());
+    if (newest == null) {
+      takeBackup();
+    } else if (segments.isEmpty()) {
+      follow(newest, true);
+    } else {
+      resume(segments, newest);
+    }
+  }
+
+  private OpTime newestEnd() throws IOException {
+    return parts.folder().newestReadable().map(backup -> backup.end().entry()).orElse(null);
+  }
+
+  private void resume(List<LogSegment> segments, OpTime newest) throws IOException {
+    OpTime end;
+    try {
+      end = segments.getLast().end(parts.folder());
+    } catch (TapdbException damaged) {
+      listener.retrying(damaged.getMessage());
+      takeBackup();
+      return;
+    }
+    follow(end, false);
+    if (segments.stream().anyMatch(each -> each.first() && !each.reachesBackTo(newest))) {
+      // the backup with which the last stretch began was not completed
+      takeBackup();
+    }
+  }
+
+  private void follow(OpTime after, boolean first) {
+    log = new FollowedLog(parts.folder().disk(), after, first, limits.segmentBytes());
+    newCalls().run(this::connect);
+  }
+
+  private void connect() {
+    choice.choose(calls, this::poll);
+  }
+
+  private void poll(HostPort source) {
+    calls.ask(
+        source,
+        BackupRequests.log(log.at(), null),
+        SourceCalls.ANSWER_MILLIS,
+        reply -> received(source, BackupRequests.Entries.read(reply, log.at())));
+  }
+
+  private void received(HostPort source, BackupRequests.Entries entries) throws IOException {
+    if (entries == null) {
+      calls.breakOff(0, "entries from " + source + " are damaged");
+      return;
+    }
+    if (!connected) {
+      connected = true;
+      established = true;
+      listener.following(source);
+    }
+    LogBatch batch = entries.batch();
+    if (!batch.isEmpty() || batch.millis() >= storedMillis + IDLE_MILLIS) {
+      store(batch);
+    }
+    if (entries.more()) {
+      poll(source);
+    } else if ((choice.prefersPrimary() && !entries.primary())
+        || parts.clock().nanos() - movedNanos > STALE_NANOS) {
+      calls.later(IDLE_MILLIS, this::connect);
+    } else {
+      calls.later(POLL_MILLIS, () -> poll(source));
+    }
+  }
+
+  private void store(LogBatch batch) throws IOException {
+    boolean completed = log.append(batch);
+    storedMillis = batch.millis();
+    movedNanos = parts.clock().nanos();
+    listener.reached(batch.last(), batch.millis());
+    if (completed && run == null && hasOutgrownBackup()) {
+      takeBackup();
+    }
+  }
+
+  /** Restoring then takes longer for the oplog than for the files. */
+  private boolean hasOutgrownBackup() throws IOException {
+    Description newest = parts.folder().newestReadable().orElse(null);
+    if (newest == null) {
+      return true;
+    }
+    long since =
+        LogSegment.list(parts.folder().disk()).stream()
+            .filter(each -> !LogSegment.isLater(newest.end().entry(), each.after()))
+            .mapToLong(LogSegment::bytes)
+            .sum();
+    return since > Math.max(newest.bytes(), limits.leastLogBytes());
+  }
+
+  private void broken(PeerCalls.Failure failure) {
+    if (failure.code() == ErrorCode.CHANGE_STREAM_HISTORY_LOST.code()) {
+      newCalls().run(this::beginAgain);
+    } else if (!established
+        && parts.clock().nanos() - movedNanos > address.patienceMillis() * 1_000_000) {
+      fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
+    } else {
+      listener.retrying(failure.reason());
+      newCalls().later(PAUSE_MILLIS, this::connect);
+    }
+  }
+
+  private void beginAgain() throws IOException {
+    OpTime at = log.at();
+    log.close();
+    log = null;
+    listener.lost(at);
+    OpTime newest = newestEnd();
+    if (newest != null && LogSegment.isLater(newest, at)) {
+      follow(newest, true);
+    } else {
+      takeBackup();
+    }
+  }
+
+  private void takeBackup() {
+    wantsBackup = true;
+    if (run == null && !stopped) {
+      run = new BackupRun(parts, address, Doc.EMPTY, new Taking()).keeping(limits.keep());
+      run.start();
+    }
+  }
+
+  private final class Taking implements BackupRun.Listener {
+    /** The oplog is fetched meanwhile, because the files may take longer than it reaches. */
+    @Override
+    public void opened(Description backup) {
+      established = true;
+      wantsBackup = false;
+      listener.opened(backup);
+      if (log == null) {
+        follow(backup.end().entry(), true);
+      }
+    }
+
+    @Override
+    public void moved(long bytes) {
+      listener.moved(bytes);
+    }
+
+    @Override
+    public void retrying(String reason) {
+      listener.retrying(reason);
+    }
+
+    @Override
+    public void done(Description backup, BackupRun.Totals totals) {
+      run = null;
+      listener.done(backup, totals);
+      if (wantsBackup) {
+        takeBackup();
+      }
+    }
+
+    @Override
+    public void failed(TapdbException why) {
+      boolean passes =
+          why.code() == ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS
+              || (established && why.code() == ErrorCode.HOST_UNREACHABLE);
+      if (!passes) {
+        fail(why);
+        return;
+      }
+      listener.retrying(why.getMessage());
+      parts.workers().schedule(BUSY_MILLIS, () -> parts.loop().execute(this::again));
+    }
+
+    private void again() {
+      run = null;
+      takeBackup();
+    }
+  }
+
+  private void fail(TapdbException why) {
+    end();
+    listener.failed(why);
+  }
+
+  private void end() {
+    stopped = true;
+    calls.end();
+    if (run != null) {
+      run.stop();
+    }
+    BackupRun.closeQuietly(log);
+    BackupRun.closeQuietly(lock);
+  }
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.oplog.OpTime;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+
+/**
+ * Reads the entries that follow the files of a backup, without a gap: those up to its end, and then
+ * those of the followed oplog.
+ */
+final class LogWalk {
+  /** Receives the entries. */
+  interface Visitor {
+    /** Returns false if the walk ends before this entry. */
+    boolean visit(OpTime opTime, byte[] entry) throws IOException;
+  }
+
+  private final BackupFolder folder;
+  private final Visitor visitor;
+  private final OpTime last;
+  private OpTime at;
+  private long millis;
+  private long bytes;
+  private int featureLevel;
+  private boolean ended;
+
+  /** Whether the file that is being read is known to belong to the history of the backup. */
+  private boolean joined;
+
+  /**
+   * A walk that begins after an entry.
+   *
+   * @param last nothing is read after this entry; null to read on as far as possible
+   */
+  LogWalk(BackupFolder folder, OpTime after, OpTime last, Visitor visitor) {
+    this.folder = folder;
+    this.at = after;
+    this.last = last;
+    this.visitor = visitor;
+  }
+
+  /** The last entry that was visited. */
+  OpTime at() {
+    return at;
+  }
+
+  /** Up to when the batches that were read to their end have all entries; 0 if there were none. */
+  long millis() {
+    return millis;
+  }
+
+  /** The size of the entries that were visited. */
+  long bytes() {
+    return bytes;
+  }
+
+  int featureLevel() {
+    return featureLevel;
+  }
+
+  /** Whether the visitor has ended the walk. */
+  boolean isEnded() {
+    return ended;
+  }
+
+  /** Walks from the files of a backup to its end. */
+  void throughBackup(Description backup) throws IOException {
+    for (StoredFile file : backup.filesOf(StoredFile.LOG)) {
+      through(file.path());
+    }
+    if (!at.equals(backup.end().entry())) {
+      throw BackupFolder.damaged(
+          "the backup " + backup.name(),
+          "its data end at " + at + ", not at " + backup.end().entry());
+    }
+  }
+
+  /**
+   * Walks on through the followed oplog, until it ends or has a gap that it knows of.
+   *
+   * @throws TapdbException if a file is damaged or missing
+   */
+  void throughFollowed() throws IOException {
+    List<LogSegment> segments = LogSegment.list(folder.disk());
+    int start = 0;
+    while (start + 1 < segments.size() && segments.get(start + 1).reachesBackTo(at)) {
+      start++;
+    }
+    for (int i = start; i < segments.size() && !isOver(); i++) {
+      LogSegment segment = segments.get(i);
+      if (i == start ? segment.reachesBackTo(at) : segment.after().equals(at)) {
+        through(segment.path());
+      } else if (segment.first()) {
+        return;
+      } else if (i > 0) {
+        throw segment.doesNotFollow(segments.get(i - 1), folder);
+      } else {
+        throw new TapdbException(
+            ErrorCode.CHECKSUM_MISMATCH,
+            "the oplog before " + folder.disk().show(segment.path()) + " is missing");
+      }
+    }
+  }
+
+  private boolean isOver() {
+    return ended || at.equals(last);
+  }
+
+  private void through(String path) throws IOException {
+    String shown = folder.disk().show(path);
+    joined = false;
+    try (InputStream in = folder.open(path)) {
+      while (!isOver()) {
+        LogBatch batch = LogBatch.read(in, shown);
+        if (batch == null) {
+          return;
+        }
+        joined = batch.after().equals(at);
+        if (joined || !LogSegment.isLater(at, batch.last())) {
+          take(batch);
+        }
+      }
+    }
+  }
+
+  private void take(LogBatch batch) throws IOException {
+    for (byte[] entry : batch.split()) {
+      OpTime opTime = LogBatch.opTime(entry);
+      if (!joined) {
+        joined = opTime.equals(at);
+        continue;
+      }
+      if (at.equals(last)) {
+        return;
+      }
+      if (!visitor.visit(opTime, entry)) {
+        ended = true;
+        return;
+      }
+      at = opTime;
+      bytes += entry.length;
+      featureLevel = Math.max(featureLevel, batch.featureLevel());
+    }
+    if (joined) {
+      millis = Math.max(millis, batch.millis());
+    }
+  }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.oplog.OplogHold;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Map;
+
+/** The checkpoints of one backup that a node keeps ready. Thread-safe. */
+final class OpenBackup implements Closeable {
+  private static final int BUFFER_BYTES = 1 << 20;
+
+  private final Map<String, Checkpoint> parts;
+  private final OplogHold hold;
+  private volatile long usedNanos;
+
+  OpenBackup(Map<String, Checkpoint> parts, OplogHold hold, long nowNanos) {
+    this.parts = parts;
+    this.hold = hold;
+    this.usedNanos = nowNanos;
+  }
+
+  long usedNanos() {
+    return usedNanos;
+  }
+
+  OpenBackup used(long nowNanos) {
+    usedNanos = nowNanos;
+    return this;
+  }
+
+  byte[] read(String part, String file, long offset, int bytes) throws IOException {
+    byte[] content = new byte[bytes];
+    int read = part(part).read(file, offset, content, 0, bytes);
+    return read == bytes ? content : Arrays.copyOf(content, read);
+  }
+
+  String checksum(String part, String file) throws IOException {
+    FileSum sum = new FileSum();
+    byte[] buffer = new byte[BUFFER_BYTES];
+    int read;
+    do {
+      read = part(part).read(file, sum.bytes(), buffer, 0, buffer.length);
+      sum.add(buffer, 0, read);
+    } while (read == buffer.length);
+    return sum.text();
+  }
+
+  private Checkpoint part(String name) {
+    Checkpoint part = parts.get(name);
+    if (part == null) {
+      throw new TapdbException(ErrorCode.BAD_VALUE, "the backup has no part '" + name + "'");
+    }
+    return part;
+  }
+
+  @Override
+  public void close() {
+    hold.close();
+    for (Checkpoint each : parts.values()) {
+      BackupRun.closeQuietly(each::close);
+    }
+  }
+}

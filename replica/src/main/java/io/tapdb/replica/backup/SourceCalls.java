@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.sync.PeerCalls;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/**
+ * The requests and pauses of one attempt. Once it has ended, their callbacks are dropped. Confined
+ * to the loop.
+ */
+final class SourceCalls {
+  static final long ANSWER_MILLIS = 30_000;
+
+  /** Work that uses the backup folder. */
+  interface Step {
+    void run() throws IOException;
+  }
+
+  /** Handles a reply. */
+  interface Reply {
+    void take(Doc reply) throws IOException;
+  }
+
+  private final BackupParts parts;
+  private final PeerCalls calls;
+  private final Consumer<PeerCalls.Failure> broken;
+  private final Consumer<TapdbException> failed;
+  private boolean ended;
+
+  /**
+   * Begins an attempt; at most one of the callbacks is called, once.
+   *
+   * @param broken called if the source does not answer as it should
+   * @param failed called if it is pointless to try again
+   */
+  SourceCalls(
+      BackupParts parts, Consumer<PeerCalls.Failure> broken, Consumer<TapdbException> failed) {
+    this.parts = parts;
+    this.calls = new PeerCalls(parts.peers(), parts.loop());
+    this.broken = broken;
+    this.failed = failed;
+  }
+
+  /** Sends a request without whose reply the attempt cannot go on. */
+  void ask(HostPort to, Doc command, long timeoutMillis, Reply replied) {
+    ask(to, command, timeoutMillis, replied, failure -> refused(to, failure));
+  }
+
+  void ask(
+      HostPort to,
+      Doc command,
+      long timeoutMillis,
+      Reply replied,
+      Consumer<PeerCalls.Failure> refused) {
+    calls.ask(
+        to,
+        command,
+        timeoutMillis,
+        reply -> run(() -> replied.take(reply)),
+        failure -> run(() -> refused.accept(failure)));
+  }
+
+  /** Sends a request whose outcome does not matter. */
+  void tell(HostPort to, Doc command, long timeoutMillis, Runnable then) {
+    calls.ask(to, command, timeoutMillis, reply -> then.run(), failure -> then.run());
+  }
+
+  void later(long millis, Step step) {
+    parts.workers().schedule(millis, () -> parts.loop().execute(() -> run(step)));
+  }
+
+  /** Runs a step unless the attempt has ended. */
+  void run(Step step) {
+    if (ended) {
+      return;
+    }
+    try {
+      step.run();
+    } catch (IOException refused) {
+      fail(unwritable(parts.folder(), refused));
+    } catch (TapdbException refused) {
+      fail(refused);
+    }
+  }
+
+  static TapdbException unwritable(BackupFolder folder, IOException refused) {
+    return new TapdbException(
+        ErrorCode.OPERATION_FAILED,
+        folder.disk().show("") + " cannot be written: " + refused.getMessage());
+  }
+
+  /** Whether a member has refused the user, as every other one will. */
+  static boolean isAboutUser(PeerCalls.Failure failure) {
+    return failure.code() == ErrorCode.UNAUTHORIZED.code()
+        || failure.code() == ErrorCode.AUTHENTICATION_FAILED.code();
+  }
+
+  void refused(HostPort by, PeerCalls.Failure failure) {
+    if (isAboutUser(failure)) {
+      fail(
+          new TapdbException(
+              ErrorCode.of(failure.code()),
+              by + ": " + failure.reason() + "; a backup needs a user with the role backup"));
+    } else if (failure.code() == ErrorCode.COMMAND_NOT_FOUND.code()) {
+      fail(
+          new TapdbException(
+              ErrorCode.COMMAND_NOT_FOUND,
+              by + " runs a version of TapDB that cannot be backed up while it runs; upgrade it"));
+    } else {
+      breakOff(failure.code(), by + ": " + failure.reason());
+    }
+  }
+
+  /** Ends the attempt, because of something that may pass. */
+  void breakOff(int code, String reason) {
+    ended = true;
+    broken.accept(new PeerCalls.Failure(code, reason));
+  }
+
+  private void fail(TapdbException why) {
+    ended = true;
+    failed.accept(why);
+  }
+
+  void end() {
+    ended = true;
+  }
+}

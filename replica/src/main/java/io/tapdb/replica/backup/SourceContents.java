@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.Listings;
+import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.replica.data.BsonDocuments;
+import io.tapdb.replica.node.NodeContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Describes what a node holds, for the description of a backup. */
+final class SourceContents {
+  private SourceContents() {}
+
+  /** The description of a backup with those checkpoints. */
+  static Description describe(
+      NodeContext node,
+      Description.Source source,
+      Description.End end,
+      Map<String, Checkpoint> checkpoints) {
+    Map<String, Description.Part> parts = new TreeMap<>();
+    List<StoredFile> files = new ArrayList<>();
+    checkpoints.forEach(
+        (part, checkpoint) -> {
+          parts.put(part, new Description.Part(checkpoint.format(), checkpoint.at()));
+          checkpoint
+              .files()
+              .forEach(file -> files.add(new StoredFile(part, file.name(), file.length(), "")));
+        });
+    DocWriter details = new DocWriter();
+    node.member()
+        .view()
+        .config()
+        .ifPresent(config -> details.put("configuration", BsonDocuments.bytes(config.toBson())));
+    Description.Content content = count(node.engine().listings());
+    list(node.engine().listings(), details);
+    List<String> omitted =
+        node.member().isInSet()
+            ? List.of(
+                "the set's configuration",
+                "parameters",
+                "rollback files",
+                "the database local of other members")
+            : List.of("parameters");
+    return new Description("", source, end, content, parts, files, omitted, details.build());
+  }
+
+  /** The size of the users' collections. */
+  static Description.Content count(Listings listings) {
+    long collections = 0;
+    long documents = 0;
+    long bytes = 0;
+    for (String database : listings.databases()) {
+      for (Doc listed : listings.collectionsOf(database)) {
+        Namespace name = new Namespace(database, listed.get("name").string());
+        Listings.Size size = name.isSystem() ? null : listings.sizeOf(name);
+        if (size != null) {
+          collections++;
+          documents += size.documents();
+          bytes += size.bytes();
+        }
+      }
+    }
+    return new Description.Content(collections, documents, bytes);
+  }
+
+  private static void list(Listings listings, DocWriter details) {
+    details.openArray("collections");
+    for (String database : listings.databases()) {
+      for (Doc listed : listings.collectionsOf(database)) {
+        Namespace name = new Namespace(database, listed.get("name").string());
+        if (!name.isViewList()) {
+          details.add(row(name, listed, listings.sizeOf(name), listings.indexesOf(name)));
+        }
+      }
+    }
+    details.close();
+  }
+
+  /** A view has neither size nor indexes. */
+  private static Doc row(Namespace name, Doc listed, Listings.Size size, List<Doc> indexes) {
+    DocWriter row =
+        new DocWriter().put("ns", name.toString()).put("options", listed.get("options"));
+    if (size != null && indexes != null) {
+      row.put("documents", size.documents()).put("bytes", size.bytes()).openArray("indexes");
+      indexes.forEach(row::add);
+      row.close();
+    }
+    return row.build();
+  }
+}

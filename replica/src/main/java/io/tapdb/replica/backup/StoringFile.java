@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+
+/** A file that is being written into a backup, and gets its name from its content. */
+final class StoringFile implements Closeable {
+  private final BackupDisk.Draft draft;
+  private final FileSum sum = new FileSum();
+
+  StoringFile(BackupDisk disk) throws IOException {
+    this.draft = disk.draft();
+  }
+
+  void write(byte[] bytes, int from, int length) throws IOException {
+    draft.write(bytes, from, length);
+    sum.add(bytes, from, length);
+  }
+
+  StoredFile finish(String part, String name) throws IOException {
+    StoredFile file = new StoredFile(part, name, sum.bytes(), sum.text());
+    draft.finish(file.path());
+    return file;
+  }
+
+  @Override
+  public void close() throws IOException {
+    draft.close();
+  }
+}

@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.engine.StoredData;
+import io.tapdb.engine.store.HeapStableStore;
+import io.tapdb.oplog.MemoryDisk;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupParts;
+import io.tapdb.replica.backup.BackupRules;
+import io.tapdb.replica.backup.BackupRun;
+import io.tapdb.replica.backup.Description;
+import io.tapdb.replica.backup.Following;
+import io.tapdb.replica.backup.HeapBackupDisk;
+import io.tapdb.replica.backup.Restoration;
+import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.replica.backup.RestoreTarget;
+import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.peer.PeerStream;
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.peer.StreamListener;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.HeapStores;
+import io.tapdb.replica.port.Workers;
+import io.tapdb.replica.sync.HeapRollbackFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The backup tool next to a {@link TestSet}, on its time; each call takes a millisecond. */
+final class BackupTool implements Following.Listener {
+  final HeapBackupDisk disk = new HeapBackupDisk();
+  final BackupFolder folder = new BackupFolder(disk);
+  final List<Description> opened = new ArrayList<>();
+  final List<Description> done = new ArrayList<>();
+  final List<OpTime> lost = new ArrayList<>();
+  TapdbException failure;
+  BackupRun.Totals totals;
+  long reachedMillis;
+
+  /** Requests that are held back until this is changed. */
+  Predicate<Doc> slow = request -> false;
+
+  private record Task(long due, long number, Runnable work) {}
+
+  private final TestSet set;
+  private final Random random = new Random(1);
+  private Process process = new Process();
+
+  BackupTool(TestSet set) {
+    this.set = set;
+  }
+
+  SourceAddress address(SourceAddress.Preference preference) {
+    List<HostPort> seeds = set.members().stream().map(TestMember::host).toList();
+    return new SourceAddress(seeds, "", preference, 30_000);
+  }
+
+  private BackupParts parts() {
+    return new BackupParts(process, process, process, set.clock(), folder, BackupRules.SOUND);
+  }
+
+  void start(SourceAddress.Preference preference, int keep) {
+    failure = null;
+    new BackupRun(parts(), address(preference), Doc.EMPTY, this).keeping(keep).start();
+  }
+
+  /** Takes a backup from the primary. */
+  Description backup() {
+    start(SourceAddress.Preference.PRIMARY, 0);
+    return awaitBackup();
+  }
+
+  Description awaitBackup() {
+    int before = done.size();
+    until(() -> done.size() > before || failure != null);
+    assertThat(failure).isNull();
+    return done.getLast();
+  }
+
+  void follow(Following.Limits limits) {
+    new Following(parts(), address(SourceAddress.Preference.PRIMARY), limits, this).start();
+  }
+
+  /** Lets time pass until the folder covers the present, and returns that time. */
+  long catchUp() {
+    long now = set.clock().millis();
+    until(() -> reachedMillis >= now && !done.isEmpty());
+    return now;
+  }
+
+  /** Cuts its power. */
+  void kill() {
+    process = new Process();
+    disk.crash(random);
+  }
+
+  void until(BooleanSupplier condition) {
+    for (int millis = 0; !condition.getAsBoolean(); millis++) {
+      assertThat(millis).as("time to wait; failure: %s", failure).isLessThan(120_000);
+      advance(1);
+    }
+  }
+
+  void advance(long millis) {
+    for (long i = 0; i < millis; i++) {
+      set.advance(1);
+      process.work();
+    }
+  }
+
+  /** The values of {@code _id} in {@code test.c} after a restore. */
+  List<Integer> restore(RestorePlan plan) throws IOException {
+    HeapStableStore base = new HeapStableStore();
+    HeapStores stores = new HeapStores(base, new HeapStableStore(), new HeapRollbackFiles());
+    RestoreTarget target =
+        new RestoreTarget(stores, new MemoryDisk(), 64 << 20, set.clock(), random, false);
+    assertThat(new Restoration(plan, target, Restoration.Listener.NONE).run().upTo())
+        .isEqualTo(plan.upTo());
+    List<Integer> ids = new ArrayList<>();
+    StoredData.documents(
+        base, new Namespace("test", "c"), each -> ids.add(each.get("_id").int32()));
+    return ids;
+  }
+
+  @Override
+  public void opened(Description backup) {
+    opened.add(backup);
+  }
+
+  @Override
+  public void done(Description backup, BackupRun.Totals all) {
+    done.add(backup);
+    totals = all;
+  }
+
+  @Override
+  public void reached(OpTime entry, long millis) {
+    reachedMillis = millis;
+  }
+
+  @Override
+  public void lost(OpTime after) {
+    lost.add(after);
+  }
+
+  @Override
+  public void failed(TapdbException why) {
+    failure = why;
+  }
+
+  /** The thread and the network of one run of the tool. */
+  private final class Process implements Workers, Peers {
+    private final PriorityQueue<Task> tasks =
+        new PriorityQueue<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::number));
+    private long now;
+    private long number;
+
+    void work() {
+      now++;
+      while (!tasks.isEmpty() && tasks.element().due() <= now) {
+        tasks.remove().work().run();
+      }
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      schedule(0, task);
+    }
+
+    @Override
+    public boolean tryExecute(Runnable task) {
+      execute(task);
+      return true;
+    }
+
+    @Override
+    public void schedule(long afterMillis, Runnable task) {
+      tasks.add(new Task(now + afterMillis, number++, task));
+    }
+
+    @Override
+    public boolean stop() {
+      return true;
+    }
+
+    @Override
+    public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+      schedule(1, () -> send(to, command, listener));
+    }
+
+    private void send(HostPort to, Doc command, ReplyListener listener) {
+      TestMember member =
+          set.members().stream().filter(each -> each.host().equals(to)).findFirst().orElseThrow();
+      if (!member.isAlive()) {
+        listener.failed("connection refused");
+      } else if (slow.test(command)) {
+        call(to, command, 0, listener);
+      } else {
+        Connection client = new Connection(1, "tool:1");
+        member
+            .node()
+            .dispatcher()
+            .dispatch(client, "admin", command.toByteArray(), listener::replied);
+      }
+    }
+
+    @Override
+    public PeerStream open(HostPort to, Doc opening, StreamListener listener) {
+      throw new AssertionError("a backup opens no stream");
+    }
+
+    @Override
+    public void probe(HostPort to, long timeoutMillis, Consumer<Probe> result) {
+      throw new AssertionError("a backup probes nothing");
+    }
+
+    @Override
+    public void onLost(Consumer<HostPort> listener) {
+      throw new AssertionError("a backup watches no connection");
+    }
+
+    @Override
+    public void retain(Set<HostPort> members) {
+      throw new AssertionError("a backup keeps no connection");
+    }
+  }
+}
