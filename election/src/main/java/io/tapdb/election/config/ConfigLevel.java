@@ -22,10 +22,16 @@ public final class ConfigLevel {
   /** Hosts may have any name that MongoDB accepts. */
   public static final int NAMES = 1;
 
+  /** Spare members and {@code settings.replicas}, which are guarded in the same three ways. */
+  public static final int SPARES = 4;
+
   private ConfigLevel() {}
 
   /** The lowest level that a member must know to use the configuration. */
   public static int of(SetConfig config) {
+    if (config.settings().replicas() != 0 || !Spares.of(config).isEmpty()) {
+      return SPARES;
+    }
     return config.members().stream().allMatch(member -> isUsableByAll(member.host())) ? 0 : NAMES;
   }
 

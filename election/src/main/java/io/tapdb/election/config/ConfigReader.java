@@ -39,6 +39,7 @@ final class ConfigReader {
           "tags",
           "secondaryDelaySecs",
           "votes",
+          "spare",
           "horizons",
           "newlyAdded");
   private static final Set<String> SETTINGS =
@@ -51,6 +52,7 @@ final class ConfigReader {
           "catchUpTakeoverDelayMillis",
           "getLastErrorModes",
           "getLastErrorDefaults",
+          "replicas",
           "replicaSetId");
 
   private ConfigReader() {}
@@ -64,12 +66,14 @@ final class ConfigReader {
       throw ConfigFields.refused("'configsvr' must be false: there are no config servers");
     }
     long term = fields.has("term") ? fields.int64("term") : ConfigVersion.NO_TERM;
-    return new SetConfig(
-        fields.text("_id"),
-        new ConfigVersion(fields.int32("version", 1), term),
-        members(fields.array("members")),
-        fields.inner("settings").map(ConfigReader::settings).orElse(SetSettings.DEFAULT),
-        fields.bool("writeConcernMajorityJournalDefault", true));
+    SetConfig config =
+        new SetConfig(
+            fields.text("_id"),
+            new ConfigVersion(fields.int32("version", 1), term),
+            members(fields.array("members")),
+            fields.inner("settings").map(ConfigReader::settings).orElse(SetSettings.DEFAULT),
+            fields.bool("writeConcernMajorityJournalDefault", true));
+    return Spares.withDefaultReplicas(config);
   }
 
   private static List<Member> members(BsonArray array) {
@@ -109,14 +113,16 @@ final class ConfigReader {
 
   private static MemberOptions duties(ConfigFields fields) {
     boolean arbiter = fields.bool("arbiterOnly", false);
-    double priority = fields.number("priority", arbiter ? 0 : 1);
+    boolean spare = fields.bool("spare", false);
+    double priority = fields.number("priority", arbiter || spare ? 0 : 1);
     return new MemberOptions(
         // 1 is the default of other members, and some clients send it for arbiters too
         arbiter && priority == 1 ? 0 : priority,
-        fields.int32("votes", 1),
+        fields.int32("votes", spare ? 0 : 1),
         arbiter,
-        fields.bool("hidden", false),
-        fields.int32("secondaryDelaySecs", 0));
+        fields.bool("hidden", spare),
+        fields.int32("secondaryDelaySecs", 0),
+        spare);
   }
 
   private static SetSettings settings(BsonDocument document) {
@@ -130,7 +136,8 @@ final class ConfigReader {
         fields.bool("chainingAllowed", true),
         timeouts(fields),
         fields.inner("getLastErrorModes").map(ConfigReader::modes).orElse(Map.of()),
-        id);
+        id,
+        fields.int32("replicas", 0));
   }
 
   private static SetTimeouts timeouts(ConfigFields fields) {

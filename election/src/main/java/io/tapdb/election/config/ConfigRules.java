@@ -87,6 +87,11 @@ public record ConfigRules(boolean multipleArbiters) {
     findings.require(
         arbiters <= 1 || multipleArbiters,
         "members include " + arbiters + " arbiters; more than one needs allowMultipleArbiters");
+    int replicas = config.settings().replicas();
+    long most = MOST_VOTERS - arbiters;
+    findings.require(
+        replicas >= 0 && replicas <= most,
+        "settings.replicas must be between 0 and " + most + ", found " + replicas);
   }
 
   private static void timeouts(SetTimeouts timeouts, FirstRefusal findings) {

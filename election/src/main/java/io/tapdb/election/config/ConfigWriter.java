@@ -45,6 +45,9 @@ record ConfigWriter(boolean internal) {
             .append("tags", tags)
             .append("secondaryDelaySecs", new BsonInt64(duties.secondaryDelaySecs()))
             .append("votes", new BsonInt32(duties.votes()));
+    if (duties.spare()) {
+      document.append("spare", BsonBoolean.TRUE);
+    }
     if (internal && member.newlyAdded()) {
       document.append("newlyAdded", BsonBoolean.TRUE);
     }
@@ -64,6 +67,9 @@ record ConfigWriter(boolean internal) {
             .append(
                 "catchUpTakeoverDelayMillis", new BsonInt32(timeouts.catchUpTakeoverDelayMillis()))
             .append("getLastErrorModes", modes);
+    if (settings.replicas() != 0) {
+      document.append("replicas", new BsonInt32(settings.replicas()));
+    }
     settings.replicaSetId().ifPresent(id -> document.append("replicaSetId", new BsonObjectId(id)));
     return document;
   }

@@ -19,6 +19,12 @@ final class MemberRules {
     FirstRefusal findings = new FirstRefusal();
     ranges(path, member, findings);
     MemberOptions duties = member.options();
+    if (duties.spare()) {
+      findings.require(!duties.arbiterOnly(), path + " cannot be both a spare and an arbiter");
+      findings.require(duties.votes() == 0, path + ".votes of a spare must be 0");
+      findings.require(
+          duties.secondaryDelaySecs() == 0, path + ".secondaryDelaySecs of a spare must be 0");
+    }
     if (duties.arbiterOnly()) {
       findings.require(duties.priority() == 0, path + ".priority of an arbiter must be 0");
       findings.require(duties.votes() == 1, path + ".votes of an arbiter must be 1");

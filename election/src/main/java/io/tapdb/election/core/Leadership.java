@@ -3,8 +3,10 @@ package io.tapdb.election.core;
 
 import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.NextConfig;
+import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.view.CoreView.LeaderPhase;
 import io.tapdb.oplog.OpTime;
+import java.util.Optional;
 import java.util.Set;
 
 /** This member as primary, from its election until it steps down. */
@@ -68,12 +70,13 @@ final class Leadership {
     if (phase == LeaderPhase.CATCH_UP) {
       catchUp.positionsReceived(peer.id());
     }
-    if (isWritable() && peer.member().newlyAdded() && isReady(peer)) {
-      boolean ownTerm = core.config().version().term() == term || configToRaise == null;
-      if (ownTerm) {
-        NextConfig.caughtUp(core.config(), peer.id(), term)
-            .ifPresent(next -> core.out.add(new Effect.Reconfigure(next)));
-      }
+    boolean ownTerm = core.config().version().term() == term || configToRaise == null;
+    if (isWritable() && ownTerm) {
+      Optional<SetConfig> change =
+          peer.member().newlyAdded() && isReady(peer)
+              ? NextConfig.caughtUp(core.config(), peer.id(), term)
+              : SpareChoice.promotion(core, term);
+      change.ifPresent(next -> core.out.add(new Effect.Reconfigure(next)));
     }
   }
 

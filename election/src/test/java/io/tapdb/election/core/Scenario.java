@@ -21,7 +21,7 @@ import java.util.Locale;
  *
  * <pre>
  *   > members ordinary priority:2 arbiter hidden     the set, before anything else
- *   > seed 3, > timeouts election 2000 catchup -1 5000, > parameter evidence false
+ *   > replicas 3, > seed 3, > timeouts election 2000 catchup -1 5000, > parameter evidence false
  *   > led                                            started, and somebody leads
  *   > start | initiate                               everybody has the configuration, or the first
  *   > run 5000 | elect 20000                         so many milliseconds, or until one takes writes
@@ -30,7 +30,7 @@ import java.util.Locale;
  *   > write 0 3                                      so many entries at a member that leads
  *   > quietly kill 0                                 without evidence for the others
  *   > stepdown 0 60 10, freeze 1 60, stepup 1, maintain 1 true, shutdown 0 10, abort 0
- *   > term 1 9, evidence 1 0, add ordinary, state
+ *   > term 1 9, evidence 1 0, add ordinary, remove 2, state
  * </pre>
  */
 final class Scenario {
@@ -64,6 +64,8 @@ final class Scenario {
   private void command(String[] words) {
     switch (words[0]) {
       case "members" -> members(words);
+      case "replicas" ->
+          config = config.withSettings(config.settings().withReplicas(number(words[1])));
       case "seed" -> seed = number(words[1]);
       case "timeouts" -> timeouts(words);
       case "parameter" -> parameter(words);
@@ -95,6 +97,7 @@ final class Scenario {
       case "heal" -> set.wire.cut.clear();
       case "write" -> write(node, number(words[2]));
       case "add" -> add(duties(words[1]));
+      case "remove" -> remove(node.id);
       case "term" -> node.on(new Event.TermSeen(number(words[2])));
       case "evidence" -> node.on(new Event.EvidenceOfDeath(node.core.term(), number(words[2])));
       default -> order(node, words);
@@ -135,6 +138,7 @@ final class Scenario {
     return switch (parts[0]) {
       case "ordinary" -> MemberOptions.ORDINARY;
       case "arbiter" -> MemberOptions.ARBITER;
+      case "spare" -> MemberOptions.SPARE;
       case "silent" -> MemberOptions.NON_VOTING;
       case "hidden" -> MemberOptions.ORDINARY.withPriority(0).withHidden(true);
       case "priority" -> MemberOptions.ORDINARY.withPriority(number(parts[1]));
@@ -198,6 +202,15 @@ final class Scenario {
     node.start();
     List<Member> members = new ArrayList<>(primary.config.members());
     members.add(Member.of(node.id, Configs.host(node.id), added).withNewlyAdded(true));
+    install(primary, members);
+  }
+
+  private void remove(int id) {
+    VirtualNode primary = set.writable();
+    install(primary, primary.config.members().stream().filter(each -> each.id() != id).toList());
+  }
+
+  private static void install(VirtualNode primary, List<Member> members) {
     ConfigVersion version = primary.config.version();
     primary.install(
         primary

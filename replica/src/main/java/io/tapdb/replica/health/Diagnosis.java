@@ -45,6 +45,8 @@ public final class Diagnosis {
     diagnosis.primary();
     diagnosis.self();
     diagnosis.members();
+    diagnosis.findings.addAll(
+        ReplicaShortage.of(config.get(), diagnosis::isUp, diagnosis.role().primaryId() != -1));
     diagnosis.lag();
     diagnosis.writes();
     return diagnosis.findings;

@@ -94,7 +94,7 @@ public final class ClusterCommand implements Runnable {
       throw new ParameterException(
           spec.commandLine(), "--arbiter needs at least one data-bearing member");
     }
-    if (layout.basePort() < 1 || layout.basePort() + layout.members() - 1 > HIGHEST_PORT) {
+    if (layout.basePort() < 1 || layout.basePort() + layout.nodes() - 1 > HIGHEST_PORT) {
       throw new ParameterException(
           spec.commandLine(), "--base-port is too high for the ports of all members");
     }
@@ -115,6 +115,11 @@ public final class ClusterCommand implements Runnable {
       @Option(names = "--arbiter", description = "makes the last member an arbiter")
           boolean arbiter,
       @Option(
+              names = "--spares",
+              paramLabel = "N",
+              description = "adds spare members, which take the vote of a removed one (default: 0)")
+          int spares,
+      @Option(
               names = "--auth",
               description =
                   "turns access control on: creates a key for the members and the user root, whose password is in DIR/password")
@@ -129,12 +134,16 @@ public final class ClusterCommand implements Runnable {
     if (launcher == null) {
       return failed("a set has to be started by ./tapdb");
     }
+    if (spares < 0 || spares > MOST_MEMBERS) {
+      throw new ParameterException(
+          spec.commandLine(), "--spares must be from 0 to " + MOST_MEMBERS);
+    }
     try {
       Map<String, String> given = parameters == null ? Map.of() : parameters;
       LocalCluster set =
           new LocalCluster(
               place.folder(),
-              layout(place, new Layout(asked(members), arbiter, 0, given, auth)),
+              layout(place, new Layout(asked(members), arbiter, 0, given, auth, spares)),
               List.of(launcher, "start"));
       LocalMember primary = set.start();
       tell(set, primary, place.folder().toAbsolutePath());
@@ -166,18 +175,21 @@ public final class ClusterCommand implements Runnable {
               asked.arbiter(),
               place.basePort == null ? DEFAULT_PORT : place.basePort,
               asked.parameters(),
-              asked.auth());
+              asked.auth(),
+              asked.spares());
       check(fresh);
       return fresh;
     }
     Layout there = kept.get();
     boolean other = asked.members() != 0 && asked.members() != there.members();
+    other |= asked.spares() != 0 && asked.spares() != there.spares();
     if (other || (asked.arbiter() && !there.arbiter())) {
       throw new ClusterFailure(
           place.folder()
               + " holds a set of "
               + there.members()
               + " members"
+              + (asked.spares() == 0 ? "" : " and " + spares(there))
               + (there.arbiter() ? " with an arbiter" : " without an arbiter")
               + "; give another --dir, or delete the folder");
     }
@@ -194,7 +206,12 @@ public final class ClusterCommand implements Runnable {
         there.arbiter(),
         there.basePort(),
         parameters,
-        there.auth() || asked.auth());
+        there.auth() || asked.auth(),
+        there.spares());
+  }
+
+  private static String spares(Layout layout) {
+    return layout.spares() + (layout.spares() == 1 ? " spare" : " spares");
   }
 
   private static void tell(LocalCluster set, LocalMember primary, Path folder) {
@@ -204,7 +221,8 @@ public final class ClusterCommand implements Runnable {
             + Layout.SET
             + " of "
             + layout.members()
-            + " members is up; "
+            + (layout.spares() == 0 ? " members" : " members and " + spares(layout))
+            + " is up; "
             + primary.host()
             + " is primary. Data and logs are in "
             + folder);

@@ -21,9 +21,15 @@ import org.bson.json.JsonParseException;
  * @param basePort port of the first member; the others follow
  * @param parameters server parameters of all members, by name
  * @param auth whether access control is on
+ * @param spares number of spare members, which come after the others
  */
 public record Layout(
-    int members, boolean arbiter, int basePort, Map<String, String> parameters, boolean auth) {
+    int members,
+    boolean arbiter,
+    int basePort,
+    Map<String, String> parameters,
+    boolean auth,
+    int spares) {
   /** Name of every set created here. */
   public static final String SET = "rs0";
 
@@ -32,15 +38,26 @@ public record Layout(
 
   private static final String FILE = "cluster.json";
 
-  /** A layout without access control. */
+  /** A layout without spares. */
+  public Layout(
+      int members, boolean arbiter, int basePort, Map<String, String> parameters, boolean auth) {
+    this(members, arbiter, basePort, parameters, auth, 0);
+  }
+
+  /** A layout without spares and without access control. */
   public Layout(int members, boolean arbiter, int basePort, Map<String, String> parameters) {
     this(members, arbiter, basePort, parameters, false);
   }
 
-  /** Ports of the members, in order. */
+  /** The number of processes: members and spares. */
+  int nodes() {
+    return members + spares;
+  }
+
+  /** Ports of the members and spares, in order. */
   List<Integer> ports() {
     List<Integer> ports = new ArrayList<>();
-    for (int i = 0; i < members; i++) {
+    for (int i = 0; i < nodes(); i++) {
       ports.add(basePort + i);
     }
     return ports;
@@ -61,8 +78,11 @@ public record Layout(
   /** The initial replica set configuration. */
   Document configuration() {
     List<Document> rows = new ArrayList<>();
-    for (int i = 0; i < members; i++) {
+    for (int i = 0; i < nodes(); i++) {
       Document row = new Document("_id", i).append("host", ADDRESS + ":" + (basePort + i));
+      if (i >= members) {
+        row.append("spare", true);
+      }
       rows.add(isArbiter(i) ? row.append("arbiterOnly", true) : row);
     }
     return new Document("_id", SET).append("members", rows);
@@ -85,7 +105,8 @@ public record Layout(
               kept.getBoolean("arbiter"),
               kept.getInteger("basePort"),
               parameters,
-              kept.getBoolean("auth", false)));
+              kept.getBoolean("auth", false),
+              kept.getInteger("spares", 0)));
     } catch (JsonParseException | NullPointerException | ClassCastException damaged) {
       throw new ClusterFailure(
           "the file " + file + " is damaged; give another --dir, or delete the folder");
@@ -100,6 +121,9 @@ public record Layout(
             .append("setParameter", new Document(new LinkedHashMap<>(parameters)));
     if (auth) {
       kept.append("auth", true);
+    }
+    if (spares > 0) {
+      kept.append("spares", spares);
     }
     Files.createDirectories(folder);
     Files.writeString(folder.resolve(FILE), kept.toJson() + "\n");

@@ -107,8 +107,8 @@ public final class LocalCluster {
     if (layout.isArbiter(number)) {
       options.addAll(List.of("--cacheSizeMB", "64", "--oplogSize", "64"));
       javaOptions = "-Xmx256m";
-    } else if (layout.members() > MEMBERS_OF_FULL_SIZE) {
-      long share = machineMegabytes() / layout.members();
+    } else if (layout.nodes() > MEMBERS_OF_FULL_SIZE) {
+      long share = machineMegabytes() / layout.nodes();
       options.addAll(List.of("--cacheSizeMB", Long.toString(Math.max(64, share / 8))));
       javaOptions = "-Xmx" + Math.max(512, share / 4) + "m";
     }
@@ -179,7 +179,7 @@ public final class LocalCluster {
           order.add(member);
         });
     if (layout.arbiter()) {
-      LocalMember arbiter = members.getLast();
+      LocalMember arbiter = members.get(layout.members() - 1);
       order.remove(arbiter);
       order.add(arbiter);
     }
