@@ -17,8 +17,7 @@ public interface FeedGate {
   /**
    * Adds fields to {@link FeedMessage#about}.
    *
-   * @param view the data as of the message's position if definitions were asked for, otherwise
-   *     possibly a later committed state
+   * @param view the data as of the message's position, or a later committed state
    */
   default void describe(FeedRequest request, ReadView view, DocWriter about) {}
 }

@@ -8,7 +8,8 @@ import io.tapdb.document.bson.Doc;
  * A request for the next round of a feed. It says everything, so any member can answer it.
  *
  * @param copy what is sent of the records that are not copied yet
- * @param definitions whether the answer has to describe the databases as of its position
+ * @param definitions whether the answer is to describe the databases as of its position; one that
+ *     is not at the commit point may be unable to
  * @param waitMillis how long the origin waits if there is nothing to send
  */
 public record FeedRequest(

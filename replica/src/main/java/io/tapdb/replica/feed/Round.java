@@ -171,9 +171,6 @@ final class Round {
    * @param exact whether the view is the state after the last entry that was read
    */
   private FeedMessage message(LogPart log, Sieve sieve, ReadView view, boolean exact) {
-    if (request.definitions() && !exact) {
-      return null;
-    }
     CollectionEntry followed = followed(view);
     FeedRange range = null;
     if (exact && followed != null && copies() && log.leavesRoom()) {
@@ -202,7 +199,9 @@ final class Round {
     boolean dropped = exact && followed == null && position.collection() != null;
     List<CollectionEntry> collections = new ArrayList<>();
     List<Doc> views = new ArrayList<>();
-    if (request.definitions() && request.subject() instanceof FeedSubject.Databases databases) {
+    if (exact
+        && request.definitions()
+        && request.subject() instanceof FeedSubject.Databases databases) {
       for (String name : databases.names()) {
         collections.addAll(view.catalog().inDatabase(name));
         view.catalog().viewsIn(name).forEach(each -> views.add(each.definition()));

@@ -213,6 +213,20 @@ class FeedTest {
   }
 
   @Test
+  void aReaderFarBehindThatAsksForDefinitionsGetsThemWhenItHasCaughtUp() {
+    node.fill("c", 1, 1, "");
+    Origin.Copy copy = origin.copy(new FeedSubject.Databases(List.of("test")));
+    copy.round();
+    node.fill("c", 2, 1500, "");
+    node.restart();
+    copy.request = copy.request.withDefinitions();
+
+    assertThat(copy.round().definitions().collections()).isEmpty();
+    assertThat(copy.round().definitions().collections()).hasSize(1);
+    assertThat(copy.records).hasSize(1499);
+  }
+
+  @Test
   void aReaderInTheSameSetOutlastsClosedData() {
     node.fill("c", 1, 1, "");
     Outcome outcome = new Outcome();
