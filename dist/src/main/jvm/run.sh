@@ -54,6 +54,8 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
   shell     a JavaScript shell, interactive or for scripts
   import    imports documents from a file (NDJSON, JSON, CSV, BSON; .gz) into a collection
   export    writes a collection to a file
+  backup    copies a running set into a folder, and can keep following its oplog
+  restore   checks a backup, or restores any moment that it covers
   stat      prints the activity of a set's members, one line per second
   top       a full-screen view of a set: roles, lag, flow control, slow operations
   inspect   shows what the data folder of a stopped node holds, and where it is damaged
@@ -181,6 +183,21 @@ become_tool() {
   exec "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} -cp "$class_path" io.tapdb.shell.Main "${arguments[@]}"
 }
 
+# These tools contain parts of a node. Their heap does not depend on the size of the data.
+become_backup_tool() {
+  local arguments heap=256
+  [[ $1 == restore ]] && heap=512
+  prepare
+  class_path "$current" node
+  node_flags
+  with_natives "$current"
+  with_archive node
+  hide_passwords "$@"
+  flags+=("-Xmx${heap}m")
+  [[ -t 1 ]] && flags+=(-Dtapdb.terminals=1)
+  become_node -cp "$class_path" io.tapdb.server.backup.Main "${arguments[@]}"
+}
+
 # Runs a command that every installation has; version and usage are functions of the caller.
 run_command() {
   local command=${1:-}
@@ -196,6 +213,9 @@ run_command() {
       ;;
     shell | import | export | demo | cluster | stat | top)
       become_tool "$command" "$@"
+      ;;
+    backup | restore)
+      become_backup_tool "$command" "$@"
       ;;
     inspect | user)
       prepare

@@ -24,6 +24,12 @@ import java.util.stream.Stream;
  * {@code rollback/}.
  */
 public final class DataFolder implements AutoCloseable {
+  /** The subfolder in which a restore builds the data. */
+  public static final String RESTORING = "restoring";
+
+  /** The subfolder that exists while a restore moves them into place. */
+  public static final String RESTORED = "restored";
+
   private static final String LOCK_FILE = "tapdb.lock";
   private static final String SCRATCH = "scratch";
 
@@ -98,6 +104,7 @@ public final class DataFolder implements AutoCloseable {
             StandardOpenOption.WRITE);
     try {
       FileLock lock = lock(path, channel);
+      checkNotRestoring(path);
       List<String> lost = lost(path);
       FolderFormat format = FolderFormat.open(path, engine);
       for (String part : new String[] {"oplog", "base", "local", SCRATCH, "rollback"}) {
@@ -108,6 +115,15 @@ public final class DataFolder implements AutoCloseable {
     } catch (IOException refused) {
       channel.close();
       throw refused;
+    }
+  }
+
+  /** Data that a restore has not touched yet can still be used. */
+  private static void checkNotRestoring(Path path) throws IOException {
+    if (Files.exists(path.resolve(RESTORED))
+        || (Files.exists(path.resolve(RESTORING)) && !Files.exists(path.resolve("oplog")))) {
+      throw new IOException(
+          "a restore into " + path + " is not complete; wait for it, or run tapdb restore again");
     }
   }
 

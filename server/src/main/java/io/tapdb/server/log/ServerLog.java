@@ -77,6 +77,12 @@ public final class ServerLog implements NodeLog {
     return new ServerLog((LoggerContext) LoggerFactory.getILoggerFactory(), file);
   }
 
+  /** Drops what libraries log, in a tool that reports failures itself. */
+  public static void silence() {
+    SLF4JBridgeHandler.removeHandlersForRootLogger();
+    ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+  }
+
   /**
    * The logging library would only warn about a file it cannot open, and leave the node without a
    * log.

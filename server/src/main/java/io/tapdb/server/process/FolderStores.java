@@ -23,13 +23,13 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** The stores of a node in its data folder, or in memory for the memory engine. */
-final class FolderStores implements StoreFiles {
+public final class FolderStores implements StoreFiles {
   private static final int LOCAL_CACHE_BYTES = 8 << 20;
 
   private final DataFolder folder;
   private final ServerOptions options;
 
-  FolderStores(DataFolder folder, ServerOptions options) {
+  public FolderStores(DataFolder folder, ServerOptions options) {
     this.folder = folder;
     this.options = options;
   }

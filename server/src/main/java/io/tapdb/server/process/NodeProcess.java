@@ -238,6 +238,13 @@ public final class NodeProcess implements AutoCloseable {
     return process;
   }
 
+  /** Starts a node that listens nowhere, for a tool that uses it through {@link #node}. */
+  public static NodeProcess embed(ServerOptions options, ServerLog log) throws IOException {
+    NodeSecurity security = new NodeSecurity(options.security(), options.parameters(), log);
+    return new NodeProcess(
+        options, ListenAddresses.parse(options.bindAddress()), List.of(), log, security);
+  }
+
   /** Also on standard error, which is seen even if the log goes to a file. */
   private void warnOf(Exposure exposure) {
     log.warn(NodeLog.Component.CONTROL, LOG_NOT_LOCAL, Exposure.TEXT, exposure.attributes());

@@ -4,7 +4,7 @@ package io.tapdb.server.process;
 import io.tapdb.replica.port.NodeClock;
 
 /** The clocks of the machine. */
-final class SystemClock implements NodeClock {
+public final class SystemClock implements NodeClock {
   @Override
   public long millis() {
     return System.currentTimeMillis();

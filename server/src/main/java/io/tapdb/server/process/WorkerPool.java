@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The worker threads of the process and their timer. */
-final class WorkerPool implements Workers {
+public final class WorkerPool implements Workers {
   private static final int STOP_SECONDS = 5;
 
   private final ThreadPoolExecutor workers;
@@ -25,7 +25,7 @@ final class WorkerPool implements Workers {
    * @param queue number of waiting tasks at which new requests are refused
    * @param onFault called with exceptions that escape a task
    */
-  WorkerPool(int threads, int queue, Consumer<Throwable> onFault) {
+  public WorkerPool(int threads, int queue, Consumer<Throwable> onFault) {
     this.onFault = onFault;
     this.queueLimit = queue;
     this.workers =

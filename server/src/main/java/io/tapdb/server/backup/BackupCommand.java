@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.backup;
+
+import io.tapdb.document.bson.Doc;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code tapdb backup}: copies a running set or node into a folder. */
+@CommandLine.Command(
+    name = "backup",
+    description =
+        "Copies a running set into a folder, as of one moment. Later backups into the same folder"
+            + " fetch only what is new.",
+    sortOptions = false)
+final class BackupCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--dir",
+      required = true,
+      paramLabel = "DIR",
+      description = "the backup folder; created if missing")
+  private Path dir;
+
+  @Option(
+      names = "--follow",
+      description =
+          "keeps fetching the oplog until it is stopped, so that any moment can be restored")
+  private boolean follow;
+
+  @Option(
+      names = "--keep",
+      paramLabel = "N",
+      description = "keeps the newest N backups, and the oplog since the oldest (default: all)")
+  private Integer keep;
+
+  @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
+  private boolean noProgress;
+
+  @Mixin private Remote remote;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "shows this text")
+  boolean help;
+
+  @Override
+  public Integer call() throws IOException {
+    if (keep != null && keep < 1) {
+      throw new ParameterException(spec.commandLine(), "--keep must be at least 1, not " + keep);
+    }
+    Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
+    Taking taking = new Taking(dir, terminal).keeping(keep == null ? 0 : keep);
+    try (Remote.Connection source = remote.connect()) {
+      if (follow) {
+        taking.follow(source.peers(), source.address());
+      } else {
+        taking.once(source.peers(), source.address(), Doc.EMPTY);
+      }
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.backup;
+
+import io.tapdb.replica.backup.BackupCheck;
+import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.Description;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Checks a backup folder, and says what it covers and what is damaged. */
+final class Checking {
+  private final BackupFolder folder;
+  private final Terminal terminal;
+
+  Checking(BackupFolder folder, Terminal terminal) {
+    this.folder = folder;
+    this.terminal = terminal;
+  }
+
+  /** Returns whether all is well. */
+  boolean run() throws IOException {
+    long begun = System.nanoTime();
+    AtomicLong read = new AtomicLong();
+    BackupCheck check;
+    try (Bar bar = terminal.bar(BackupCheck.bytes(folder))) {
+      check = BackupCheck.run(folder, bytes -> bar.moveTo(read.addAndGet(bytes)));
+      bar.finish();
+    }
+    check.backups().forEach(each -> terminal.say(line(each)));
+    if (folder.hasUnfinished()) {
+      terminal.say("A later backup was begun and is not complete");
+    }
+    check.problems().forEach(terminal::warn);
+    terminal.say(
+        "Checked "
+            + Sizes.bytes(read.get())
+            + " in "
+            + Sizes.seconds(System.nanoTime() - begun)
+            + ": "
+            + (check.problems().isEmpty()
+                ? "no damage"
+                : Sizes.count(check.problems().size(), "problem")
+                    + ". Delete damaged files, so that the next backup fetches them again"));
+    return check.problems().isEmpty();
+  }
+
+  private static String line(BackupCheck.Checked checked) {
+    Description backup = checked.backup();
+    long millis = backup.end().millis();
+    return backup.name()
+        + (checked.sound() ? ": complete, " : ": DAMAGED, ")
+        + (backup.details().has(Description.PARTIAL) ? "a part, " : Sizes.source(backup) + ", ")
+        + Sizes.count(backup.content().collections(), "collection")
+        + ", "
+        + Sizes.bytes(backup.bytes())
+        + ", as of "
+        + Sizes.time(millis)
+        + (checked.reachMillis() > millis
+            ? ", any moment up to " + Sizes.time(checked.reachMillis())
+            : "");
+  }
+}

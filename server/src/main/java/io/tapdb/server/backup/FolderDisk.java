@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.backup;
+
+import io.tapdb.oplog.io.DurableFolders;
+import io.tapdb.replica.backup.BackupDisk;
+import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.StoredFile;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+
+/**
+ * A backup folder in the file system. Finished files are synced on a thread of their own, while the
+ * next ones arrive.
+ */
+public final class FolderDisk implements BackupDisk {
+  private static final int MOST_UNSETTLED = 32;
+
+  private final Path folder;
+  private final Deque<CompletableFuture<Void>> unsettled = new ArrayDeque<>();
+  private final Set<Path> renamedIn = new HashSet<>();
+
+  private FolderDisk(Path folder) {
+    this.folder = folder;
+  }
+
+  /** A folder to write backups into. If it is new, only its owner can read it: it has all data. */
+  public static BackupFolder writable(Path folder) throws IOException {
+    if (!Files.exists(folder)) {
+      DurableFolders.create(folder);
+      try {
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+      } catch (UnsupportedOperationException | FileSystemException withoutPermissions) {
+        // as on a FAT drive
+      }
+    }
+    if (Files.isDirectory(folder.resolve("oplog"))) {
+      throw new IOException(folder + " is the data folder of a node; give another --dir");
+    }
+    return existing(folder);
+  }
+
+  /** A folder to read backups from. */
+  public static BackupFolder existing(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      throw new IOException(
+          folder + (Files.exists(folder) ? " is not a folder" : " does not exist"));
+    }
+    return new BackupFolder(new FolderDisk(folder));
+  }
+
+  /** The message of a failure; that of a file system is often just the path. */
+  static String explain(Throwable failure) {
+    if (!(failure instanceof FileSystemException file) || file.getReason() != null) {
+      return String.valueOf(failure.getMessage());
+    }
+    return file.getFile()
+        + switch (file) {
+          case NoSuchFileException missing -> " does not exist";
+          case AccessDeniedException denied -> " may not be read or written by this user";
+          case FileAlreadyExistsException taken -> " is in the way";
+          case NotDirectoryException plain -> " is not a folder";
+          default -> " cannot be used";
+        };
+  }
+
+  @Override
+  public Map<String, Long> list(String subfolder) throws IOException {
+    Map<String, Long> found = new TreeMap<>();
+    try (Stream<Path> files = Files.list(folder.resolve(subfolder))) {
+      files
+          .filter(Files::isRegularFile)
+          .forEach(file -> found.put(file.getFileName().toString(), file.toFile().length()));
+    } catch (NoSuchFileException none) {
+      // subfolders are created with their first file
+    }
+    return found;
+  }
+
+  @Override
+  public InputStream read(String name) throws IOException {
+    try {
+      return new BufferedInputStream(Files.newInputStream(folder.resolve(name)));
+    } catch (NoSuchFileException none) {
+      return null;
+    }
+  }
+
+  @Override
+  public Draft draft() throws IOException {
+    return new Writing(
+        folder.resolve(StoredFile.FOLDER).resolve("draft-" + UUID.randomUUID()), true);
+  }
+
+  @Override
+  public void settle() throws IOException {
+    while (!unsettled.isEmpty()) {
+      settleOldest();
+    }
+    for (Path each : renamedIn) {
+      DurableFolders.force(each);
+    }
+    renamedIn.clear();
+  }
+
+  private void settleOldest() throws IOException {
+    try {
+      unsettled.remove().join();
+    } catch (CompletionException failed) {
+      throw new IOException(explain(failed.getCause().getCause()), failed);
+    }
+  }
+
+  @Override
+  public Output create(String name) throws IOException {
+    Writing file = new Writing(folder.resolve(name), false);
+    DurableFolders.force(file.path.toAbsolutePath().getParent());
+    return file;
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    if (Files.deleteIfExists(folder.resolve(name))) {
+      DurableFolders.force(folder.resolve(name).toAbsolutePath().getParent());
+    }
+  }
+
+  @Override
+  public Closeable lock(String name) throws IOException {
+    FileChannel channel = open(folder.resolve(name));
+    try {
+      if (channel.tryLock() != null) {
+        return channel;
+      }
+    } catch (OverlappingFileLockException byThisProcess) {
+      // held, as by any other
+    }
+    channel.close();
+    return null;
+  }
+
+  private static FileChannel open(Path file) throws IOException {
+    try {
+      DurableFolders.create(file.toAbsolutePath().getParent());
+      return FileChannel.open(
+          file,
+          StandardOpenOption.CREATE,
+          StandardOpenOption.WRITE,
+          StandardOpenOption.TRUNCATE_EXISTING);
+    } catch (FileSystemException refused) {
+      throw new IOException(explain(refused), refused);
+    }
+  }
+
+  @Override
+  public String show(String name) {
+    return folder.resolve(name).toString();
+  }
+
+  private final class Writing implements Draft {
+    private final Path path;
+    private final FileChannel channel;
+    private final boolean draft;
+    private boolean finished;
+
+    Writing(Path path, boolean draft) throws IOException {
+      this.path = path;
+      this.channel = open(path);
+      this.draft = draft;
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+      ByteBuffer buffer = ByteBuffer.wrap(bytes, from, length);
+      while (buffer.hasRemaining()) {
+        channel.write(buffer);
+      }
+    }
+
+    @Override
+    public void force() throws IOException {
+      channel.force(false);
+    }
+
+    @Override
+    public void finish(String name) throws IOException {
+      if (unsettled.size() >= MOST_UNSETTLED) {
+        settleOldest();
+      }
+      finished = true;
+      Path named = folder.resolve(name).toAbsolutePath();
+      renamedIn.add(named.getParent());
+      unsettled.add(
+          CompletableFuture.runAsync(() -> rename(named), Thread.ofPlatform().daemon()::start));
+    }
+
+    private void rename(Path named) {
+      try (channel) {
+        force();
+        Files.move(path, named, StandardCopyOption.ATOMIC_MOVE);
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      if (!finished) {
+        channel.close();
+        if (draft) {
+          Files.deleteIfExists(path);
+        }
+      }
+    }
+  }
+}

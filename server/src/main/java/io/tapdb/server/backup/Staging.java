@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.backup;
+
+import io.tapdb.oplog.io.DurableFolders;
+import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.config.ServerOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The place inside a data folder where a restore builds the new data, before they replace what is
+ * there. It is inside because a data folder is often the root of a volume. A node refuses to start
+ * on a folder that is half replaced.
+ */
+final class Staging implements AutoCloseable {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private static final String LOCK = "tapdb.lock";
+
+  /** What a folder without data may contain. */
+  private static final Set<String> NO_DATA =
+      Set.of(DataFolder.RESTORING, DataFolder.RESTORED, LOCK, "lost+found");
+
+  private final Path dbpath;
+  private final boolean created;
+  private final DataFolder folder;
+  private boolean moved;
+
+  private Staging(Path dbpath, boolean created, DataFolder folder) {
+    this.dbpath = dbpath;
+    this.created = created;
+    this.folder = folder;
+  }
+
+  /**
+   * Begins a restore, in place of one that was interrupted.
+   *
+   * @param backups the backup folder
+   * @param drop whether the folder may have data
+   */
+  static Staging in(Path dbpath, Path backups, boolean drop) throws IOException {
+    boolean created = !Files.exists(dbpath);
+    Path stage = dbpath.resolve(DataFolder.RESTORING);
+    if (!created) {
+      if (backups.toRealPath().startsWith(dbpath.toRealPath())) {
+        throw new IOException("the backup is inside of " + dbpath + "; give another --dbpath");
+      }
+      checkUnused(dbpath);
+      if (!drop && !content(dbpath).isEmpty()) {
+        throw new IOException(
+            dbpath + " is not empty; give another --dbpath, or --drop to move its content aside");
+      }
+      if (Files.exists(stage)) {
+        checkUnused(stage);
+        delete(stage);
+      }
+    }
+    return new Staging(dbpath, created, DataFolder.open(stage, ServerOptions.ROCKSDB));
+  }
+
+  private static void checkUnused(Path folder) throws IOException {
+    String process = DataFolder.processUsing(folder);
+    if (process != null) {
+      throw new IOException(folder + " is in use by process " + process + "; stop that one first");
+    }
+  }
+
+  private static List<Path> content(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(file -> !NO_DATA.contains(file.getFileName().toString())).toList();
+    }
+  }
+
+  /** The new data folder, locked until it is closed. */
+  DataFolder folder() {
+    return folder;
+  }
+
+  /**
+   * Replaces the content of the folder by the new data, which are durable and closed.
+   *
+   * @return where the old content is, if there was any
+   */
+  Optional<Path> moveIntoPlace() throws IOException {
+    Path complete = dbpath.resolve(DataFolder.RESTORED);
+    boolean interrupted = Files.exists(complete);
+    // from here on no node starts
+    DurableFolders.create(complete);
+    try {
+      checkUnused(dbpath);
+    } catch (IOException startedMeanwhile) {
+      if (!interrupted) {
+        delete(complete);
+      }
+      throw startedMeanwhile;
+    }
+    List<Path> old = content(dbpath);
+    Optional<Path> aside = old.isEmpty() ? Optional.empty() : Optional.of(moveAside(old));
+    moveAll(content(folder.path()), dbpath);
+    delete(folder.path());
+    delete(complete);
+    DurableFolders.force(dbpath);
+    moved = true;
+    return aside;
+  }
+
+  /** Next to the folder if that is on the same volume and allowed, otherwise inside it. */
+  private Path moveAside(List<Path> old) throws IOException {
+    Path real = dbpath.toRealPath();
+    Path parent = real.getParent();
+    boolean nextTo =
+        parent != null
+            && Files.isWritable(parent)
+            && Files.getFileStore(parent).equals(Files.getFileStore(real));
+    String name = "before-" + TIME.format(Instant.now());
+    Path first = nextTo ? parent.resolve(real.getFileName() + "." + name) : real.resolve(name);
+    Path aside = first;
+    for (int number = 2; Files.exists(aside); number++) {
+      aside = first.resolveSibling(first.getFileName() + "-" + number);
+    }
+    moveAll(old, DurableFolders.create(aside));
+    return aside;
+  }
+
+  private static void moveAll(List<Path> files, Path into) throws IOException {
+    for (Path file : files) {
+      Files.move(file, into.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    }
+    DurableFolders.force(into);
+  }
+
+  /** Deletes a folder with its content, if it exists. */
+  static void delete(Path folder) throws IOException {
+    if (Files.exists(folder)) {
+      try (Stream<Path> paths = Files.walk(folder)) {
+        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(path);
+        }
+      }
+    }
+  }
+
+  /** Removes the traces of a restore that has failed. */
+  @Override
+  public void close() throws IOException {
+    if (!moved) {
+      delete(folder.path());
+      if (created && !Files.exists(dbpath.resolve(DataFolder.RESTORED))) {
+        Files.deleteIfExists(dbpath);
+      }
+    }
+  }
+}
