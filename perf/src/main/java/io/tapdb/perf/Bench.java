@@ -2,6 +2,7 @@
 package io.tapdb.perf;
 
 import io.tapdb.perf.access.AccessBenchmark;
+import io.tapdb.perf.backup.BackupBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.query.QueryBenchmark;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Command;
       PartsBenchmark.class,
       WireBenchmark.class,
       AccessBenchmark.class,
+      BackupBenchmark.class,
       IdleBenchmark.class
     })
 public final class Bench {

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.perf.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tapdb.perf.node.JvmFlags;
+import io.tapdb.perf.node.NodeUnderTest;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** {@code tapdb backup} or {@code tapdb restore} in a process of its own. */
+public final class BackupTool implements AutoCloseable {
+  private static final Pattern SECONDS = Pattern.compile(" in ([0-9.]+) s\\b");
+
+  private final long begun = System.nanoTime();
+  private final Process process;
+  private final List<String> lines = new CopyOnWriteArrayList<>();
+  private final Thread reader;
+  private double seconds;
+
+  private BackupTool(Process process) {
+    this.process = process;
+    this.reader = Thread.ofPlatform().daemon().start(this::read);
+  }
+
+  /** Starts a tool through the launcher of the benchmarks, or else from this class path. */
+  public static BackupTool start(Object... arguments) throws IOException {
+    List<String> command = new ArrayList<>();
+    if (NodeUnderTest.launcher().isEmpty()) {
+      command.addAll(JvmFlags.java(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1")));
+      command.add(io.tapdb.server.backup.Main.class.getName());
+    } else {
+      command.add(NodeUnderTest.launcher());
+    }
+    Stream.of(arguments).map(String::valueOf).forEach(command::add);
+    return new BackupTool(new ProcessBuilder(command).redirectErrorStream(true).start());
+  }
+
+  /** Runs a tool to its end, which must be a success. */
+  public static BackupTool run(Object... arguments) throws IOException, InterruptedException {
+    BackupTool tool = start(arguments);
+    if (tool.exitCode() != 0) {
+      throw new IOException("tapdb " + arguments[0] + " failed: " + tool.lines);
+    }
+    return tool;
+  }
+
+  private void read() {
+    try (BufferedReader from = process.inputReader(UTF_8)) {
+      for (String line = from.readLine(); line != null; line = from.readLine()) {
+        lines.add(line);
+      }
+    } catch (IOException ended) {
+      // so has the process
+    }
+  }
+
+  /** Waits for its end. */
+  public int exitCode() throws InterruptedException {
+    int code = process.waitFor();
+    seconds = seconds == 0 ? (System.nanoTime() - begun) / 1e9 : seconds;
+    reader.join();
+    return code;
+  }
+
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** What it has written so far, to both streams. */
+  public List<String> lines() {
+    return lines;
+  }
+
+  /** Whether it has written a line that begins with that text. */
+  public boolean hasSaid(String beginning) {
+    return lines.stream().anyMatch(line -> line.startsWith(beginning));
+  }
+
+  /** From the start of the process to its end. */
+  double seconds() {
+    return seconds;
+  }
+
+  /** The time in its last line, which leaves out the start of Java. */
+  double reportedSeconds() {
+    Matcher reported = SECONDS.matcher(lines.getLast());
+    return reported.find() ? Double.parseDouble(reported.group(1)) : seconds;
+  }
+
+  /** Kills it like {@code kill -9}, if it still runs. */
+  @Override
+  public void close() {
+    process.toHandle().destroyForcibly();
+    process.onExit().join();
+  }
+}
