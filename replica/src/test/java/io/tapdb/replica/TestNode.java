@@ -19,6 +19,7 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Connection;
@@ -183,6 +184,7 @@ public final class TestNode implements AutoCloseable {
             real == null ? stepped : real,
             real == null ? stepped : real,
             Peers.NONE,
+            OtherSets.NONE,
             process,
             process,
             faults::add);

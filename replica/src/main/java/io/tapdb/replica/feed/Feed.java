@@ -31,7 +31,8 @@ public final class Feed {
   private int passed;
 
   /**
-   * Who asks. Exactly one of the last two is called, once, on a worker.
+   * The request that a feed answers, and where its outcome goes. Exactly one of the last two is
+   * called, once, on a worker.
    *
    * @param rights throws if the caller may not read that collection
    */

@@ -31,7 +31,7 @@ public final class FeedHolds {
   public static final Namespace ROWS = new Namespace("config", "feeds");
 
   /** The command with which a secondary passes a row to the primary. */
-  public static final String COMMAND = "_feedHold";
+  static final String COMMAND = "_feedHold";
 
   private static final int MOST_READERS = 1000;
   private static final long MOVE_MILLIS = 10_000;
@@ -54,7 +54,7 @@ public final class FeedHolds {
   private OplogHold hold;
 
   /**
-   * One reader.
+   * What the origin knows of one reader.
    *
    * @param target where its documents go
    * @param namespaces the collection that it reads, or the names of its databases

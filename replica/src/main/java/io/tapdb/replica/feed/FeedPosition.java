@@ -40,7 +40,7 @@ public record FeedPosition(OpTime after, UUID collection, long floor, long copie
     return copied == ALL;
   }
 
-  /** Whether the reader is told of changes of that record. */
+  /** Whether the reader gets the changes of that record. */
   boolean covers(long recordId) {
     return recordId > floor && recordId <= copied;
   }

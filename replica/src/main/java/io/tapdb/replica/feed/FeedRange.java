@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record FeedRange(long after, long upTo, int count, List<FeedRange.Row> rows, Value digest) {
   /**
-   * One document.
+   * A document with its record id and its age.
    *
    * @param born the second since the epoch in which it was inserted
    */

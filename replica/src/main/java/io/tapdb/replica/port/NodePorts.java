@@ -43,34 +43,6 @@ public record NodePorts(
     ProcessFacts process,
     Consumer<Throwable> onFault) {
 
-  /** Ports from which no other set can be reached. */
-  public NodePorts(
-      LogDisk oplogDisk,
-      StoreFiles stores,
-      Supplier<Spill> spills,
-      NodeClock clock,
-      RandomGenerator random,
-      Workers workers,
-      Threads threads,
-      Peers peers,
-      NodeLog log,
-      ProcessFacts process,
-      Consumer<Throwable> onFault) {
-    this(
-        oplogDisk,
-        stores,
-        spills,
-        clock,
-        random,
-        workers,
-        threads,
-        peers,
-        OtherSets.NONE,
-        log,
-        process,
-        onFault);
-  }
-
   /** A copy with another clock. */
   public NodePorts withClock(NodeClock other) {
     return new NodePorts(

@@ -45,6 +45,7 @@ import io.tapdb.replica.node.RequestHooks;
 import io.tapdb.replica.node.ShutdownState;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.replica.port.AccessSettings;
@@ -223,6 +224,7 @@ final class HeapMember implements DirectPeers.Party {
         threads,
         threads,
         network.of(this),
+        OtherSets.NONE,
         process,
         process,
         faults::add);

@@ -29,6 +29,7 @@ import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.replica.port.AccessSettings;
@@ -84,6 +85,7 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
             threads,
             threads,
             scene.peers.of(this),
+            OtherSets.NONE,
             process,
             process,
             faults::add);

@@ -15,7 +15,7 @@ import io.tapdb.replica.scram.ScramProof;
 import java.security.SecureRandom;
 
 /**
- * The user as whom a link or a tool logs in to a node of another set.
+ * The credential with which a link or a tool logs in to a node of another set.
  *
  * @param password null to log in by the certificate of the connection, whose subject is the user
  * @param database the one in which the user is defined

@@ -129,7 +129,6 @@ public final class NodeProcess implements AutoCloseable {
                 security.otherParameters(),
                 security.access()),
             ports(options, process));
-    node.failPoints().onDropConnections(network::cutOff);
     port.setConnectionListener(node.log());
     AtomicLong connectionIds = new AtomicLong();
     this.grpc = new GrpcFrontEnd(port, node.dispatcher(), limits, connectionIds, workers);
@@ -150,6 +149,7 @@ public final class NodeProcess implements AutoCloseable {
     security.parameters().forEach(node.parameters()::addOfProcess);
     security.onNewWayToConnect(network::reconnect);
     security.onNewLinkCredential(otherSets::reconnect);
+    node.failPoints().onDropConnections(network::cutOff);
     grpc.takeLogins(node.access(), node.log());
     port.protect(
         new PortListener.Security(

@@ -20,6 +20,7 @@ import io.tapdb.replica.level.FolderMark;
 import io.tapdb.replica.level.RequiredLevels;
 import io.tapdb.replica.member.Member;
 import io.tapdb.replica.member.MemberParts;
+import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.HeapStores;
@@ -97,6 +98,7 @@ final class VotingHost implements Endpoint {
             threads,
             threads,
             network.join(run),
+            OtherSets.NONE,
             process,
             process,
             VotingHost::fail);

@@ -22,7 +22,7 @@ import io.tapdb.replica.identity.Resource;
 /** Answers a link, a clone or a tool with the next round of its feed. */
 public final class FeedCommand extends Command {
   private static final CommandSpec SPEC =
-      CommandSpec.of(FeedRequest.COMMAND, "sends the next round of a feed to a link; internal")
+      CommandSpec.of("_feed", "sends the next round of a feed to a link; internal")
           .mayNeed(
               FeedCommand::check, Action.FIND.onCollection(), Action.CHANGE_STREAM.onCollection())
           .adminOnly()

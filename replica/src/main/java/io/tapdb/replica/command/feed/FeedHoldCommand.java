@@ -14,7 +14,7 @@ import java.util.Set;
 /** Takes the row of a reader from the secondary that serves it. */
 public final class FeedHoldCommand extends Command {
   private static final CommandSpec SPEC =
-      CommandSpec.of(FeedHolds.COMMAND, "tells the primary how far a link has read; internal")
+      CommandSpec.of("_feedHold", "tells the primary how far a link has read; internal")
           .needs(Action.INTERNAL.onCluster())
           .adminOnly()
           .withoutData()
