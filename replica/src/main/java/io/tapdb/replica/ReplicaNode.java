@@ -270,6 +270,11 @@ public final class ReplicaNode implements AutoCloseable {
     return context.member().streams();
   }
 
+  /** The feeds that it serves and reads. */
+  public Feeds feeds() {
+    return context.feeds();
+  }
+
   /** The node's membership in its set. */
   public Membership membership() {
     return context.member();
