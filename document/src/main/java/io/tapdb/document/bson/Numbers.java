@@ -73,7 +73,7 @@ public final class Numbers {
     };
   }
 
-  /** The number as a decimal; a double is converted exactly, NaN and infinities are kept. */
+  /** The number as a decimal; a double gets 15 significant digits, NaN and infinities are kept. */
   public static Decimal128 toDecimal(Value number) {
     return switch (number.type()) {
       case BsonTypes.INT32 -> new Decimal128(number.int32());
@@ -92,7 +92,9 @@ public final class Numbers {
       return d > 0 ? Decimal128.POSITIVE_INFINITY : Decimal128.NEGATIVE_INFINITY;
     }
     // a double is accurate to 15 significant digits, which is also what users see
-    return new Decimal128(new BigDecimal(d, DOUBLE_DIGITS));
+    BigDecimal rounded = new BigDecimal(d, DOUBLE_DIGITS);
+    int padding = d == 0 ? 0 : DOUBLE_DIGITS.getPrecision() - rounded.precision();
+    return new Decimal128(rounded.setScale(rounded.scale() + padding));
   }
 
   /**

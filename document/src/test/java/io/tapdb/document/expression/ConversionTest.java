@@ -34,6 +34,8 @@ class ConversionTest {
         {$toDouble: "NaN"} | NaN
         {$toDouble: "$t"} | 1577934245006.0
         {$toDecimal: "$d"} | NumberDecimal("7.90000000000000")
+        {$toDecimal: 2.5} | NumberDecimal("2.50000000000000")
+        {$toDecimal: 0.0} | NumberDecimal("0")
         {$toDecimal: "1.50"} | NumberDecimal("1.50")
         {$toDecimal: "$b"} | NumberDecimal("1")
         {$toString: "$i"} | "7"
