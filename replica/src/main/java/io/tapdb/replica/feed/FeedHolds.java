@@ -214,7 +214,8 @@ public final class FeedHolds {
     OpTime oldest =
         Stream.concat(readers().stream().map(Row::held), others.stream().map(Supplier::get))
             .filter(held -> !held.equals(OpTime.NULL))
-            .min(Comparator.comparingLong(OpTime::timestamp))
+            // by term first, as the oplog compares: a restored row may be of another history
+            .min(Comparator.naturalOrder())
             // the entry itself is kept too: it shows that reader and origin have one history
             .map(held -> new OpTime(held.timestamp() - 1, held.term()))
             .orElse(null);

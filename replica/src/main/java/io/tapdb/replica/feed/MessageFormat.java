@@ -133,7 +133,8 @@ final class MessageFormat {
   }
 
   private static boolean namesDocument(Fields operation, Doc object) {
-    return "$v".equals(object.firstName()) && operation.text("op").equals("u")
+    boolean isDifference = "$v".equals(object.firstName()) && operation.text("op").equals("u");
+    return isDifference
         ? object.get("diff").isDocument() && operation.doc("o2").has("_id")
         : object.has("_id");
   }

@@ -61,6 +61,16 @@ class FeedHoldsTest {
   }
 
   @Test
+  void aRowFromBeforeARestoreDoesNotUndoTheHoldsOfOthers() {
+    FeedReader restored = new FeedReader("old", "", OpTime.of(5, 1, 7), Doc.EMPTY);
+    Origin.Copy copy = reader("b");
+    origin.ask(copy.request.by(restored));
+    origin.writeElsewhere(350);
+
+    assertThat(origin.ask(copy.request).isAtCommitPoint()).isTrue();
+  }
+
+  @Test
   void theWriteOfARowIsNoReasonToRecordAPosition() {
     node.ok("config", "{create: 'feeds'}");
     Origin.Copy copy = reader("b");
