@@ -17,6 +17,7 @@ import io.tapdb.engine.define.DropCollection;
 import io.tapdb.engine.define.DropDatabase;
 import io.tapdb.engine.define.DropIndexes;
 import io.tapdb.engine.define.IndexBuild;
+import io.tapdb.engine.define.LinkStarts;
 import io.tapdb.engine.define.ModifyCollection;
 import io.tapdb.engine.define.RenameCollection;
 import io.tapdb.engine.define.RunningBuilds;
@@ -75,7 +76,12 @@ public final class CatalogChanges {
   private WriteTask<Boolean> creation(Namespace namespace, Doc options) {
     return CreateView.isAsked(options)
         ? new CreateView(namespace, options, parser)
-        : new CreateCollection(namespace, options, Uuids.random(ports.random()), parser);
+        : new CreateCollection(
+            namespace, fixStarts(namespace, options), Uuids.random(ports.random()), parser);
+  }
+
+  private Doc fixStarts(Namespace namespace, Doc options) {
+    return LinkStarts.fixed(namespace, options, origin -> sets.apply(origin).lastRecordId(origin));
   }
 
   /** Throws what {@link #modify} would fail with now; changes nothing. */
@@ -184,7 +190,7 @@ public final class CatalogChanges {
       Namespace namespace, Doc changes, Operation operation, WriteListener<Doc> listener) {
     submit(
         namespace,
-        new ModifyCollection(namespace, changes, parser, operation),
+        new ModifyCollection(namespace, fixStarts(namespace, changes), parser, operation),
         operation,
         listener);
   }

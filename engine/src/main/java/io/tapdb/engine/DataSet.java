@@ -2,6 +2,7 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -77,6 +78,17 @@ final class DataSet implements AutoCloseable {
           ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
           "Cannot use a collection that is not replicated in a transaction.");
     }
+  }
+
+  /** The size of the largest write that its log takes. */
+  long maxBytesAtOnce() {
+    return journal.maxBytesAtOnce();
+  }
+
+  /** The largest record id that a collection has given out; 0 if it does not exist. */
+  long lastRecordId(Namespace namespace) {
+    CollectionEntry collection = catalogs.newest().find(namespace);
+    return collection == null ? 0 : store.published(collection.recordTable()).lastRecordId();
   }
 
   RunningBuilds builds() {

@@ -57,6 +57,7 @@ public final class Engine implements AutoCloseable {
   private final CatalogChanges catalogChanges;
   private final Listings listings;
   private final SessionRecords sessions;
+  private final Links links;
   private final SystemCollections system;
   private final ReplicationRole role;
   private final ReplicatedIndexBuilds replicatedBuilds;
@@ -77,6 +78,7 @@ public final class Engine implements AutoCloseable {
     this.catalogChanges = new CatalogChanges(sets, new DefinitionParsing(queries), ports);
     this.listings = new Listings(replicated, local, queries);
     this.sessions = new SessionRecords(replicated);
+    this.links = new Links(replicated, local, writes);
     this.system = new SystemCollections(replicated, writes);
     this.role =
         new ReplicationRole(replicated, database -> catalogChanges.dropProfile(database, () -> {}));
@@ -236,6 +238,11 @@ public final class Engine implements AutoCloseable {
   /** The collections in which the node keeps its users and roles. */
   public SystemCollections system() {
     return system;
+  }
+
+  /** The positions and writes of mirrors, sources and other links. */
+  public Links links() {
+    return links;
   }
 
   public Listings listings() {

@@ -28,6 +28,7 @@ import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.request.ValidationRequest;
 import io.tapdb.engine.session.RetryableWrite;
+import io.tapdb.engine.write.Author;
 import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
@@ -154,12 +155,27 @@ public final class Writes {
           .submit(new DeleteOne(target, context(call)), call.memoryOnly(), listener);
       return;
     }
+    deleteAll(target, Author.USER, call, listener);
+  }
+
+  /**
+   * Deletes all matching documents as expired: mirrors keep them, and collections that refuse
+   * users' deletes allow it.
+   */
+  public void expire(FindRequest target, WriteListener<DeleteResult> listener) {
+    deleteAll(target, Author.RETENTION, new Call(Operation.UNSTOPPABLE, false), listener);
+  }
+
+  private void deleteAll(
+      FindRequest target, Author author, Call call, WriteListener<DeleteResult> listener) {
+    DataSet set = sets.apply(target.namespace());
     requireWaiting(call);
     set.lane().checkLeads();
     MultiDocumentWrite.delete(
         environment(set, call),
         context(call),
         target,
+        author,
         many(set, all -> new DeleteResult(all.matched(), false), listener));
   }
 

@@ -269,7 +269,8 @@ public final class TestEngine {
     flush(engine.published());
   }
 
-  private <R> R await(Consumer<WriteListener<R>> write) {
+  /** Starts a write and waits for its answer. */
+  public <R> R await(Consumer<WriteListener<R>> write) {
     CompletableFuture<R> answer = new CompletableFuture<>();
     write.accept(listener(answer));
     while (!answer.isDone() && background != null && !background.isEmpty()) {

@@ -13,6 +13,7 @@ import io.tapdb.document.collation.Collation;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.image.PreImages;
+import io.tapdb.engine.link.LinkOptions;
 
 /** Validates the options of {@code create} and normalizes them for storage. */
 final class CollectionOptions {
@@ -48,6 +49,7 @@ final class CollectionOptions {
         case "capped", "size", "max", "autoIndexId", Collation.FIELD -> {}
         case Validator.OPTION, Validator.LEVEL, Validator.ACTION -> {}
         case CollectionEntry.CLUSTERED_INDEX, CollectionEntry.EXPIRY -> {}
+        case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> {}
         case "timeseries" -> throw noTimeSeries();
         case PreImages.OPTION -> {
           if (PreImages.enables(field.value())) {
@@ -65,6 +67,7 @@ final class CollectionOptions {
       }
     }
     ValidationOptions.check(given, kept);
+    LinkChecks.keep(given, kept);
     ClusteredOptions.check(given, capped, kept);
     return kept.put(Collation.FIELD, Collation.in(given).stored()).build();
   }

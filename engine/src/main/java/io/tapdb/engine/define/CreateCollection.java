@@ -38,7 +38,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
    */
   public CreateCollection(Namespace namespace, Doc options, UUID uuid, DefinitionParser parser) {
     this.namespace = namespace;
-    this.options = CollectionOptions.check(options);
+    this.options = CollectionOptions.check(LinkChecks.normalized(namespace, options, parser));
     this.uuid = uuid;
     ValidationOptions.checkValidator(namespace, this.options, parser);
   }
@@ -51,6 +51,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
       if (view != null) {
         throw CreateView.exists(view);
       }
+      LinkGraph.checkNoCycle(moment.catalog(), namespace, options);
       PlanBuilder plan = new PlanBuilder(moment);
       create(plan, namespace, options, uuid);
       return new Planned<>(plan.build(), true);

@@ -15,4 +15,7 @@ public interface DefinitionParser {
 
   /** The same for the validator of a collection, if it has one. */
   void checkValidator(Doc options);
+
+  /** The same for the filter of a link. */
+  void checkFilter(Doc filter);
 }

@@ -16,6 +16,7 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.image.PreImages;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WritePlan;
 import io.tapdb.engine.write.WriteTask;
@@ -39,7 +40,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
   public ModifyCollection(
       Namespace namespace, Doc changes, DefinitionParser parser, Operation operation) {
     this.namespace = namespace;
-    this.changes = changes;
+    this.changes = LinkChecks.normalized(namespace, changes, parser);
     this.parser = parser;
     this.scan = new UniqueConversion.Scan(operation);
   }
@@ -70,6 +71,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
           command.put("index", unique.apply(changed(index, asked, answer), asked, answer));
         }
         case "dryRun" -> {}
+        case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> options.copy(field);
         case "cappedSize" -> options.put("size", capped(collection, field.value()));
         case "cappedMax" -> options.put("max", capped(collection, field.value()));
         case ViewEntry.VIEW_ON, ViewEntry.PIPELINE ->
@@ -88,10 +90,12 @@ public final class ModifyCollection implements WriteTask<Doc> {
       }
     }
     Doc changed = options.build();
-    if (!changed.isEmpty()) {
-      command.put("options", changedOptions(collection.options(), changed));
-    }
     PlanBuilder plan = new PlanBuilder(moment);
+    if (!changed.isEmpty()) {
+      Doc all = changedOptions(collection.options(), changed);
+      LinkGraph.checkChange(moment, plan, collection, all);
+      command.put("options", all);
+    }
     plan.define(namespace.database(), collection.uuid(), command.build(), before.build());
     return dryRun
         ? new Planned<>(PlanBuilder.nothing(moment), Doc.EMPTY)

@@ -102,7 +102,7 @@ final class Capped {
   }
 
   private void remove(long recordId, Doc document) {
-    plan.delete(collection, recordId, document);
+    plan.expire(collection, recordId, document);
     records--;
     bytes -= document.length();
   }

@@ -8,6 +8,7 @@ import io.tapdb.engine.query.RecordIds;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
+import io.tapdb.engine.write.Author;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.Writer;
 import io.tapdb.oplog.OpTime;
@@ -41,6 +42,7 @@ public final class MultiDocumentWrite {
   private final ParsedQuery query;
   private final ParsedUpdate change;
   private final WriteListener<UpdateResult> listener;
+  private Author author = Author.USER;
   private RecordIds records;
   private long[] chunk = {};
   private UpdateResult total = UpdateResult.NONE;
@@ -74,10 +76,13 @@ public final class MultiDocumentWrite {
       Environment environment,
       WriteContext context,
       FindRequest target,
+      Author author,
       WriteListener<UpdateResult> listener) {
     ParsedQuery query =
         context.queries().parse(target.inheriting(environment.catalog()), context.operation());
-    new MultiDocumentWrite(environment, context, query, null, listener).start();
+    MultiDocumentWrite all = new MultiDocumentWrite(environment, context, query, null, listener);
+    all.author = author;
+    all.start();
   }
 
   private void start() {
@@ -101,7 +106,7 @@ public final class MultiDocumentWrite {
     environment
         .lane()
         .submit(
-            new WriteChunk(chunk, query, change, context),
+            new WriteChunk(chunk, query, change, context, author),
             false,
             new WriteListener<>() {
               @Override

@@ -9,6 +9,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.request.UpdateResult;
+import io.tapdb.engine.write.Author;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
 
@@ -30,6 +31,7 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
   private final ParsedQuery query;
   private final ParsedUpdate change;
   private final WriteContext context;
+  private final Author author;
 
   /** How many records it plans for at most. */
   private volatile int most;
@@ -39,7 +41,13 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
    *
    * @param change the update for each document, or null to delete them
    */
-  WriteChunk(long[] recordIds, ParsedQuery query, ParsedUpdate change, WriteContext context) {
+  WriteChunk(
+      long[] recordIds,
+      ParsedQuery query,
+      ParsedUpdate change,
+      WriteContext context,
+      Author author) {
+    this.author = author;
     this.recordIds = recordIds;
     this.query = query;
     this.change = change;
@@ -60,7 +68,7 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
 
   @Override
   public Planned<Outcome> plan(ReadView moment) {
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(moment, author);
     CollectionEntry collection = moment.find(query.request().namespace());
     UpdateResult result = UpdateResult.NONE;
     TapdbException failure = null;

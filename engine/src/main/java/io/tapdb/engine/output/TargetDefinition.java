@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.link.LinkOptions;
 import java.util.List;
 
 /**
@@ -26,6 +27,11 @@ record TargetDefinition(Doc options, List<Doc> indexes) {
     if (present == null) {
       moment.catalog().refuseView(target);
       return NONE;
+    }
+    if (LinkOptions.areIn(present.options())) {
+      throw new TapdbException(
+          ErrorCode.USER_WRITES_BLOCKED,
+          "User writes blocked: " + target + " is written by links, so $out cannot replace it");
     }
     if (present.isCapped()) {
       throw new TapdbException(

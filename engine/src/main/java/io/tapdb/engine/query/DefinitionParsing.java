@@ -3,6 +3,7 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.validation.Validator;
@@ -24,6 +25,12 @@ public record DefinitionParsing(Queries queries) implements DefinitionParser {
     if (options.has(Validator.OPTION)) {
       var unused = validator(options, queries.parsing(Operation.UNSTOPPABLE));
     }
+  }
+
+  @Override
+  public void checkFilter(Doc filter) {
+    // like a validator, it is tested on one document at a time
+    checkValidator(new DocWriter().put(Validator.OPTION, filter).build());
   }
 
   /** The validator in the options of a collection. */

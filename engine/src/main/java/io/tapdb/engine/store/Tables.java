@@ -38,6 +38,9 @@ public final class Tables {
   /** What documents were before entries changed them; grows at its end. */
   public static final int PRE_IMAGES = id(5, RANGE);
 
+  /** The positions of links. */
+  public static final int LINKS = id(6, POINT);
+
   /** The first number that the catalog assigns. */
   public static final int FIRST_FREE = 16;
 

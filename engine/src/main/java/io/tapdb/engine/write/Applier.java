@@ -3,11 +3,15 @@ package io.tapdb.engine.write;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.image.PreImages;
+import io.tapdb.engine.link.LinkMark;
+import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.StatementMark;
@@ -63,6 +67,9 @@ final class Applier {
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());
     for (KeyChange key : write.keys()) {
       store.put(key.table(), key.key(), opTime, key.value());
+    }
+    if (write.isExpired()) {
+      LinkRows.noteExpired(store, write.collection(), write.recordId(), opTime);
     }
     Namespace namespace = write.collection().namespace();
     if (namespace.isSystem() && namespace.database().equals("admin")) {
@@ -131,6 +138,13 @@ final class Applier {
     }
   }
 
+  /** Changes the row of the link that made an entry; the mark is null for other entries. */
+  void applyToLink(LinkMark mark, OpTime opTime) {
+    if (mark != null) {
+      LinkRows.apply(store, mark, opTime);
+    }
+  }
+
   private void noteMultikey(UUID uuid, int index, long bits, OpTime opTime) {
     CollectionEntry now = bits == 0 ? null : catalogs.newest().find(uuid);
     if (now != null && (now.indexes().get(index).multikey() & bits) != bits) {
@@ -141,9 +155,13 @@ final class Applier {
   /** Puts the versions of a DDL operation. */
   void apply(String database, UUID uuid, Doc command, OpTime opTime) {
     images.applied(opTime, null, null);
-    put(
-        CatalogUpdate.apply(catalogs.newest(), database, uuid, command, opTime.timestamp()),
-        opTime);
+    Catalog before = catalogs.newest();
+    put(CatalogUpdate.apply(before, database, uuid, command, opTime.timestamp()), opTime);
+    Value replaced = command.get("dropTarget");
+    UUID changed = replaced.isMissing() ? uuid : CollectionEntry.uuidOf(replaced);
+    if (changed != null && before.find(changed) != null) {
+      LinkRows.removeEnded(store, before.find(changed), catalogs.newest().find(changed), opTime);
+    }
   }
 
   private void put(CatalogUpdate.Outcome outcome, OpTime opTime) {
@@ -179,6 +197,7 @@ final class Applier {
       applyToSession(entry, write);
       rememberSession(entry.opTime());
     }
+    applyToLink(entry.linkMark(), entry.opTime());
     store.publish(entry.opTime());
   }
 

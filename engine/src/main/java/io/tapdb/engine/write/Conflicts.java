@@ -4,6 +4,7 @@ package io.tapdb.engine.write;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.SessionTable;
 import io.tapdb.engine.store.CollectionTotals;
@@ -28,7 +29,11 @@ final class Conflicts {
    * @param now the current catalog
    */
   boolean hasConflict(WritePlan plan, Catalog now) {
-    if (plan.changesDefinitions() && now.version() != plan.catalogVersion()) {
+    if ((plan.changesDefinitions() || plan.link() != null)
+        && now.version() != plan.catalogVersion()) {
+      return true;
+    }
+    if (plan.reliesOnRow() && LinkRows.changedSince(store, plan.link().link(), plan.timestamp())) {
       return true;
     }
     for (int table : plan.emptyTables()) {

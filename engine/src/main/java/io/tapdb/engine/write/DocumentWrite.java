@@ -24,6 +24,7 @@ final class DocumentWrite {
   private final long[] multikey;
   private long recordId;
   private int bytes;
+  private boolean expired;
 
   private DocumentWrite(
       CollectionEntry collection, long recordId, Doc before, Doc after, boolean limited) {
@@ -43,8 +44,8 @@ final class DocumentWrite {
     }
   }
 
-  static DocumentWrite insert(CollectionEntry collection, Doc document) {
-    return new DocumentWrite(collection, 0, null, document, true);
+  static DocumentWrite insert(CollectionEntry collection, long recordId, Doc document) {
+    return new DocumentWrite(collection, recordId, null, document, true);
   }
 
   static DocumentWrite update(CollectionEntry collection, long recordId, Doc before, Doc after) {
@@ -105,6 +106,15 @@ final class DocumentWrite {
   /** The document after, or null if it is deleted. */
   Doc after() {
     return after;
+  }
+
+  /** Whether it is a delete by retention. */
+  boolean isExpired() {
+    return expired;
+  }
+
+  void expired(boolean byRetention) {
+    expired = byRetention;
   }
 
   List<KeyChange> keys() {

@@ -30,6 +30,7 @@ final class EntryWrites {
       throw new IllegalStateException("the entry does not fit the catalog: " + entry);
     }
     DocumentWrite write = write(entry, collection);
+    write.expired(entry.isExpiry());
     newest.put(new Place(collection.recordTable(), entry.recordId()), write);
     return write;
   }

@@ -4,7 +4,9 @@ package io.tapdb.engine.write;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.SessionTable;
 import io.tapdb.engine.session.StatementMark;
@@ -15,7 +17,8 @@ import java.nio.ByteOrder;
 /**
  * One entry of the log as a document, in MongoDB's format plus the record id: {@code ts, t, v,
  * wall, rid, lsid, txnNumber, stmtId, needsRetryImage, op, ns, ui, o2, o}; those from {@code lsid}
- * to {@code needsRetryImage} for retryable writes only.
+ * to {@code needsRetryImage} for retryable writes only. An entry of a link has {@code from} after
+ * {@code rid}, and a delete by retention has {@code expired} after {@code ns}.
  *
  * <p>The fields that are known only at commit come first, at fixed offsets, so that the lane fills
  * them in without encoding the rest again.
@@ -93,8 +96,10 @@ final class LogEntryEncoder {
         .toByteArray();
   }
 
-  static byte[] delete(Namespace namespace, Value uuid, Value id, StatementMark mark) {
+  static byte[] delete(
+      Namespace namespace, Value uuid, Value id, StatementMark mark, boolean expired) {
     return begin(DELETE, namespace, id.length(), mark)
+        .put(ParsedLogEntry.EXPIRED, expired ? Value.TRUE : Value.MISSING)
         .put("ui", uuid)
         .open("o")
         .put("_id", id)
@@ -135,6 +140,27 @@ final class LogEntryEncoder {
         .put("txnNumber", mark.txnNumber())
         .put("op", COMMAND)
         .put("ns", TRANSACTIONS.toString());
+  }
+
+  /** Begins the entry of a link's task with several operations. */
+  static DocWriter task(LinkMark mark, int bytes) {
+    return head(bytes)
+        .put(LinkMark.FIELD, mark.encode())
+        .put("op", COMMAND)
+        .put("ns", TRANSACTIONS.toString());
+  }
+
+  /** A copy of an entry with the mark of a link. */
+  static byte[] marked(byte[] entry, LinkMark mark) {
+    DocWriter marked = new DocWriter(entry.length + 512);
+    FieldCursor field = new Doc(entry).fields();
+    while (field.next()) {
+      marked.copy(field);
+      if (field.nameIs("rid")) {
+        marked.put(LinkMark.FIELD, mark.encode());
+      }
+    }
+    return marked.build().toByteArray();
   }
 
   /**

@@ -53,7 +53,8 @@ final class OplogBatch implements LaneItem {
 
   /**
    * The entries, and before each transaction its operations, so that they are divided among the
-   * threads like others. What follows them, the transaction itself, changes only its session.
+   * threads like others. What follows them, the transaction itself, changes only its session or
+   * link.
    */
   private static List<ParsedLogEntry> unfolded(List<ParsedLogEntry> given, TransactionRules rules) {
     if (given.stream().noneMatch(ParsedLogEntry::isTransaction)) {
@@ -169,6 +170,7 @@ final class OplogBatch implements LaneItem {
       if (entry.concernsSession()) {
         applier.applyToSession(entry, writes[from]);
       }
+      applier.applyToLink(entry.linkMark(), last);
       writes[from] = null;
       if (document) {
         long now = timer.nanos();

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.oplog.OpTime;
@@ -13,19 +14,24 @@ import java.util.UUID;
 
 /** One log entry, parsed as far as necessary to apply it. */
 public final class ParsedLogEntry {
+  /** The field that marks a delete by retention. */
+  public static final String EXPIRED = "expired";
+
   private final OpTime opTime;
   private final Doc entry;
   private char op;
   private UUID collection;
   private long recordId;
   private boolean marked;
+  private boolean linked;
+  private boolean expired;
   private List<ParsedLogEntry> operations;
 
   public ParsedLogEntry(OpTime opTime, byte[] bytes) {
     this(opTime, new Doc(bytes));
   }
 
-  ParsedLogEntry(OpTime opTime, Doc entry) {
+  public ParsedLogEntry(OpTime opTime, Doc entry) {
     this.opTime = opTime;
     this.entry = entry;
     FieldCursor field = entry.fields();
@@ -41,6 +47,10 @@ public final class ParsedLogEntry {
         collection =
             field.type() == BsonTypes.BINARY ? CollectionEntry.uuidOf(field.value()) : null;
         break;
+      } else if (field.nameIs(LinkMark.FIELD)) {
+        linked = true;
+      } else if (field.nameIs(EXPIRED)) {
+        expired = true;
       }
     }
   }
@@ -73,10 +83,10 @@ public final class ParsedLogEntry {
     return is(LogEntryEncoder.COMMAND) && !isTransaction();
   }
 
-  /** Whether it contains the operations of a committed transaction. */
+  /** Whether it contains the operations of a committed transaction, or of a link's task. */
   public boolean isTransaction() {
     return is(LogEntryEncoder.COMMAND)
-        && marked
+        && (marked || linked)
         && TransactionEntry.OPERATIONS.equals(object().firstName());
   }
 
@@ -108,6 +118,16 @@ public final class ParsedLogEntry {
 
   boolean isDelete() {
     return is(LogEntryEncoder.DELETE);
+  }
+
+  /** Whether it is a delete by retention. */
+  public boolean isExpiry() {
+    return expired;
+  }
+
+  /** The mark of the link that made it, or null. */
+  public LinkMark linkMark() {
+    return linked ? LinkMark.decode(entry.get(LinkMark.FIELD).doc()) : null;
   }
 
   /** Whether it removes the records of a session. */

@@ -13,6 +13,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.store.CollectionTotals;
@@ -26,6 +27,9 @@ import java.util.UUID;
  * <p>It creates the log entries and checks unique indexes in the same way for every kind of write.
  */
 public final class PlanBuilder {
+  /** Record ids from here on stand for new documents of one plan; the commit replaces them. */
+  public static final long FIRST_PROVISIONAL_ID = Transaction.FIRST_RECORD_ID;
+
   private static final long CHUNK_BYTES = 4 << 20;
   private static final long CHUNK_HANDLED_BYTES = 16 << 20;
 
@@ -33,6 +37,7 @@ public final class PlanBuilder {
   private static final long MAX_INSERTED_BYTES = 256 << 20;
 
   private final ReadView moment;
+  private final Author author;
   private final WritePlan plan;
   private final UniqueCheck unique;
   private Catalog catalog;
@@ -47,11 +52,21 @@ public final class PlanBuilder {
   private boolean lastSame;
   private boolean lastBuildsUnique;
 
+  /** A plan of a user's write. */
   public PlanBuilder(ReadView moment) {
+    this(moment, Author.USER);
+  }
+
+  public PlanBuilder(ReadView moment, Author author) {
     this.moment = moment;
+    this.author = author;
     this.catalog = moment.catalog();
     this.plan = new WritePlan(moment.timestamp(), moment.catalog().version());
     this.unique = new UniqueCheck(moment.snapshot());
+  }
+
+  public Author author() {
+    return author;
   }
 
   /** The catalog after the steps so far. */
@@ -88,6 +103,7 @@ public final class PlanBuilder {
    * @param about what the command only names or replaces, such as specifications of indexes
    */
   public void define(String database, UUID uuid, Doc command, Doc about) {
+    AuthorRules.checkDefinition(author, catalog, database, command);
     byte[] entry = LogEntryEncoder.command(database, CollectionEntry.valueOf(uuid), command, about);
     plan.add(new WritePlan.DefinitionStep(database, uuid, command, entry));
     catalog = CatalogUpdate.apply(catalog, database, uuid, command, moment.timestamp()).catalog();
@@ -125,6 +141,12 @@ public final class PlanBuilder {
    * @throws io.tapdb.document.TapdbException for a duplicate key; the plan is unchanged then
    */
   public void insert(CollectionEntry collection, Doc document) {
+    insert(collection, 0, document);
+  }
+
+  /** The same with its record id, which must be free, provisional, or 0 for the next one. */
+  public void insert(CollectionEntry collection, long recordId, Doc document) {
+    AuthorRules.checkDocument(author, catalog, collection, null, document);
     if (plan.handledBytes() > MAX_INSERTED_BYTES) {
       throw new TapdbException(
           ErrorCode.CANNOT_BUILD_INDEX_KEYS,
@@ -133,7 +155,7 @@ public final class PlanBuilder {
               + " MiB; insert fewer at once");
     }
     requireTimeForKeys(collection, null, document);
-    DocumentWrite write = DocumentWrite.insert(collection, document);
+    DocumentWrite write = DocumentWrite.insert(collection, recordId, document);
     unique.admit(write);
     StatementMark mark = takeMark();
     byte[] entry =
@@ -148,6 +170,7 @@ public final class PlanBuilder {
    * @throws io.tapdb.document.TapdbException for a duplicate key; the plan is unchanged then
    */
   public void update(CollectionEntry collection, long recordId, Doc before, Doc after, Doc diff) {
+    AuthorRules.checkDocument(author, catalog, collection, before, after);
     requireTimeForKeys(collection, before, after);
     DocumentWrite write = DocumentWrite.update(collection, recordId, before, after);
     unique.admit(write);
@@ -164,13 +187,25 @@ public final class PlanBuilder {
 
   /** Deletes a document. */
   public void delete(CollectionEntry collection, long recordId, Doc before) {
+    delete(author, collection, recordId, before, author == Author.RETENTION);
+  }
+
+  /** Deletes a document because of a limit of size or age, in a plan of any author. */
+  public void expire(CollectionEntry collection, long recordId, Doc before) {
+    delete(author == Author.LINK ? author : Author.RETENTION, collection, recordId, before, true);
+  }
+
+  private void delete(
+      Author by, CollectionEntry collection, long recordId, Doc before, boolean expired) {
+    AuthorRules.checkDocument(by, catalog, collection, before, null);
     requireTimeForKeys(collection, before, null);
     DocumentWrite write = DocumentWrite.delete(collection, recordId, before);
+    write.expired(expired);
     unique.admit(write);
     StatementMark mark = takeMark();
     byte[] entry =
         LogEntryEncoder.delete(
-            collection.namespace(), collection.uuidValue(), before.get("_id"), mark);
+            collection.namespace(), collection.uuidValue(), before.get("_id"), mark, expired);
     plan.add(new WritePlan.DocumentStep(write, entry, mark));
   }
 
@@ -199,6 +234,7 @@ public final class PlanBuilder {
     if (present == null || !present.namespace().equals(planned.namespace())) {
       throw changedCollection(planned.namespace().toString());
     }
+    AuthorRules.checkDocument(author, catalog, present, write.before(), write.after());
     if (!isSame(planned, present) && derives) {
       if (present.isCapped()) {
         throw CommitTransaction.conflict(present.namespace() + " has become capped");
@@ -240,6 +276,21 @@ public final class PlanBuilder {
   /** Logs everything so far as one entry, which commits a transaction. */
   public void logTogether(StatementMark mark) {
     plan.logTogether(mark);
+  }
+
+  /**
+   * Ends the plan of a link: logs all steps as one entry with that mark. The plan is valid only
+   * while the link's row and the catalog are unchanged.
+   */
+  public void advance(LinkMark mark) {
+    advance(mark, true, true);
+  }
+
+  /** The same, with choices that only tests of the invariants set to false. */
+  public void advance(LinkMark mark, boolean together, boolean reliesOnRow) {
+    if (!plan.isEmpty() || !mark.changesNothing()) {
+      plan.logWith(mark, together, reliesOnRow);
+    }
   }
 
   /** Logs a no-op message. */

@@ -39,6 +39,7 @@ final class PlanCommitter {
     long wall = opTimes.wallMillis();
     OpTime last = store.published();
     boolean logged = false;
+    RecordIdAssignment ids = plan.link() == null ? null : new RecordIdAssignment(store);
     for (WritePlan.Step step : plan.steps()) {
       if (step instanceof WritePlan.FillStep fill) {
         applier.fill(fill, last);
@@ -48,7 +49,7 @@ final class PlanCommitter {
       logged = true;
       switch (step) {
         case WritePlan.DocumentStep document -> {
-          make(document, last, wall);
+          make(document, ids, last, wall);
           if (document.mark() != null) {
             applier.note(plan.session(), document.mark(), document.write(), last);
           }
@@ -68,6 +69,7 @@ final class PlanCommitter {
     if (plan.session() != null) {
       applier.remember(plan.session(), last);
     }
+    applier.applyToLink(plan.link(), last);
     store.publish(last);
     if (logged) {
       journal.writeCompleted();
@@ -75,7 +77,7 @@ final class PlanCommitter {
     return last;
   }
 
-  /** Commits a transaction: one entry, with one optime, for all steps. */
+  /** Commits a transaction or a link's task: one entry, with one optime, for all steps. */
   private OpTime makeTogether(WritePlan plan, long term) {
     TransactionEntry entry = plan.together();
     long wall = opTimes.wallMillis();
@@ -101,8 +103,11 @@ final class PlanCommitter {
         store.publish(at);
       }
     }
-    applier.noteCommit(plan.session(), plan.commit(), at);
-    applier.remember(plan.session(), at);
+    if (plan.commit() != null) {
+      applier.noteCommit(plan.session(), plan.commit(), at);
+      applier.remember(plan.session(), at);
+    }
+    applier.applyToLink(plan.link(), at);
     store.publish(at);
     journal.writeCompleted();
     return at;
@@ -117,8 +122,11 @@ final class PlanCommitter {
     return journal.durabilityTarget(last);
   }
 
-  private void make(WritePlan.DocumentStep step, OpTime opTime, long wall) {
+  private void make(WritePlan.DocumentStep step, RecordIdAssignment ids, OpTime opTime, long wall) {
     DocumentWrite write = step.write();
+    if (ids != null) {
+      ids.assign(write);
+    }
     if (write.recordId() == 0) {
       write.assign(store.totals(write.collection().recordTable()).lastRecordId() + 1);
     }

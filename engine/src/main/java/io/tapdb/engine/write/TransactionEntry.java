@@ -4,12 +4,14 @@ package io.tapdb.engine.write;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.oplog.OpTime;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The log entry of a committed transaction, which contains all of its operations: {@code {…, lsid,
@@ -40,11 +42,20 @@ final class TransactionEntry {
    * @param entries the log entry that each operation would have by itself
    */
   static TransactionEntry of(StatementMark mark, List<byte[]> entries) {
-    int size = 512;
+    return of(entries, size -> LogEntryEncoder.transaction(mark, size));
+  }
+
+  /** The same for a task of a link, which has its mark in place of a session. */
+  static TransactionEntry of(LinkMark mark, List<byte[]> entries) {
+    return of(entries, size -> LogEntryEncoder.task(mark, size));
+  }
+
+  private static TransactionEntry of(List<byte[]> entries, IntFunction<DocWriter> head) {
+    int size = 1024;
     for (byte[] each : entries) {
       size += each.length;
     }
-    DocWriter writer = LogEntryEncoder.transaction(mark, size).open("o").openArray(OPERATIONS);
+    DocWriter writer = head.apply(size).open("o").openArray(OPERATIONS);
     for (byte[] each : entries) {
       writer.add(LogEntryEncoder.operation(each));
     }

@@ -2,6 +2,8 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.store.CollectionTotals;
@@ -61,6 +63,8 @@ public final class WritePlan {
   /** The maximum size of the frame that a log adds to an entry. */
   private static final int FRAME_BYTES = 48;
 
+  private static final Doc LINK_MOVED = new DocWriter().put("msg", "position of a link").build();
+
   private static final int SMALL_BYTES = 64 * 1024;
   private static final int SMALL_STEPS = 8;
 
@@ -72,6 +76,8 @@ public final class WritePlan {
   private SessionHead session;
   private TransactionEntry together;
   private StatementMark commit;
+  private LinkMark link;
+  private boolean reliesOnRow;
   private long bytes;
 
   /** Size in bytes of the documents and index keys read or created. */
@@ -99,6 +105,41 @@ public final class WritePlan {
     commit = mark;
     together = TransactionEntry.of(mark, steps.stream().map(Step::entry).toList());
     bytes = (long) together.bytes().length + FRAME_BYTES;
+  }
+
+  /** Puts the mark of a link into the one entry for all steps, or else into the last entry. */
+  void logWith(LinkMark mark, boolean asOne, boolean relies) {
+    link = mark;
+    reliesOnRow = relies;
+    if (steps.isEmpty()) {
+      add(new NoopStep(LogEntryEncoder.noop(LINK_MOVED)));
+    }
+    if (asOne && steps.size() > 1) {
+      together = TransactionEntry.of(mark, steps.stream().map(Step::entry).toList());
+      bytes = (long) together.bytes().length + FRAME_BYTES;
+      return;
+    }
+    Step last = steps.removeLast();
+    byte[] entry = LogEntryEncoder.marked(last.entry(), mark);
+    bytes += entry.length - last.entry().length;
+    steps.add(
+        switch (last) {
+          case DocumentStep step -> new DocumentStep(step.write(), entry, null);
+          case DefinitionStep step ->
+              new DefinitionStep(step.database(), step.uuid(), step.command(), entry);
+          case NoopStep step -> new NoopStep(entry);
+          default -> throw new IllegalStateException("not a step of a link: " + last);
+        });
+  }
+
+  /** The mark of the link that makes the plan, or null. */
+  LinkMark link() {
+    return link;
+  }
+
+  /** Whether it is valid only while the row of its link is unchanged. */
+  boolean reliesOnRow() {
+    return reliesOnRow;
   }
 
   /** The entry for all steps, or null if each has one of its own. */

@@ -62,7 +62,8 @@ class LogEntryEncoderTest {
   void theEntryOfARetryableWriteNamesItsStatement() {
     SessionId session = SessionId.of(new java.util.UUID(1, 2));
     StatementMark mark = new StatementMark(session, 7, 3, StatementMark.Image.BEFORE);
-    Doc entry = stamped(LogEntryEncoder.delete(LaneScene.COLL, UUID, DOCUMENT.get("_id"), mark));
+    Doc entry =
+        stamped(LogEntryEncoder.delete(LaneScene.COLL, UUID, DOCUMENT.get("_id"), mark, false));
     assertThat(names(entry))
         .containsExactly(
             "ts",
@@ -100,7 +101,8 @@ class LogEntryEncoderTest {
 
   @Test
   void aDeleteHoldsOnlyTheId() {
-    Doc entry = stamped(LogEntryEncoder.delete(LaneScene.COLL, UUID, DOCUMENT.get("_id"), null));
+    Doc entry =
+        stamped(LogEntryEncoder.delete(LaneScene.COLL, UUID, DOCUMENT.get("_id"), null, false));
     assertThat(names(entry)).containsExactly("ts", "t", "v", "wall", "rid", "op", "ns", "ui", "o");
     checkStamp(entry);
     assertThat(entry.get("op").string()).isEqualTo("d");

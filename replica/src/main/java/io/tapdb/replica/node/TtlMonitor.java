@@ -2,12 +2,10 @@
 package io.tapdb.replica.node;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Listings;
-import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.DeleteResult;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.write.WriteListener;
@@ -90,10 +88,7 @@ public final class TtlMonitor {
             .withHint(hint)
             .withCollation(index.collation());
     try {
-      node.engine()
-          .writes()
-          .delete(
-              expired, true, new Writes.Call(Operation.UNSTOPPABLE, false), listener(left, index));
+      node.engine().writes().expire(expired, listener(left, index));
     } catch (RuntimeException failure) {
       failed(left, index, failure);
     }

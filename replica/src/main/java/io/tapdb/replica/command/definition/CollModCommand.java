@@ -25,7 +25,11 @@ public final class CollModCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("collMod", "changes options of a collection or of one of its indexes")
           .needs(Action.COLL_MOD.onCollection())
-          .mayNeed(DefinitionRights::ofCollMod, Action.FIND.onCollection())
+          .mayNeed(
+              DefinitionRights::ofCollMod,
+              Action.FIND.onCollection(),
+              Action.INSERT.onCollection(),
+              Action.REPL_SET_CONFIGURE.onCluster())
           .writes()
           .build();
 
@@ -42,6 +46,9 @@ public final class CollModCommand extends Command {
           "timeseries",
           "cappedSize",
           "cappedMax",
+          "mirror",
+          "sources",
+          "writable",
           "dryRun");
 
   private final NodeData data;

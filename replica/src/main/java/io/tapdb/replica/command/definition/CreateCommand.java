@@ -32,7 +32,8 @@ public final class CreateCommand extends Command {
               Action.CREATE_COLLECTION.onCollection(),
               Action.INSERT.onCollection(),
               Action.CONVERT_TO_CAPPED.onCollection(),
-              Action.FIND.onCollection())
+              Action.FIND.onCollection(),
+              Action.REPL_SET_CONFIGURE.onCluster())
           .writes()
           .transactional()
           .runsOn(Targets::membersFor)
@@ -59,6 +60,9 @@ public final class CreateCommand extends Command {
           "clusteredIndex",
           "expireAfterSeconds",
           "encryptedFields",
+          "mirror",
+          "sources",
+          "writable",
           "temp");
 
   private final NodeData data;

@@ -10,8 +10,9 @@ import io.tapdb.replica.node.FeatureLevels;
 
 /**
  * Lets a command define what earlier versions would misread only once the data have {@link
- * FeatureLevel#DEFINITIONS}. Every option of a collection or index is first stored by {@code
- * create}, {@code collMod} or {@code createIndexes}; other commands only copy what those stored.
+ * FeatureLevel#DEFINITIONS}, or {@link FeatureLevel#LINKS}. Every option of a collection or index
+ * is first stored by {@code create}, {@code collMod} or {@code createIndexes}; other commands only
+ * copy what those stored.
  */
 final class DefinitionGate {
   private DefinitionGate() {}
@@ -29,13 +30,22 @@ final class DefinitionGate {
       String feature,
       Runnable trial,
       Runnable command) {
-    if (feature == null || levels.isSettled(FeatureLevel.DEFINITIONS)) {
+    pass(levels, FeatureLevel.DEFINITIONS, invocation, feature, trial, command);
+  }
+
+  private static void pass(
+      FeatureLevels levels,
+      int level,
+      Invocation invocation,
+      String feature,
+      Runnable trial,
+      Runnable command) {
+    if (feature == null || levels.isSettled(level)) {
       command.run();
       return;
     }
     trial.run();
-    levels.run(
-        FeatureLevel.DEFINITIONS, feature, invocation.operation(), command, invocation::fail);
+    levels.run(level, feature, invocation.operation(), command, invocation::fail);
   }
 
   /** The same for the options of a collection, which may also ask for images of documents. */
@@ -47,6 +57,11 @@ final class DefinitionGate {
       Runnable trial,
       Runnable command) {
     boolean images = PreImages.areAsked(namespace, options.get(PreImages.OPTION));
+    String newer = DefinitionNeeds.ofLinksLevel(options);
+    if (newer != null) {
+      pass(levels, FeatureLevel.LINKS, invocation, newer, trial, command);
+      return;
+    }
     String feature = DefinitionNeeds.ofCollection(options);
     if (feature == null && images) {
       levels.run(

@@ -31,7 +31,31 @@ final class DefinitionNeeds {
   private static final Set<String> EARLIER_INDEX_CHANGES =
       Set.of("name", "keyPattern", "hidden", "expireAfterSeconds");
 
+  private static final Set<String> DEFINITIONS_OPTIONS =
+      Set.of(
+          "viewOn",
+          "pipeline",
+          "validator",
+          "validationLevel",
+          "validationAction",
+          "clusteredIndex",
+          "expireAfterSeconds",
+          "collation",
+          "index");
+
   private DefinitionNeeds() {}
+
+  /** The first option of a collection that needs {@link FeatureLevel#LINKS}, or null. */
+  static String ofLinksLevel(Doc options) {
+    FieldCursor option = options.fields();
+    while (option.next()) {
+      String name = option.name();
+      if (!EARLIER_COLLECTION_OPTIONS.contains(name) && !DEFINITIONS_OPTIONS.contains(name)) {
+        return "collections with the option '" + name + "'";
+      }
+    }
+    return null;
+  }
 
   /**
    * The first feature in the options of {@code create} or {@code collMod} that needs the level.
@@ -56,10 +80,7 @@ final class DefinitionNeeds {
       case "clusteredIndex", "expireAfterSeconds" -> "clustered collections";
       case "collation" -> ofCollation(value);
       case "index" -> value.isDocument() ? ofIndexChange(value.doc()) : null;
-      default ->
-          EARLIER_COLLECTION_OPTIONS.contains(name)
-              ? null
-              : "collections with the option '" + name + "'";
+      default -> null;
     };
   }
 

@@ -4,6 +4,8 @@ package io.tapdb.replica.command.definition;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.engine.link.OriginName;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.PipelineRights;
@@ -28,12 +30,14 @@ final class DefinitionRights {
     if (request.arguments().flag("capped", false)) {
       request.need(Action.CONVERT_TO_CAPPED, created);
     }
+    ofLinks(request);
     if (isView) {
       ofView(request);
     }
   }
 
   static void ofCollMod(AccessCheck request) {
+    ofLinks(request);
     boolean isView = request.command().has("viewOn");
     if (isView != request.command().has("pipeline")) {
       throw new TapdbException(
@@ -42,6 +46,22 @@ final class DefinitionRights {
     }
     if (isView) {
       ofView(request);
+    }
+  }
+
+  /**
+   * A link reads and writes without a user, so its creator must be allowed to do both. One to
+   * another set logs in with the credentials of the node.
+   */
+  private static void ofLinks(AccessCheck request) {
+    for (OriginName origin : LinkOptions.originsAsked(request.database(), request.command())) {
+      request.need(Action.INSERT, request.collection());
+      if (origin.isRemote()) {
+        request.need(Action.REPL_SET_CONFIGURE.onCluster());
+      } else {
+        Namespace named = origin.namespace();
+        request.need(Action.FIND, Resource.collection(named.database(), named.collection()));
+      }
     }
   }
 

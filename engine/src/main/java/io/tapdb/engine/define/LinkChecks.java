@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.define;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonOrder;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.engine.link.OriginName;
+import io.tapdb.engine.write.PlanBuilder;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Validates the options {@code mirror}, {@code sources} and {@code writable}, and gives them the
+ * form in which {@link LinkOptions} reads them.
+ */
+final class LinkChecks {
+  private static final int MAX_SOURCES = 1000;
+  private static final Value NOW = Value.of("now");
+  private static final Value TAG = Value.of("tag");
+
+  private LinkChecks() {}
+
+  /**
+   * The given options with these in their stored form. One that asks for the default stays, as
+   * null, so that it can replace a present one.
+   */
+  static Doc normalized(Namespace target, Doc given, DefinitionParser parser) {
+    if (!LinkOptions.areIn(given)) {
+      return given;
+    }
+    DocWriter all = new DocWriter().copyAll(LinkOptions.without(given));
+    Value mirror = given.get(LinkOptions.MIRROR);
+    all.put(
+        LinkOptions.MIRROR,
+        mirror.isNullish() ? mirror : Value.of(link(target, mirror, LinkOptions.MIRROR, parser)));
+    Value sources = given.get(LinkOptions.SOURCES);
+    all.put(LinkOptions.SOURCES, sources.isNullish() ? sources : sources(target, sources, parser));
+    Value writable = given.get(LinkOptions.WRITABLE);
+    if (!writable.isMissing()) {
+      all.put(
+          LinkOptions.WRITABLE, flag(LinkOptions.WRITABLE, writable) ? Value.NULL : Value.FALSE);
+    }
+    return all.build();
+  }
+
+  /** Adds those of the normalized options that are set to the options to store. */
+  static void keep(Doc given, DocWriter kept) {
+    boolean mirror = !given.get(LinkOptions.MIRROR).isNullish();
+    boolean sources = !given.get(LinkOptions.SOURCES).isNullish();
+    if (mirror && sources) {
+      throw invalid("a collection can have either a 'mirror' or 'sources', not both");
+    }
+    if (!sources && !given.get(LinkOptions.WRITABLE).isNullish()) {
+      throw invalid(
+          "'writable: false' is only for a collection with 'sources'; to remove them, also give 'writable: true'");
+    }
+    for (String name : LinkOptions.NAMES) {
+      if (!given.get(name).isNullish()) {
+        kept.put(name, given.get(name));
+      }
+    }
+  }
+
+  private static Value sources(Namespace target, Value given, DefinitionParser parser) {
+    if (!given.isArray()) {
+      throw CollectionOptions.wrongType(LinkOptions.SOURCES, given, "array");
+    }
+    if (given.doc().size() > MAX_SOURCES) {
+      throw invalid("a collection can have at most " + MAX_SOURCES + " sources");
+    }
+    DocWriter stored = DocWriter.array();
+    List<OriginName> origins = new ArrayList<>();
+    FieldCursor each = given.doc().fields();
+    while (each.next()) {
+      Doc link = link(target, each.value(), LinkOptions.SOURCES, parser);
+      OriginName from = OriginName.parse(link.get("from").string(), target.database());
+      if (origins.stream().anyMatch(from::isSame)) {
+        throw invalid("'sources' names " + from.address() + " twice");
+      }
+      origins.add(from);
+      stored.add(link);
+    }
+    return origins.isEmpty() ? Value.NULL : stored.buildArray();
+  }
+
+  private static Doc link(Namespace target, Value given, String option, DefinitionParser parser) {
+    if (!given.isString() && !given.isDocument()) {
+      throw CollectionOptions.wrongType(option, given, "string or object");
+    }
+    Doc link = given.isString() ? new DocWriter().put("from", given).build() : given.doc();
+    checkFields(link, option);
+    Value ids = link.get("ids");
+    if (!ids.isMissing() && !ids.sameBytes(TAG)) {
+      throw invalid("'ids' of a source can only be \"tag\", not " + ids);
+    }
+    boolean replace = link.has("replace") && flag(option + ".replace", link.get("replace"));
+    return new DocWriter()
+        .put("from", origin(target, link.get("from"), option).toString())
+        .put("filter", filter(link.get("filter"), option, parser))
+        .put("start", start(link.get("start")))
+        .put("replace", replace ? Value.TRUE : Value.MISSING)
+        .put("ids", ids)
+        .build();
+  }
+
+  private static void checkFields(Doc link, String option) {
+    List<String> known =
+        option.equals(LinkOptions.MIRROR)
+            ? List.of("from", "filter", "start")
+            : List.of("from", "filter", "start", "replace", "ids");
+    FieldCursor field = link.fields();
+    while (field.next()) {
+      if (!known.contains(field.name())) {
+        throw invalid(
+            "'"
+                + option
+                + "' has no field '"
+                + field.name()
+                + "'; it has "
+                + String.join(", ", known));
+      }
+    }
+  }
+
+  private static OriginName origin(Namespace target, Value from, String option) {
+    if (!from.isString()) {
+      throw invalid("'" + option + "' needs 'from', the name or the URI of a collection");
+    }
+    if (target.isSystem()
+        || target.database().equals("config")
+        || target.database().equals("admin")) {
+      throw invalid(target + " belongs to the server, and cannot have '" + option + "'");
+    }
+    OriginName origin = OriginName.parse(from.string(), target.database());
+    Namespace named = origin.namespace();
+    if (named.isLocal()) {
+      throw invalid(
+          named
+              + " is not in the oplog, so no link can read it; name a collection of another database as DATABASE.COLLECTION");
+    }
+    if (named.isSystem() || named.database().equals("config") || named.database().equals("admin")) {
+      throw invalid(named + " belongs to the server, and no link can read it");
+    }
+    return origin;
+  }
+
+  private static Value filter(Value filter, String option, DefinitionParser parser) {
+    if (filter.isMissing() || (filter.isDocument() && filter.doc().isEmpty())) {
+      return Value.MISSING;
+    }
+    if (!filter.isDocument()) {
+      throw CollectionOptions.wrongType(option + ".filter", filter, "object");
+    }
+    parser.checkFilter(filter.doc());
+    return filter;
+  }
+
+  private static Value start(Value start) {
+    if (start.isMissing() || start.type() == BsonTypes.DATE || start.sameBytes(NOW)) {
+      return start;
+    }
+    Value after =
+        start.isDocument() && start.doc().size() == 1 ? start.doc().get("after") : Value.MISSING;
+    long recordId = after.isNumber() ? Numbers.toLong(after) : -1;
+    if (recordId < 0
+        || recordId >= PlanBuilder.FIRST_PROVISIONAL_ID
+        || !BsonOrder.equal(after, Value.of(recordId))) {
+      throw invalid("'start' must be a date, {after: RECORD_ID} or \"now\", not " + start);
+    }
+    return Value.of(new DocWriter().put("after", recordId).build());
+  }
+
+  private static boolean flag(String name, Value value) {
+    if (value.type() != BsonTypes.BOOLEAN) {
+      throw CollectionOptions.wrongType(name, value, "bool");
+    }
+    return value.bool();
+  }
+
+  static TapdbException invalid(String message) {
+    return new TapdbException(ErrorCode.INVALID_OPTIONS, message);
+  }
+}

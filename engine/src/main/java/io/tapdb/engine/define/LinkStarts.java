@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.define;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.engine.link.OriginName;
+import java.util.function.ToLongFunction;
+
+/**
+ * Replaces {@code start: "now"} of links inside the set by the origin's last record id, so that
+ * "now" is the moment of the command and not the later one at which the link first runs.
+ */
+public final class LinkStarts {
+  private static final Value NOW = Value.of("now");
+
+  private final String database;
+  private final ToLongFunction<Namespace> lastRecordId;
+
+  private LinkStarts(String database, ToLongFunction<Namespace> lastRecordId) {
+    this.database = database;
+    this.lastRecordId = lastRecordId;
+  }
+
+  /** The options of {@code create} or {@code collMod} with it replaced; they are not validated. */
+  public static Doc fixed(Namespace target, Doc options, ToLongFunction<Namespace> lastRecordId) {
+    if (!LinkOptions.areIn(options)) {
+      return options;
+    }
+    LinkStarts starts = new LinkStarts(target.database(), lastRecordId);
+    DocWriter fixed = new DocWriter();
+    FieldCursor field = options.fields();
+    while (field.next()) {
+      if (field.nameIs(LinkOptions.SOURCES) && field.value().isArray()) {
+        fixed.put(field, starts.ofEach(field.value().doc()));
+      } else {
+        fixed.put(
+            field, field.nameIs(LinkOptions.MIRROR) ? starts.of(field.value()) : field.value());
+      }
+    }
+    return fixed.build();
+  }
+
+  private Value ofEach(Doc links) {
+    DocWriter all = DocWriter.array();
+    FieldCursor each = links.fields();
+    while (each.next()) {
+      all.add(of(each.value()));
+    }
+    return all.buildArray();
+  }
+
+  private Value of(Value link) {
+    if (!link.isDocument()
+        || !link.doc().get("start").sameBytes(NOW)
+        || !link.doc().get("from").isString()) {
+      return link;
+    }
+    OriginName from = OriginName.parse(link.doc().get("from").string(), database);
+    if (from.isRemote()) {
+      return link;
+    }
+    Doc start =
+        new DocWriter()
+            .open("start")
+            .put("after", lastRecordId.applyAsLong(from.namespace()))
+            .close()
+            .build();
+    return Value.of(CollectionOptions.merged(link.doc(), start));
+  }
+}

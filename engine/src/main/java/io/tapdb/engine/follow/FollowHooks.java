@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.follow;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.write.ParsedLogEntry;
+import io.tapdb.engine.write.PlanBuilder;
+import java.util.List;
+import java.util.UUID;
+
+/** Additions to the plan of a task. A task may be planned several times, on any thread. */
+public interface FollowHooks {
+  FollowHooks NONE = new FollowHooks() {};
+
+  /** A document of the target that a comparison removes or overwrites. */
+  record Displaced(Namespace namespace, UUID collection, Doc document) {}
+
+  /**
+   * For {@link LinkKind#CLUSTER}: whether log entries about the documents of a collection are
+   * applied. Not asked for the collection that is being copied.
+   */
+  default boolean takes(Catalog catalog, UUID collection) {
+    return true;
+  }
+
+  /**
+   * For {@link LinkKind#CLUSTER}: plans a DDL operation of the origin, with any number of steps.
+   *
+   * @throws io.tapdb.document.TapdbException if it cannot be done; no step may have been added then
+   */
+  default void define(PlanBuilder plan, ReadView moment, ParsedLogEntry operation) {}
+
+  /**
+   * Called before a task that displaces documents is committed.
+   *
+   * @throws io.tapdb.document.TapdbException if the task must not be committed
+   */
+  default void displacing(List<Displaced> documents) {}
+}

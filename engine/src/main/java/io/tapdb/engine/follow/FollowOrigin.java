@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.follow;
+
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.link.LinkKind;
+import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.link.LinkRows;
+import io.tapdb.engine.link.LinkState;
+import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.WriteTask;
+import io.tapdb.oplog.OpTime;
+import java.util.Objects;
+
+/**
+ * The next task of a link: the part of a batch that the link's row does not cover yet, as far as it
+ * fits into one log entry. The plan is valid only while the row stays as it was read, so two
+ * runners, a batch that is sent again or a former primary cannot write anything twice.
+ *
+ * <p>A task ends before the first entry or document that cannot be written. That one is then a task
+ * by itself, which fails until it can be written or is skipped.
+ */
+public final class FollowOrigin implements WriteTask<TaskOutcome> {
+  /**
+   * What a task needs from its node.
+   *
+   * @param context has the validators and the clock
+   * @param maxBytesAtOnce the size of the largest entry that the log takes
+   */
+  public record Setting(WriteContext context, long maxBytesAtOnce, LinkRules rules) {}
+
+  private final LinkTarget target;
+  private final OriginBatch batch;
+  private final boolean skip;
+  private final Setting setting;
+
+  /**
+   * Creates the task.
+   *
+   * @param skip whether to take only the next entry or document, without the changes that fail
+   */
+  public FollowOrigin(LinkTarget target, OriginBatch batch, boolean skip, Setting setting) {
+    this.target = target;
+    this.batch = batch;
+    this.skip = skip;
+    this.setting = setting;
+  }
+
+  @Override
+  public Planned<TaskOutcome> plan(ReadView moment) {
+    LinkRow stored = LinkRows.read(moment.snapshot(), target.id());
+    LinkRow row = stored == null ? LinkRow.fresh(target.id()) : stored;
+    TaskOutcome.Status obstacle = obstacle(moment, row);
+    if (obstacle != null) {
+      return new Planned<>(PlanBuilder.nothing(moment), TaskOutcome.without(obstacle, row));
+    }
+    LinkRow begun = begun(moment, row);
+    TaskPlan task = new TaskPlan(target, begun, moment, setting, skip);
+    if (!task.take(batch, Integer.MAX_VALUE)) {
+      int possible = task.units();
+      if (possible == 0) {
+        return new Planned<>(PlanBuilder.nothing(moment), task.failure(row));
+      }
+      // the entry that failed may have left some of its changes in the plan
+      task = new TaskPlan(target, begun, moment, setting, skip);
+      if (!task.take(batch, possible)) {
+        return new Planned<>(PlanBuilder.nothing(moment), task.failure(row));
+      }
+    }
+    return task.finish(stored);
+  }
+
+  /** Why nothing is to be written; null if something may be. */
+  private TaskOutcome.Status obstacle(ReadView moment, LinkRow row) {
+    if (isGone(moment)) {
+      return TaskOutcome.Status.GONE;
+    }
+    if (row.state() != LinkState.ENABLED && !skip) {
+      return TaskOutcome.Status.HALTED;
+    }
+    if (!isSameOrigin(row)) {
+      return TaskOutcome.Status.GAP;
+    }
+    if (!setting.rules().reliesOnRow()) {
+      return null;
+    }
+    return switch (Continuation.of(row, batch)) {
+      case COVERED -> TaskOutcome.Status.DONE;
+      case GAP -> TaskOutcome.Status.GAP;
+      case CONTINUES -> null;
+    };
+  }
+
+  private boolean isGone(ReadView moment) {
+    if (target.kind() == LinkKind.CLUSTER) {
+      return false;
+    }
+    CollectionEntry collection = moment.catalog().find(target.collection());
+    return collection == null
+        || (target.declared() && LinkOptions.find(collection, target.id()) == null);
+  }
+
+  private boolean isSameOrigin(LinkRow row) {
+    if (target.kind() == LinkKind.CLUSTER) {
+      return !row.position().isCopying() || Objects.equals(row.origin(), batch.origin());
+    }
+    return batch.origin() != null && (row.origin() == null || row.origin().equals(batch.origin()));
+  }
+
+  /** The row with what the first batch of a copy says about the origin. */
+  private LinkRow begun(ReadView moment, LinkRow row) {
+    if (target.kind() == LinkKind.CLUSTER || !row.position().at().equals(OpTime.NULL)) {
+      return row;
+    }
+    if (row.origin() != null && row.comparing()) {
+      return row;
+    }
+    LinkRow begun = row.withOrigin(batch.origin(), batch.floor());
+    int table = moment.catalog().find(target.collection()).recordTable();
+    // a mirror that came with its documents but without its row, as from another cluster
+    boolean inherited =
+        target.kind() == LinkKind.MIRROR
+            && row.origin() == null
+            && moment.snapshot().totals(table).records() > 0;
+    return inherited ? begun.comparingAgain() : begun;
+  }
+}

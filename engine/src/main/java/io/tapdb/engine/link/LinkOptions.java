@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.link;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** Reads the stored options {@code mirror}, {@code sources} and {@code writable}. */
+public final class LinkOptions {
+  public static final String MIRROR = "mirror";
+  public static final String SOURCES = "sources";
+  public static final String WRITABLE = "writable";
+
+  /** The names of all three. */
+  public static final List<String> NAMES = List.of(MIRROR, SOURCES, WRITABLE);
+
+  private LinkOptions() {}
+
+  /** The links that write to a collection. */
+  public static List<CollectionLink> of(CollectionEntry collection) {
+    return of(collection.namespace(), collection.uuid(), collection.options());
+  }
+
+  /** The same for a collection with those stored options. */
+  public static List<CollectionLink> of(Namespace target, UUID uuid, Doc options) {
+    Value mirror = options.get(MIRROR);
+    if (!mirror.isMissing()) {
+      return List.of(link(LinkKind.MIRROR, target, uuid, mirror.doc()));
+    }
+    Value sources = options.get(SOURCES);
+    if (sources.isMissing()) {
+      return List.of();
+    }
+    List<CollectionLink> links = new ArrayList<>();
+    FieldCursor source = sources.doc().fields();
+    while (source.next()) {
+      links.add(link(LinkKind.SOURCE, target, uuid, source.value().doc()));
+    }
+    return links;
+  }
+
+  private static CollectionLink link(LinkKind kind, Namespace target, UUID uuid, Doc stored) {
+    Value filter = stored.get("filter");
+
+    return new CollectionLink(
+        kind,
+        target,
+        uuid,
+        OriginName.parse(stored.get("from").string(), target.database()),
+        filter.isMissing() ? Doc.EMPTY : filter.doc(),
+        stored.get("start"),
+        stored.has("replace"),
+        stored.has("ids"));
+  }
+
+  /** The link of that id that writes to a collection; null if either is missing. */
+  public static CollectionLink find(CollectionEntry collection, LinkId id) {
+    return collection == null
+        ? null
+        : of(collection).stream().filter(link -> link.id().equals(id)).findFirst().orElse(null);
+  }
+
+  /** The origins that a command names; what is malformed otherwise is left to its validation. */
+  public static List<OriginName> originsAsked(String database, Doc command) {
+    List<Value> links = new ArrayList<>(List.of(command.get(MIRROR)));
+    Value sources = command.get(SOURCES);
+    FieldCursor source = (sources.isArray() ? sources.doc() : Doc.EMPTY).fields();
+    while (source.next()) {
+      links.add(source.value());
+    }
+    return links.stream()
+        .map(link -> link.isDocument() ? link.doc().get("from") : link)
+        .filter(Value::isString)
+        .map(from -> OriginName.parse(from.string(), database))
+        .toList();
+  }
+
+  public static boolean isMirror(CollectionEntry collection) {
+    return collection.options().has(MIRROR);
+  }
+
+  /** Whether any of these options is among those given. */
+  public static boolean areIn(Doc options) {
+    return !options.isEmpty() && NAMES.stream().anyMatch(options::has);
+  }
+
+  /** The options without these, for a copy of the collection that is an ordinary one. */
+  public static Doc without(Doc options) {
+    DocWriter others = new DocWriter();
+    FieldCursor field = options.fields();
+    while (field.next()) {
+      if (!NAMES.contains(field.name())) {
+        others.copy(field);
+      }
+    }
+    return others.build();
+  }
+}

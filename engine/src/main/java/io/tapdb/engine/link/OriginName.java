@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.link;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The collection that a link reads: {@code COLL}, {@code db.COLL} or {@code
+ * tapdb://h1,h2/db.COLL?options}.
+ *
+ * @param hosts addresses of members of another set; empty for the target's own set
+ * @param namespace the collection there
+ * @param query what follows the {@code ?}; empty for nothing
+ */
+public record OriginName(List<String> hosts, Namespace namespace, String query) {
+  private static final String SCHEME = "tapdb://";
+  private static final int MAX_CHARS = 4096;
+  private static final Pattern HOST =
+      Pattern.compile("(?:\\[[0-9a-fA-F:.]+]|[\\w.-]+)(?::(\\d{1,5}))?");
+  private static final int MAX_PORT = 65535;
+
+  /**
+   * Parses what a user has given.
+   *
+   * @param database the one that a name without a dot is in
+   * @throws TapdbException if it is not valid; the message never repeats a password
+   */
+  public static OriginName parse(String from, String database) {
+    if (!from.contains("://")) {
+      Namespace named = from.contains(".") ? Namespace.parse(from) : Namespace.of(database, from);
+      return new OriginName(List.of(), named, "");
+    }
+    int slash = from.indexOf('/', SCHEME.length());
+    if (from.contains("@")
+        || from.toLowerCase(Locale.ROOT).matches("(?s).*[?&][^&=]*password[^&=]*=.*")) {
+      throw invalid(
+          "must not contain a user or a password; store a credential and name it with ?credential=NAME");
+    }
+    if (!from.startsWith(SCHEME) || slash < 0 || from.length() > MAX_CHARS) {
+      throw invalid("must have the form tapdb://HOST:PORT,…/DATABASE.COLLECTION");
+    }
+    int question = from.indexOf('?', slash);
+    String path = from.substring(slash + 1, question < 0 ? from.length() : question);
+    if (!path.contains(".")) {
+      throw invalid("must end in /DATABASE.COLLECTION, not in /" + path);
+    }
+    return new OriginName(
+        hosts(from.substring(SCHEME.length(), slash)),
+        Namespace.parse(path),
+        question < 0 ? "" : from.substring(question + 1));
+  }
+
+  private static List<String> hosts(String list) {
+    List<String> hosts = List.of(list.split(",", -1));
+    for (String host : hosts) {
+      Matcher parts = HOST.matcher(host);
+      if (!parts.matches()
+          || (parts.group(1) != null && !isPort(Integer.parseInt(parts.group(1))))) {
+        throw invalid("has '" + host + "' in place of HOST:PORT");
+      }
+    }
+    return hosts;
+  }
+
+  private static boolean isPort(int number) {
+    return number > 0 && number <= MAX_PORT;
+  }
+
+  private static TapdbException invalid(String problem) {
+    return new TapdbException(ErrorCode.INVALID_OPTIONS, "the URI of an origin " + problem);
+  }
+
+  /** Whether it is in another set. */
+  public boolean isRemote() {
+    return !hosts.isEmpty();
+  }
+
+  /** Whether both name the same collection, as far as their texts show. */
+  public boolean isSame(OriginName other) {
+    return namespace.equals(other.namespace)
+        && (hosts.equals(other.hosts) || !Collections.disjoint(hosts, other.hosts));
+  }
+
+  /** The text without its options. */
+  public String address() {
+    return isRemote() ? SCHEME + String.join(",", hosts) + "/" + namespace : namespace.toString();
+  }
+
+  @Override
+  public String toString() {
+    return query.isEmpty() ? address() : address() + "?" + query;
+  }
+}

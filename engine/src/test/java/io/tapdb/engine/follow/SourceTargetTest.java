@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Json;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.link.LinkPosition;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.request.ReadAt;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What a collection with sources does with their documents. */
+class SourceTargetTest {
+  private final TestEngine target = TestLink.engine();
+  private TestLink orders;
+  private TestLink returns;
+
+  private void create(String options) {
+    target.create(options);
+    orders = source(0);
+    returns = source(1);
+  }
+
+  private TestLink source(int number) {
+    TestEngine origin = TestLink.engine();
+    origin.create("{}");
+    TestLink link = new TestLink(origin, target, TestLink.declared(target, number));
+    link.catchUp();
+    return link;
+  }
+
+  private void assertHolds(String... documents) {
+    assertThat(target.find("{}"))
+        .isEqualTo(Stream.of(documents).map(each -> Json.parse(each).toString()).toList());
+    assertThat(target.problems()).isEmpty();
+  }
+
+  @Test
+  void getsInsertsAndUpdatesButNoDeletesNextToUsersWrites() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    orders.origin.insert("{_id: 1}", "{_id: 2}");
+    orders.origin.update("{_id: 1}", "{$set: {a: 1}}", false, false);
+    orders.origin.delete("{_id: 2}", false);
+    returns.origin.insert("{_id: 3}");
+    target.insert("{_id: 0}");
+    orders.catchUp();
+    returns.catchUp();
+    target.crash(target.log.size());
+    assertHolds("{_id: 0}", "{_id: 1, a: 1}", "{_id: 2}", "{_id: 3}");
+
+    target.delete("{_id: 1}", false);
+    orders.origin.update("{_id: 1}", "{$set: {a: 2}}", false, false);
+    orders.catchUp();
+    assertHolds("{_id: 0}", "{_id: 2}", "{_id: 3}");
+  }
+
+  @Test
+  void idOfAnotherWriterStopsTheLinkUntilItMayReplace() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    orders.origin.insert("{_id: 1, m: 'order'}");
+    returns.origin.insert("{_id: 1.0, m: 'return'}");
+    orders.catchUp();
+
+    assertThat(returns.run().failure().reason())
+        .contains("_id: 1.0", "ids: \"tag\"", "replace: true");
+    LinkPosition stoppedAt = returns.row().position();
+    target.modify(
+        "{sources: ['o.orders', {from: 'o.returns', replace: true}]}", Operation.UNSTOPPABLE);
+    returns.link = TestLink.declared(target, 1);
+    assertThat(returns.row().position()).isEqualTo(stoppedAt);
+    returns.catchUp();
+    assertHolds("{_id: 1.0, m: 'return'}");
+  }
+
+  @Test
+  void skippedDocumentNeverOverwritesTheOneThatStayed() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    orders.origin.insert("{_id: 1, m: 'order'}");
+    returns.origin.insert("{_id: 1, m: 'return'}", "{_id: 2}");
+    orders.catchUp();
+    returns.skip();
+    returns.origin.update("{_id: 1}", "{$set: {a: 1}}", false, false);
+    returns.catchUp();
+    returns.edit(LinkRow::comparingAgain);
+    returns.catchUp();
+
+    assertHolds("{_id: 1, m: 'order'}", "{_id: 2}");
+  }
+
+  @Test
+  void taggedIdsKeepTheDocumentsOfBoth() {
+    create("{sources: [{from: 'o.orders', ids: 'tag'}, {from: 'o.returns', ids: 'tag'}]}");
+    orders.origin.insert("{_id: 7}");
+    returns.origin.insert("{_id: 7}");
+    orders.catchUp();
+    returns.catchUp();
+    returns.origin.update("{}", "{$set: {a: 1}}", false, false);
+    returns.catchUp();
+
+    assertHolds(
+        "{_id: {o: 'o.orders', k: 7, n: {$numberLong: '1'}}}",
+        "{_id: {o: 'o.returns', k: 7, n: {$numberLong: '1'}}, a: 1}");
+  }
+
+  @Test
+  void comparingMendsItsOwnDocumentsAndRemovesNothing() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    orders.origin.insert("{_id: 1}", "{_id: 2}", "{_id: 3}");
+    orders.catchUp();
+    target.update("{_id: 1}", "{$set: {changed: 1}}", false, false);
+    target.delete("{_id: 2}", false);
+    target.insert("{_id: 9}");
+    orders.edit(LinkRow::comparingAgain);
+    orders.catchUp();
+
+    assertHolds("{_id: 1}", "{_id: 3}", "{_id: 9}", "{_id: 2}");
+    assertThat(orders.row().counts().differed()).isEqualTo(2);
+  }
+
+  @Test
+  void sourceThatIsRemovedAndAddedAgainBeginsAgain() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    orders.origin.insert("{_id: 1}");
+    orders.catchUp();
+    target.modify("{sources: ['o.returns']}", Operation.UNSTOPPABLE);
+    target.modify("{sources: ['o.orders', 'o.returns']}", Operation.UNSTOPPABLE);
+
+    assertThat(orders.row().position()).isEqualTo(LinkPosition.START);
+    assertThat(returns.row().position().isCopying()).isFalse();
+    orders.catchUp();
+    assertHolds("{_id: 1}");
+    target.drop();
+    assertThat(target.engine().links().rows(ReadAt.NEWEST)).isEmpty();
+  }
+
+  @Test
+  void cappedTargetThatUsersMayNotWriteKeepsTheNewest() {
+    create(
+        "{sources: ['o.orders', 'o.returns'], writable: false, capped: true, size: 4096, max: 2}");
+    orders.origin.insert("{_id: 1}");
+    orders.catchUp();
+    returns.origin.insert("{_id: 2}", "{_id: 3}", "{_id: 4}");
+    returns.catchUp();
+    target.crash(target.log.size());
+    assertHolds("{_id: 3}", "{_id: 4}");
+
+    assertThat(target.insert("{_id: 5}").errors())
+        .singleElement()
+        .asString()
+        .contains("only by its sources");
+    target.modify("{writable: true}", Operation.UNSTOPPABLE);
+    target.insert("{_id: 5}");
+    assertHolds("{_id: 4}", "{_id: 5}");
+  }
+}
