@@ -30,6 +30,7 @@ import io.tapdb.engine.write.WriteTask;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 
 /** All DDL operations. Thread-safe. */
@@ -330,6 +331,17 @@ public final class CatalogChanges {
             // a duplicate key, for example: the index has been dropped
           }
         });
+  }
+
+  /** Waits until those indexes are finished, and starts the builds that do not run yet. */
+  void awaitBuilds(
+      DataSet set,
+      UUID collection,
+      List<String> names,
+      IndexBuildListener builds,
+      WriteListener<OpTime> listener) {
+    CreateIndexes.Begun begun = new CreateIndexes.Begun(0, 0, false, collection, names, List.of());
+    await(set, begun, Operation.UNSTOPPABLE, builds, listener);
   }
 
   /** Starts builds for indexes that are not being built yet, and waits for all builds. */

@@ -225,6 +225,11 @@ public final class Engine implements AutoCloseable {
     return catalogChanges;
   }
 
+  /** The databases that are replicated between clusters. */
+  public ReplicatedDatabases databases() {
+    return new ReplicatedDatabases(replicated, catalogChanges);
+  }
+
   /** The transactions that clients have open on this node. */
   public Transactions transactions() {
     return replicated.lane().transactions();

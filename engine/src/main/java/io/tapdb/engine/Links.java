@@ -2,6 +2,7 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.Operation;
+import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.follow.EditRow;
 import io.tapdb.engine.follow.FollowOrigin;
@@ -44,6 +45,9 @@ public final class Links {
     for (DataSet set : List.of(replicated, local)) {
       set.catalogs().newest().all().forEach(each -> links.addAll(LinkOptions.of(each)));
     }
+    // those in a replica's databases get their documents from its origin
+    ClusterRoles roles = replicated.catalogs().newest().cluster();
+    links.removeIf(link -> roles.isReadOnly(link.target().database()));
     return links;
   }
 

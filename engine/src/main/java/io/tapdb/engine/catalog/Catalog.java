@@ -29,11 +29,13 @@ public final class Catalog {
   private static final byte[] NEXT_TABLE_KEY = {0};
 
   private static final Catalog EMPTY =
-      new Catalog(Map.of(), new TreeMap<>(), new TreeMap<>(), Tables.FIRST_FREE, 0);
+      new Catalog(
+          Map.of(), new TreeMap<>(), new TreeMap<>(), ClusterRoles.NONE, Tables.FIRST_FREE, 0);
 
   private final Map<UUID, CollectionEntry> byUuid;
   private final NavigableMap<String, CollectionEntry> byName;
   private final NavigableMap<String, ViewEntry> views;
+  private final ClusterRoles cluster;
   private final int nextTable;
   private final long version;
 
@@ -41,21 +43,23 @@ public final class Catalog {
       Map<UUID, CollectionEntry> byUuid,
       NavigableMap<String, CollectionEntry> byName,
       NavigableMap<String, ViewEntry> views,
+      ClusterRoles cluster,
       int nextTable,
       long version) {
     this.byUuid = byUuid;
     this.byName = byName;
     this.views = views;
+    this.cluster = cluster;
     this.nextTable = nextTable;
     this.version = version;
   }
 
   /** Reads the catalog from a snapshot. */
   static Catalog read(Snapshot snapshot) {
-    Catalog catalog = EMPTY;
     Map<UUID, CollectionEntry> byUuid = new HashMap<>();
     NavigableMap<String, CollectionEntry> byName = new TreeMap<>();
     NavigableMap<String, ViewEntry> views = new TreeMap<>();
+    ClusterRoles cluster = ClusterRoles.NONE;
     int nextTable = Tables.FIRST_FREE;
     long version = 0;
     try (EntryCursor rows = snapshot.scan(Tables.CATALOG, KeyRange.ALL, false)) {
@@ -63,6 +67,9 @@ public final class Catalog {
         Doc row = new Doc(rows.value());
         if (rows.key().length == NEXT_TABLE_KEY.length) {
           nextTable = row.get("next").int32();
+        } else if (rows.key().length == ClusterRoles.KEY.length) {
+          cluster = ClusterRoles.decode(row);
+          version = Math.max(version, cluster.version());
         } else if (ViewEntry.isRow(row)) {
           ViewEntry view = ViewEntry.decode(row);
           views.put(view.namespace().toString(), view);
@@ -75,9 +82,9 @@ public final class Catalog {
         }
       }
     }
-    return byUuid.isEmpty() && views.isEmpty() && nextTable == Tables.FIRST_FREE
-        ? catalog
-        : new Catalog(byUuid, byName, views, nextTable, version);
+    return byUuid.isEmpty() && version == 0 && nextTable == Tables.FIRST_FREE
+        ? EMPTY
+        : new Catalog(byUuid, byName, views, cluster, nextTable, version);
   }
 
   /** The collection of that name, or null. */
@@ -126,6 +133,11 @@ public final class Catalog {
     }
   }
 
+  /** The roles of databases in the replication between clusters. */
+  public ClusterRoles cluster() {
+    return cluster;
+  }
+
   /** The timestamp of the newest DDL operation. */
   public long version() {
     return version;
@@ -138,7 +150,7 @@ public final class Catalog {
 
   /** The same collections, with other numbers for further tables. */
   public Catalog numberedFrom(int table) {
-    return new Catalog(byUuid, byName, views, table, version);
+    return new Catalog(byUuid, byName, views, cluster, table, version);
   }
 
   /** This catalog with the collection added or changed. */
@@ -152,7 +164,12 @@ public final class Catalog {
     }
     names.put(collection.namespace().toString(), collection);
     return new Catalog(
-        uuids, names, views, nextTable + tablesUsed, Math.max(version, collection.version()));
+        uuids,
+        names,
+        views,
+        cluster,
+        nextTable + tablesUsed,
+        Math.max(version, collection.version()));
   }
 
   Catalog without(CollectionEntry collection, long timestamp) {
@@ -160,20 +177,25 @@ public final class Catalog {
     uuids.remove(collection.uuid());
     NavigableMap<String, CollectionEntry> names = new TreeMap<>(byName);
     names.remove(collection.namespace().toString());
-    return new Catalog(uuids, names, views, nextTable, Math.max(version, timestamp));
+    return new Catalog(uuids, names, views, cluster, nextTable, Math.max(version, timestamp));
   }
 
   /** This catalog with the view added or changed. */
   Catalog with(ViewEntry view) {
     NavigableMap<String, ViewEntry> changed = new TreeMap<>(views);
     changed.put(view.namespace().toString(), view);
-    return new Catalog(byUuid, byName, changed, nextTable, Math.max(version, view.version()));
+    return new Catalog(
+        byUuid, byName, changed, cluster, nextTable, Math.max(version, view.version()));
   }
 
   Catalog without(ViewEntry view, long timestamp) {
     NavigableMap<String, ViewEntry> changed = new TreeMap<>(views);
     changed.remove(view.namespace().toString());
-    return new Catalog(byUuid, byName, changed, nextTable, Math.max(version, timestamp));
+    return new Catalog(byUuid, byName, changed, cluster, nextTable, Math.max(version, timestamp));
+  }
+
+  Catalog with(ClusterRoles roles) {
+    return new Catalog(byUuid, byName, views, roles, nextTable, Math.max(version, roles.version()));
   }
 
   static byte[] key(UUID uuid) {

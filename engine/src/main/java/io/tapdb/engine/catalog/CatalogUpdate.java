@@ -80,6 +80,7 @@ public final class CatalogUpdate {
       case "commitIndexBuild" -> changeIndexes(IndexEntry::finished);
       case "abortIndexBuild", "dropIndexes" -> dropIndexes();
       case "dropDatabase" -> new Outcome(before, List.of(), List.of());
+      case RoleChange.COMMAND -> changeRoles();
       default -> throw new IllegalStateException("the log holds an unknown command: " + name);
     };
   }
@@ -103,6 +104,12 @@ public final class CatalogUpdate {
     ViewEntry view = new ViewEntry(namespace, optionsAfter(name), timestamp);
     Row row = new Row(view.key(), view.encode().toByteArray());
     return new Outcome(before.with(view), List.of(row), List.of());
+  }
+
+  private Outcome changeRoles() {
+    ClusterRoles roles = before.cluster().after(command, timestamp);
+    Row row = new Row(ClusterRoles.KEY, roles.encode().toByteArray());
+    return new Outcome(before.with(roles), List.of(row), List.of());
   }
 
   private Outcome dropView() {

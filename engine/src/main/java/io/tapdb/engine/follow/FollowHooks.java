@@ -25,6 +25,18 @@ public interface FollowHooks {
     return true;
   }
 
+  /** For {@link LinkKind#CLUSTER}: whether the copy of a collection may go on. */
+  default boolean copies(Catalog catalog, UUID collection) {
+    return true;
+  }
+
+  /**
+   * Called before each change of the task with that number is planned.
+   *
+   * @throws io.tapdb.document.TapdbException to fail the change
+   */
+  default void beforeChange(long task) {}
+
   /**
    * For {@link LinkKind#CLUSTER}: plans a DDL operation of the origin, with any number of steps.
    *

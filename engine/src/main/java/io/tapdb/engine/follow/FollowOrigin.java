@@ -80,7 +80,7 @@ public final class FollowOrigin implements WriteTask<TaskOutcome> {
     if (row.state() != LinkState.ENABLED && !skip) {
       return TaskOutcome.Status.HALTED;
     }
-    if (!isSameOrigin(row)) {
+    if (!isSameOrigin(moment, row)) {
       return TaskOutcome.Status.GAP;
     }
     if (!setting.rules().reliesOnRow()) {
@@ -99,12 +99,15 @@ public final class FollowOrigin implements WriteTask<TaskOutcome> {
     }
     CollectionEntry collection = moment.catalog().find(target.collection());
     return collection == null
+        || moment.catalog().cluster().isReadOnly(collection.namespace().database())
         || (target.declared() && LinkOptions.find(collection, target.id()) == null);
   }
 
-  private boolean isSameOrigin(LinkRow row) {
+  private boolean isSameOrigin(ReadView moment, LinkRow row) {
     if (target.kind() == LinkKind.CLUSTER) {
-      return !row.position().isCopying() || Objects.equals(row.origin(), batch.origin());
+      return !row.position().isCopying()
+          || (Objects.equals(row.origin(), batch.origin())
+              && target.hooks().copies(moment.catalog(), row.origin()));
     }
     return batch.origin() != null && (row.origin() == null || row.origin().equals(batch.origin()));
   }

@@ -151,6 +151,7 @@ final class TaskChanges {
   private boolean attempt(String type, Namespace namespace, Value id, Runnable change) {
     tally.took(type, namespace);
     try {
+      link.hooks().beforeChange(row.task() + 1);
       change.run();
       return true;
     } catch (TapdbException refused) {

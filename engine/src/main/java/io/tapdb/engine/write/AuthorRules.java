@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
@@ -21,6 +22,9 @@ final class AuthorRules {
    */
   static void checkDocument(
       Author author, Catalog catalog, CollectionEntry collection, Doc before, Doc after) {
+    if (author != Author.LINK) {
+      catalog.cluster().requireWritable(collection.namespace().database());
+    }
     if (author == Author.USER && !collection.options().isEmpty()) {
       checkWritable(collection);
     }
@@ -52,6 +56,16 @@ final class AuthorRules {
    * @throws TapdbException if the author may not make it
    */
   static void checkDefinition(Author author, Catalog catalog, String database, Doc command) {
-    // indexes and options of a mirror are its own
+    // indexes and options of a mirror are its own, and so are the index builds of a replica
+    String name = command.firstName();
+    if (author == Author.LINK
+        || name.equals("commitIndexBuild")
+        || name.equals("abortIndexBuild")) {
+      return;
+    }
+    catalog.cluster().requireWritable(database);
+    if (name.equals("renameCollection")) {
+      catalog.cluster().requireWritable(Namespace.parse(command.get("to").string()).database());
+    }
   }
 }

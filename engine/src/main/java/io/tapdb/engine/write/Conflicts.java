@@ -36,6 +36,10 @@ final class Conflicts {
     if (plan.reliesOnRow() && LinkRows.changedSince(store, plan.link().link(), plan.timestamp())) {
       return true;
     }
+    if (Long.compareUnsigned(now.cluster().version(), plan.timestamp()) > 0) {
+      // a database may have become read-only, or have been taken over
+      return true;
+    }
     for (int table : plan.emptyTables()) {
       if (store.totals(table).records() > 0) {
         return true;

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine;
+
+import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.cluster.CarriedDefinitions;
+import io.tapdb.engine.cluster.WantedIndexes;
+import io.tapdb.engine.request.IndexBuildListener;
+import io.tapdb.engine.write.Author;
+import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.engine.write.WriteTask;
+import io.tapdb.oplog.OpTime;
+
+/** The databases that are replicated between clusters. Thread-safe. */
+public final class ReplicatedDatabases {
+  private final DataSet replicated;
+  private final CatalogChanges catalogChanges;
+
+  ReplicatedDatabases(DataSet replicated, CatalogChanges catalogChanges) {
+    this.replicated = replicated;
+    this.catalogChanges = catalogChanges;
+  }
+
+  /** The newest catalog, which has their roles. Cheap. */
+  public Catalog catalog() {
+    return replicated.catalogs().newest();
+  }
+
+  /**
+   * Takes one step towards the indexes of a followed collection: it defines them, and waits for
+   * their builds. May wait for the disk.
+   *
+   * @param listener gets whether indexes were built, so that a further step may be needed
+   */
+  public void buildIndexes(
+      WantedIndexes wanted, IndexBuildListener builds, WriteListener<Boolean> listener) {
+    replicated
+        .lane()
+        .submit(
+            moment -> define(moment, wanted),
+            false,
+            new WriteListener<Boolean>() {
+              @Override
+              public void committed(Boolean unfinished, OpTime at) {
+                if (unfinished) {
+                  await(wanted, builds, listener);
+                } else {
+                  listener.committed(false, at);
+                }
+              }
+
+              @Override
+              public void failed(RuntimeException failure) {
+                listener.failed(failure);
+              }
+            });
+  }
+
+  private static WriteTask.Planned<Boolean> define(ReadView moment, WantedIndexes wanted) {
+    PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+    boolean unfinished =
+        CarriedDefinitions.isFollowed(moment.catalog(), wanted.collection()) && wanted.plan(plan);
+    return new WriteTask.Planned<>(plan.build(), unfinished);
+  }
+
+  private void await(
+      WantedIndexes wanted, IndexBuildListener builds, WriteListener<Boolean> listener) {
+    catalogChanges.awaitBuilds(
+        replicated,
+        wanted.collection(),
+        wanted.names(),
+        builds,
+        new WriteListener<>() {
+          @Override
+          public void committed(OpTime last, OpTime at) {
+            listener.committed(true, at);
+          }
+
+          @Override
+          public void failed(RuntimeException failure) {
+            listener.failed(failure);
+          }
+        });
+  }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.cluster;
+
+import static io.tapdb.engine.catalog.DatabaseRole.Kind.FOLLOWED;
+import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
+
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.RoleChange;
+import io.tapdb.engine.follow.TaskOutcome;
+import io.tapdb.engine.link.LinkCounts;
+import io.tapdb.engine.link.LinkId;
+import io.tapdb.engine.link.LinkMark;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.link.LinkRows;
+import io.tapdb.engine.write.Author;
+import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.WriteTask;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiFunction;
+
+/**
+ * The writes that the link between clusters makes of its own accord. Each is decided for one state
+ * of its row, and does nothing if the row has changed since.
+ */
+public final class LinkSteps {
+  /** The one link that carries all databases of a replica. */
+  public static final LinkId LINK = LinkId.of("cluster");
+
+  private LinkSteps() {}
+
+  /** What has to be done next for the catalogs to become equal; changes nothing. */
+  public static Alignment.Next nextOfAlignment(
+      ReadView moment, OriginCatalog origin, Set<UUID> saved) {
+    return Alignment.plan(new PlanBuilder(moment, Author.LINK), moment, origin, saved);
+  }
+
+  /** The next steps of an alignment; they count as a task unless only roles change. */
+  public static WriteTask<TaskOutcome> align(LinkRow row, OriginCatalog origin, Set<UUID> saved) {
+    return step(
+        row,
+        (plan, moment) ->
+            Alignment.plan(plan, moment, origin, saved) instanceof Alignment.More more
+                    && more.command() != null
+                ? new TaskOutcome(
+                    TaskOutcome.Status.DONE,
+                    row.afterTask(LinkCounts.NONE),
+                    more.command(),
+                    more.namespace(),
+                    more.changed(),
+                    null)
+                : noTask(row));
+  }
+
+  /** Holds all followed databases, because the link leaves out entries of the origin. */
+  public static WriteTask<TaskOutcome> holdAll(LinkRow row) {
+    return step(
+        row,
+        (plan, moment) -> {
+          RoleChange change = new RoleChange();
+          plan.catalog().cluster().all(FOLLOWED).forEach(role -> change.set(role.as(HELD)));
+          DefinitionSteps.changeRoles(plan, change);
+          return noTask(row);
+        });
+  }
+
+  /** Notes that the collection of the row has all its documents, so that none is being copied. */
+  public static WriteTask<TaskOutcome> endCopy(LinkRow row) {
+    return step(
+        row,
+        (plan, moment) -> {
+          DefinitionSteps.changeRoles(plan, new RoleChange().copied(row.origin()));
+          return noTask(row.withOrigin(null, 0));
+        });
+  }
+
+  /** Replaces the row. */
+  public static WriteTask<TaskOutcome> replace(LinkRow row, LinkRow changed) {
+    return step(row, (plan, moment) -> noTask(changed));
+  }
+
+  private static WriteTask<TaskOutcome> step(
+      LinkRow row, BiFunction<PlanBuilder, ReadView, TaskOutcome> steps) {
+    return moment -> {
+      LinkRow stored = LinkRows.read(moment.snapshot(), LINK);
+      LinkRow present = stored == null ? LinkRow.fresh(LINK) : stored;
+      if (!present.encode().sameBytes(row.encode())) {
+        return new WriteTask.Planned<>(PlanBuilder.nothing(moment), noTask(present));
+      }
+      PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+      TaskOutcome outcome = steps.apply(plan, moment);
+      plan.advance(LinkMark.between(stored, outcome.row()));
+      return new WriteTask.Planned<>(plan.build(), outcome);
+    };
+  }
+
+  private static TaskOutcome noTask(LinkRow row) {
+    return new TaskOutcome(TaskOutcome.Status.DONE, row, null, null, 0, null);
+  }
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.cluster;
+
+import static io.tapdb.engine.catalog.DatabaseRole.Kind.CARRIED;
+import static io.tapdb.engine.catalog.DatabaseRole.Kind.FOLLOWED;
+import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.RoleChange;
+import io.tapdb.engine.catalog.ViewEntry;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+
+/** Decides which of the databases that an origin offers this set follows. */
+final class Offers {
+  private final Catalog catalog;
+  private final OriginCatalog origin;
+  private final Map<String, DatabaseRole> accepted = new LinkedHashMap<>();
+  private TapdbException refusal;
+
+  Offers(Catalog catalog, OriginCatalog origin) {
+    this.catalog = catalog;
+    this.origin = origin;
+    for (DatabaseRole offer : origin.databases()) {
+      if (accepts(offer, catalog.cluster().of(offer.database()))) {
+        accepted.put(offer.database(), offer);
+      }
+    }
+  }
+
+  private boolean accepts(DatabaseRole offer, DatabaseRole own) {
+    if (own != null && own.lineage() == null) {
+      return false;
+    }
+    if (own != null && own.lineage().equals(offer.lineage())) {
+      return own.isReadOnly()
+          ? offer.generation() >= own.generation()
+          : offer.generation() > own.generation();
+    }
+    String obstacle =
+        own != null && own.kind() == CARRIED
+            ? "this cluster offers a database of that name itself"
+            : stranger(offer.database());
+    if (obstacle != null && refusal == null) {
+      refusal =
+          new TapdbException(
+              ErrorCode.NAMESPACE_EXISTS,
+              "the database "
+                  + offer.database()
+                  + " cannot be replicated: "
+                  + obstacle
+                  + "; drop it here, or keep it with {setClusterReplication: \""
+                  + offer.database()
+                  + "\", enabled: false}");
+    }
+    return obstacle == null;
+  }
+
+  /** Describes something in a database that the origin does not have, or returns null. */
+  private String stranger(String database) {
+    Set<UUID> known = new HashSet<>();
+    origin.collections().forEach(collection -> known.add(collection.uuid()));
+    for (CollectionEntry collection : catalog.inDatabase(database)) {
+      if (!known.contains(collection.uuid())) {
+        return "the collection " + collection.namespace() + " here is not one of the origin";
+      }
+    }
+    for (ViewEntry view : catalog.viewsIn(database)) {
+      if (origin.views().stream().noneMatch(other -> other.namespace().equals(view.namespace()))) {
+        return "the view " + view.namespace() + " here is not one of the origin";
+      }
+    }
+    return null;
+  }
+
+  boolean isAccepted(String database) {
+    return accepted.containsKey(database);
+  }
+
+  /** Why an offer could not be accepted, or null. */
+  TapdbException refusal() {
+    return refusal;
+  }
+
+  /** Holds the databases that are no longer offered, and those that have to be compared. */
+  RoleChange holding() {
+    RoleChange change = new RoleChange();
+    for (DatabaseRole own : catalog.cluster().all(FOLLOWED)) {
+      if (!isAccepted(own.database())) {
+        change.set(own.as(HELD));
+      }
+    }
+    for (DatabaseRole offer : accepted.values()) {
+      DatabaseRole own = catalog.cluster().of(offer.database());
+      if (!continues(own, offer)) {
+        change.set(
+            new DatabaseRole(offer.database(), HELD, offer.lineage(), offer.generation(), true));
+      }
+    }
+    return change;
+  }
+
+  /** Whether all that the database has ever held here came from the one that is offered. */
+  private static boolean continues(DatabaseRole own, DatabaseRole offer) {
+    return own != null
+        && own.isReadOnly()
+        && Objects.equals(own.lineage(), offer.lineage())
+        && own.generation() == offer.generation();
+  }
+}

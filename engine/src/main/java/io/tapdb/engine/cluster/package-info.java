@@ -1,0 +1,8 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The definitions of databases that are replicated between clusters. {@link
+ * io.tapdb.engine.cluster.CarriedDefinitions} repeats one DDL entry of the origin; {@link
+ * io.tapdb.engine.cluster.Alignment} makes the whole catalog equal to the origin's; {@link
+ * io.tapdb.engine.cluster.RoleSwitch} decides what {@code setClusterReplication} means.
+ */
+package io.tapdb.engine.cluster;
