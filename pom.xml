@@ -53,6 +53,7 @@
     <icu4j.version>79.1</icu4j.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <scram.version>3.4</scram.version>
     <chronicle-map.version>2026.1</chronicle-map.version>
     <grpc.version>1.85.1</grpc.version>
@@ -254,6 +255,11 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pcollections</groupId>
+        <artifactId>pcollections</artifactId>
+        <version>${pcollections.version}</version>
       </dependency>
       <dependency>
         <groupId>com.ongres.scram</groupId>

@@ -11,6 +11,7 @@ import io.tapdb.engine.query.DefinitionParsing;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.request.IndexBuildListener;
 import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.SpillStore;
@@ -58,11 +59,18 @@ public final class Engine implements AutoCloseable {
   private final Listings listings;
   private final SessionRecords sessions;
   private final Links links;
+  private final MemoryCollections memory;
   private final SystemCollections system;
   private final ReplicationRole role;
   private final ReplicatedIndexBuilds replicatedBuilds;
 
-  private Engine(EnginePorts ports, DataSet replicated, DataSet local, LocalJournal localJournal) {
+  private Engine(
+      EnginePorts ports,
+      DataSet replicated,
+      DataSet local,
+      LocalJournal localJournal,
+      boolean memoryLost) {
+    this.memory = new MemoryCollections(replicated, memoryLost);
     this.ports = ports;
     this.replicated = replicated;
     this.local = local;
@@ -93,8 +101,16 @@ public final class Engine implements AutoCloseable {
    * @throws IOException when a store cannot be read
    */
   public static Engine open(EngineSettings settings, EnginePorts ports) throws IOException {
+    return open(settings, ports, new MemoryTables(Long.MAX_VALUE));
+  }
+
+  /** The same for a process that may open its engine again, and keeps its collections in memory. */
+  public static Engine open(EngineSettings settings, EnginePorts ports, MemoryTables memory)
+      throws IOException {
+    boolean lost = !memory.belongTo(ports.stableStore());
     VersionStore store =
-        new VersionStore(ports.stableStore(), ports.spillStore(), ports.cache(), settings.store());
+        new VersionStore(
+            memory.with(ports.stableStore()), ports.spillStore(), ports.cache(), settings.store());
     DataSet replicated = dataSet(store, ports.journal(), settings, ports);
     replicated.clearUnfinishedIndexes();
     VersionStore localStore =
@@ -103,7 +119,7 @@ public final class Engine implements AutoCloseable {
     DataSet local = dataSet(localStore, localJournal, settings, ports);
     local.clearUnfinishedIndexes();
     local.lane().lead(LOCAL_TERM);
-    return new Engine(ports, replicated, local, localJournal);
+    return new Engine(ports, replicated, local, localJournal, lost);
   }
 
   private static DataSet dataSet(
@@ -184,6 +200,7 @@ public final class Engine implements AutoCloseable {
    * @param builds creates a listener for each of them
    */
   public void finishRecovery(Supplier<IndexBuildListener> builds) {
+    memory.recovered();
     resume(local, builds);
   }
 
@@ -248,6 +265,11 @@ public final class Engine implements AutoCloseable {
   /** The positions and writes of mirrors, sources and other links. */
   public Links links() {
     return links;
+  }
+
+  /** The collections whose documents never reach the disk. */
+  public MemoryCollections memory() {
+    return memory;
   }
 
   public Listings listings() {

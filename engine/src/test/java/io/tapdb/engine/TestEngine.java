@@ -25,6 +25,7 @@ import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.HeapStableStore;
+import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.write.Journal;
 import io.tapdb.engine.write.ParsedLogEntry;
@@ -81,6 +82,7 @@ public final class TestEngine {
   private final Queue<Runnable> background;
   private final StoreSettings store;
   private Engine engine;
+  private MemoryTables memory = new MemoryTables(1 << 20);
   private volatile boolean logFull;
   private boolean leads = true;
   private RetryableWrite retryable;
@@ -166,7 +168,8 @@ public final class TestEngine {
                   workers,
                   fault -> {
                     throw new AssertionError("broken invariant", fault);
-                  }));
+                  }),
+              memory);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
@@ -247,6 +250,12 @@ public final class TestEngine {
   /** Loses memory and the log after the first {@code kept} entries, and restarts. */
   public void crash(int kept) {
     log.subList(kept, log.size()).clear();
+    start();
+  }
+
+  /** Restarts as a new process, which has lost the collections in memory too. */
+  public void restart() {
+    memory = new MemoryTables(1 << 20);
     start();
   }
 

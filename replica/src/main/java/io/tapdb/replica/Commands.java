@@ -90,6 +90,7 @@ import io.tapdb.replica.command.feed.FeedCommand;
 import io.tapdb.replica.command.feed.FeedHoldCommand;
 import io.tapdb.replica.command.replset.AppendOplogNoteCommand;
 import io.tapdb.replica.command.replset.HelloCommand;
+import io.tapdb.replica.command.replset.MemoryDocumentsCommand;
 import io.tapdb.replica.command.replset.ReplSetAbortPrimaryCatchUpCommand;
 import io.tapdb.replica.command.replset.ReplSetCheckpointCommand;
 import io.tapdb.replica.command.replset.ReplSetFreezeCommand;
@@ -177,6 +178,7 @@ public final class Commands {
     commands.addAll(all.set());
     commands.addAll(all.settings());
     commands.add(new ReplSetCheckpointCommand(checkpoints));
+    commands.add(new MemoryDocumentsCommand(node.data()));
     commands.add(new FeedCommand(node.feeds()));
     commands.add(new FeedHoldCommand(node.feeds().holds()));
     commands.add(new BackupCommand(new BackupSource(node)));

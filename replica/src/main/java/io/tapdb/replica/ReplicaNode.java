@@ -15,6 +15,7 @@ import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.FeatureLevels;
+import io.tapdb.replica.node.MemoryRefill;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.RequestedUsers;
 import io.tapdb.replica.node.SessionSweep;
@@ -53,6 +54,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final NodeContext context;
   private final NodeData data;
   private final TtlMonitor ttl;
+  private final MemoryRefill refill;
   private final SessionSweep sessions;
   private final Checkpoints checkpoints;
   private final CommandTable commands;
@@ -68,6 +70,7 @@ public final class ReplicaNode implements AutoCloseable {
     this.commands = Commands.table(context, checkpoints, settings.volatileStore());
     this.dispatcher = DispatcherAssembly.of(context, commands);
     this.ttl = new TtlMonitor(context);
+    this.refill = new MemoryRefill(context, ports.peers());
     this.sessions = new SessionSweep(context);
   }
 
@@ -126,6 +129,7 @@ public final class ReplicaNode implements AutoCloseable {
     } else {
       refuseWrites(context.member().formerSet());
     }
+    refill.check();
     repeat(CURSOR_SWEEP_MILLIS, this::sweepCursors);
     repeat(IMAGE_SWEEP_MILLIS, this::expireImages);
     repeat(Feeds.TICK_MILLIS, context.feeds()::tick);
@@ -177,6 +181,7 @@ public final class ReplicaNode implements AutoCloseable {
   private void endStopped() {
     context.engine().failKilledWrites();
     context.concerns().waiters().endStopped();
+    refill.check();
   }
 
   /** Lets documents before changes expire, if their age or size is limited. */
@@ -339,6 +344,7 @@ public final class ReplicaNode implements AutoCloseable {
     closing = true;
     context.requestHooks().audit().stopping();
     ttl.stop();
+    refill.stop();
     sessions.stop();
     context.member().close();
     context.operations().killAll(ErrorCode.INTERRUPTED_AT_SHUTDOWN);

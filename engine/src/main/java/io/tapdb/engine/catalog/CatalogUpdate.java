@@ -86,7 +86,7 @@ public final class CatalogUpdate {
   }
 
   private Outcome create() {
-    int next = before.nextTable();
+    int next = before.nextTable() + (command.has(CollectionEntry.STORAGE) ? Tables.IN_MEMORY : 0);
     CollectionEntry created =
         new CollectionEntry(
             new Namespace(database, command.get("create").string()),
@@ -189,7 +189,7 @@ public final class CatalogUpdate {
   private Outcome addIndexes(List<Doc> specs, boolean building) {
     CollectionEntry collection = collection();
     List<IndexEntry> indexes = new ArrayList<>(collection.indexes());
-    int next = before.nextTable();
+    int next = before.nextTable() + (collection.isInMemory() ? Tables.IN_MEMORY : 0);
     for (Doc spec : specs) {
       indexes.add(IndexEntry.of(spec, Tables.id(next++, Tables.RANGE), building));
     }

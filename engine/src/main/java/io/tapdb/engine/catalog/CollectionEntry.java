@@ -10,6 +10,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.store.Tables;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,6 +41,16 @@ public record CollectionEntry(
 
   /** The option by which documents of a clustered collection expire. */
   public static final String EXPIRY = "expireAfterSeconds";
+
+  /** The option that says where the documents are; stored only with the value {@link #MEMORY}. */
+  public static final String STORAGE = "storage";
+
+  public static final String MEMORY = "memory";
+
+  /** Whether its documents and index keys never reach the store on disk. */
+  public boolean isInMemory() {
+    return Tables.isInMemory(recordTable);
+  }
 
   public IndexEntry idIndex() {
     return indexes.getFirst();

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.catalog;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.engine.store.HeldRecords;
 import io.tapdb.engine.store.Snapshot;
 
 /**
@@ -15,9 +18,36 @@ public record ReadView(Snapshot snapshot, Catalog catalog) implements AutoClosea
     return snapshot.timestamp();
   }
 
-  /** The collection of that name, or null. */
+  /**
+   * The collection of that name, to read or write its documents; null if there is none.
+   *
+   * @throws TapdbException see {@link #requireDocuments}
+   */
   public CollectionEntry find(Namespace namespace) {
-    return catalog.find(namespace);
+    CollectionEntry found = catalog.find(namespace);
+    if (found != null) {
+      requireDocuments(found);
+    }
+    return found;
+  }
+
+  /** False for a collection in memory whose documents this member has lost, or has in part only. */
+  public boolean hasDocuments(CollectionEntry collection) {
+    return HeldRecords.upTo(snapshot, collection.recordTable()) == HeldRecords.ALL;
+  }
+
+  /**
+   * Fails unless {@link #hasDocuments}.
+   *
+   * @throws TapdbException one after which drivers try again
+   */
+  public void requireDocuments(CollectionEntry collection) {
+    if (!hasDocuments(collection)) {
+      throw new TapdbException(
+          ErrorCode.NOT_PRIMARY_OR_SECONDARY,
+          collection.namespace()
+              + " is in memory, and this member has not got its documents back yet; try again, or try another member");
+    }
   }
 
   @Override

@@ -50,6 +50,7 @@ final class CollectionOptions {
         case Validator.OPTION, Validator.LEVEL, Validator.ACTION -> {}
         case CollectionEntry.CLUSTERED_INDEX, CollectionEntry.EXPIRY -> {}
         case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> {}
+        case CollectionEntry.STORAGE -> {}
         case "timeseries" -> throw noTimeSeries();
         case PreImages.OPTION -> {
           if (PreImages.enables(field.value())) {
@@ -68,6 +69,7 @@ final class CollectionOptions {
     }
     ValidationOptions.check(given, kept);
     LinkChecks.keep(given, kept);
+    StorageOption.check(given, kept);
     ClusteredOptions.check(given, capped, kept);
     return kept.put(Collation.FIELD, Collation.in(given).stored()).build();
   }

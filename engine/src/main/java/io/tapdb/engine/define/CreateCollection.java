@@ -10,6 +10,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
 import java.util.Set;
@@ -24,7 +25,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
           new Namespace("admin", "system.users"),
           new Namespace("admin", "system.roles"));
 
-  private static final int MAX_TABLES = Integer.MAX_VALUE / 8;
+  private static final int MAX_TABLES = Tables.IN_MEMORY;
 
   private final Namespace namespace;
   private final Doc options;
@@ -40,12 +41,13 @@ public final class CreateCollection implements WriteTask<Boolean> {
     this.namespace = namespace;
     this.options = CollectionOptions.check(LinkChecks.normalized(namespace, options, parser));
     this.uuid = uuid;
+    StorageOption.checkPlace(namespace, this.options);
     ValidationOptions.checkValidator(namespace, this.options, parser);
   }
 
   @Override
   public Planned<Boolean> plan(ReadView moment) {
-    CollectionEntry present = moment.find(namespace);
+    CollectionEntry present = moment.catalog().find(namespace);
     if (present == null) {
       ViewEntry view = moment.catalog().view(namespace);
       if (view != null) {

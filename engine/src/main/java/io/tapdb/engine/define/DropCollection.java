@@ -25,7 +25,7 @@ public final class DropCollection implements WriteTask<Integer> {
 
   @Override
   public Planned<Integer> plan(ReadView moment) {
-    CollectionEntry collection = moment.find(namespace);
+    CollectionEntry collection = moment.catalog().find(namespace);
     if (collection == null) {
       return planForViews(moment);
     }

@@ -47,6 +47,7 @@ public final class RenameCollection implements WriteTask<Boolean> {
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "Source collection " + from + " does not exist");
     }
+    StorageOption.checkPlace(to, source.options());
     if (moment.catalog().view(to) != null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS, "a view already exists with that name: " + to);

@@ -44,6 +44,9 @@ final class TargetCollection {
       PlanBuilder plan,
       WriteContext context,
       boolean limited) {
+    if (moment.catalog().find(collection.uuid()) != null) {
+      moment.requireDocuments(collection);
+    }
     this.collection = collection;
     this.snapshot = moment.snapshot();
     this.plan = plan;

@@ -119,6 +119,7 @@ public final class Insert implements WriteTask<InsertResult> {
   /** Whether the failure concerns the whole request rather than one document. */
   private static boolean failsWholeRequest(TapdbException failure) {
     return failure.code() == ErrorCode.INTERRUPTED
+        || failure.code() == ErrorCode.NOT_PRIMARY_OR_SECONDARY
         || failure.code() == ErrorCode.INTERRUPTED_AT_SHUTDOWN
         || failure.code() == ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE
         || failure.code() == ErrorCode.INCOMPLETE_TRANSACTION_HISTORY

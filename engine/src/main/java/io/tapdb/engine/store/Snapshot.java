@@ -127,6 +127,9 @@ public final class Snapshot implements AutoCloseable {
   }
 
   private byte[] fromBase(int table, byte[] key) {
+    if (Tables.isInMemory(table)) {
+      return view.base().get(table, key);
+    }
     boolean cacheable = Tables.kind(table) != Tables.RANGE;
     if (cacheable) {
       RecordCache.Cached cached = store.cache().get(table, key);
@@ -196,6 +199,11 @@ public final class Snapshot implements AutoCloseable {
   public CollectionTotals flushedTotals(int recordTable) {
     byte[] row = fromBase(Tables.COUNTERS, CollectionTotals.key(recordTable));
     return row == null ? CollectionTotals.NONE : CollectionTotals.decode(row, 0);
+  }
+
+  /** How much the collections in memory may take of the heap. */
+  public long maxMemoryBytes() {
+    return view.base().maxMemoryBytes();
   }
 
   /** Whether any key of the table begins with the prefix. */

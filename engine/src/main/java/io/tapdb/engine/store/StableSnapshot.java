@@ -21,6 +21,11 @@ public interface StableSnapshot extends AutoCloseable {
   /** Iterates over a range of a table. */
   EntryCursor scan(int table, KeyRange range, boolean reverse);
 
+  /** How much the tables in memory may take of the heap. */
+  default long maxMemoryBytes() {
+    return 0;
+  }
+
   @Override
   void close();
 }

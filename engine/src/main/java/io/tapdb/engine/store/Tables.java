@@ -44,6 +44,12 @@ public final class Tables {
   /** The first number that the catalog assigns. */
   public static final int FIRST_FREE = 16;
 
+  /** Added to the numbers of tables that never reach the disk. */
+  public static final int IN_MEMORY = 1 << 27;
+
+  /** How much this member has of each collection in memory. */
+  public static final int HELD = id(IN_MEMORY, POINT);
+
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -51,6 +57,13 @@ public final class Tables {
 
   public static int id(int number, int kind) {
     return number << 2 | kind;
+  }
+
+  /**
+   * Whether a table never reaches the disk; those of open transactions have larger numbers still.
+   */
+  public static boolean isInMemory(int table) {
+    return (table >>> 2) / IN_MEMORY == 1;
   }
 
   public static int kind(int table) {

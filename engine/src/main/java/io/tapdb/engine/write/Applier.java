@@ -31,6 +31,7 @@ final class Applier {
   private final CatalogHistory catalogs;
   private final TransactionRules rules;
   private final PreImages images;
+  private final MemoryApplier memory;
 
   /** The session of the log entries applied last, while its rows are not up to date. */
   private SessionHead session;
@@ -43,6 +44,11 @@ final class Applier {
     this.store = store;
     this.catalogs = catalogs;
     this.images = new PreImages(store);
+    this.memory = new MemoryApplier(store, catalogs, this);
+  }
+
+  MemoryApplier memory() {
+    return memory;
   }
 
   long lastSystemWrite() {
@@ -63,17 +69,32 @@ final class Applier {
     int table = write.collection().recordTable();
     byte[] after = write.after() == null ? null : write.after().toByteArray();
     store.put(table, Tables.recordKey(write.recordId()), opTime, after);
+    if (write.passedOver() != null) {
+      memory.passedOver(write.passedOver());
+    }
     images.applied(opTime, write.collection(), image);
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());
-    for (KeyChange key : write.keys()) {
-      store.put(key.table(), key.key(), opTime, key.value());
-    }
+    putKeys(write, opTime);
     if (write.isExpired()) {
       LinkRows.noteExpired(store, write.collection(), write.recordId(), opTime);
     }
     Namespace namespace = write.collection().namespace();
     if (namespace.isSystem() && namespace.database().equals("admin")) {
       lastSystemWrite = opTime.timestamp();
+    }
+  }
+
+  /** Puts back a document of a collection in memory; it is not in the log. */
+  void refill(DocumentWrite write, OpTime published) {
+    int table = write.collection().recordTable();
+    store.put(table, Tables.recordKey(write.recordId()), published, write.after().toByteArray());
+    store.count(table, 1, write.bytesChange(), write.recordId(), Integer.MAX_VALUE);
+    putKeys(write, published);
+  }
+
+  private void putKeys(DocumentWrite write, OpTime opTime) {
+    for (KeyChange key : write.keys()) {
+      store.put(key.table(), key.key(), opTime, key.value());
     }
     UUID uuid = write.collection().uuid();
     for (int index = 0; index < write.collection().indexes().size(); index++) {
@@ -86,6 +107,12 @@ final class Applier {
    * is called, before the entry becomes visible.
    */
   void note(SessionHead session, StatementMark mark, DocumentWrite write, OpTime opTime) {
+    ParsedLogEntry passedOver = write.passedOver();
+    if (passedOver != null) {
+      Doc inserted = passedOver.isInsert() ? passedOver.object().detached() : null;
+      session.record(store, mark, new SessionHead.Change(opTime, passedOver.op(), null, inserted));
+      return;
+    }
     char op = write.before() == null ? 'i' : write.after() == null ? 'd' : 'u';
     session.record(store, mark, new SessionHead.Change(opTime, op, write.before(), write.after()));
   }
@@ -159,8 +186,13 @@ final class Applier {
     put(CatalogUpdate.apply(before, database, uuid, command, opTime.timestamp()), opTime);
     Value replaced = command.get("dropTarget");
     UUID changed = replaced.isMissing() ? uuid : CollectionEntry.uuidOf(replaced);
-    if (changed != null && before.find(changed) != null) {
-      LinkRows.removeEnded(store, before.find(changed), catalogs.newest().find(changed), opTime);
+    if (changed != null) {
+      CollectionEntry old = before.find(changed);
+      CollectionEntry now = catalogs.newest().find(changed);
+      if (old != null) {
+        LinkRows.removeEnded(store, old, now, opTime);
+      }
+      memory.defined(old, now, command, opTime);
     }
   }
 

@@ -156,7 +156,12 @@ public final class CommitLane implements Writer {
     return leadership.gate();
   }
 
-  boolean isClosed() {
+  /** What refills collections in memory; for work on the lane, and for recovery. */
+  public MemoryApplier memory() {
+    return applier.memory();
+  }
+
+  public boolean isClosed() {
     return admission.isClosed();
   }
 

@@ -25,6 +25,7 @@ final class DocumentWrite {
   private long recordId;
   private int bytes;
   private boolean expired;
+  private ParsedLogEntry passedOver;
 
   private DocumentWrite(
       CollectionEntry collection, long recordId, Doc before, Doc after, boolean limited) {
@@ -59,6 +60,18 @@ final class DocumentWrite {
   /** A write from the log, which no limit may refuse; one of the versions may be null. */
   static DocumentWrite logged(CollectionEntry collection, long recordId, Doc before, Doc after) {
     return new DocumentWrite(collection, recordId, before, after, false);
+  }
+
+  /** An entry about a record of a collection in memory that this member does not hold. */
+  static DocumentWrite passingOver(CollectionEntry collection, ParsedLogEntry entry) {
+    DocumentWrite nothing = logged(collection, entry.recordId(), null, null);
+    nothing.passedOver = entry;
+    return nothing;
+  }
+
+  /** The entry of such a write, which changes no document; null for any other. */
+  ParsedLogEntry passedOver() {
+    return passedOver;
   }
 
   /** The same change with the index keys of another definition of the collection. */
@@ -155,7 +168,7 @@ final class DocumentWrite {
 
   /** The change in the number of documents. */
   int countChange() {
-    return before == null ? 1 : after == null ? -1 : 0;
+    return (after == null ? 0 : 1) - (before == null ? 0 : 1);
   }
 
   long bytesChange() {

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.update.DocDiff;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.store.HeldRecords;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -36,15 +37,22 @@ final class EntryWrites {
   }
 
   private DocumentWrite write(ParsedLogEntry entry, CollectionEntry collection) {
-    if (entry.isInsert()) {
-      return DocumentWrite.logged(collection, entry.recordId(), null, entry.object().detached());
+    if (entry.recordId() > HeldRecords.upTo(moment.snapshot(), collection.recordTable())) {
+      return DocumentWrite.passingOver(collection, entry);
     }
-    Doc before = before(collection.recordTable(), entry.recordId());
+    Doc before = entry.isInsert() ? null : before(collection.recordTable(), entry.recordId());
+    return DocumentWrite.logged(collection, entry.recordId(), before, after(entry, before));
+  }
+
+  /** The document that an entry leaves, or null. */
+  static Doc after(ParsedLogEntry entry, Doc before) {
+    if (entry.isInsert()) {
+      return entry.object().detached();
+    }
     if (before == null) {
       throw new IllegalStateException("the entry changes a missing record: " + entry);
     }
-    Doc after = entry.isDelete() ? null : changed(before, entry.object());
-    return DocumentWrite.logged(collection, entry.recordId(), before, after);
+    return entry.isDelete() ? null : changed(before, entry.object());
   }
 
   private Doc before(int table, long recordId) {

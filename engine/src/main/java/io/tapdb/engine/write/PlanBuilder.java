@@ -40,6 +40,7 @@ public final class PlanBuilder {
   private final Author author;
   private final WritePlan plan;
   private final UniqueCheck unique;
+  private final MemoryRules memory;
   private Catalog catalog;
 
   /** The mark for the next document entry, or null. */
@@ -63,6 +64,7 @@ public final class PlanBuilder {
     this.catalog = moment.catalog();
     this.plan = new WritePlan(moment.timestamp(), moment.catalog().version());
     this.unique = new UniqueCheck(moment.snapshot());
+    this.memory = new MemoryRules(moment);
   }
 
   public Author author() {
@@ -104,6 +106,7 @@ public final class PlanBuilder {
    */
   public void define(String database, UUID uuid, Doc command, Doc about) {
     AuthorRules.checkDefinition(author, catalog, database, command);
+    memory.checkDefinition(uuid, command);
     byte[] entry = LogEntryEncoder.command(database, CollectionEntry.valueOf(uuid), command, about);
     plan.add(new WritePlan.DefinitionStep(database, uuid, command, entry));
     catalog = CatalogUpdate.apply(catalog, database, uuid, command, moment.timestamp()).catalog();
@@ -154,6 +157,7 @@ public final class PlanBuilder {
               + (MAX_INSERTED_BYTES >> 20)
               + " MiB; insert fewer at once");
     }
+    memory.checkDocument(collection, null, document);
     requireTimeForKeys(collection, null, document);
     DocumentWrite write = DocumentWrite.insert(collection, recordId, document);
     unique.admit(write);
@@ -171,6 +175,7 @@ public final class PlanBuilder {
    */
   public void update(CollectionEntry collection, long recordId, Doc before, Doc after, Doc diff) {
     AuthorRules.checkDocument(author, catalog, collection, before, after);
+    memory.checkDocument(collection, before, after);
     requireTimeForKeys(collection, before, after);
     DocumentWrite write = DocumentWrite.update(collection, recordId, before, after);
     unique.admit(write);
@@ -198,6 +203,7 @@ public final class PlanBuilder {
   private void delete(
       Author by, CollectionEntry collection, long recordId, Doc before, boolean expired) {
     AuthorRules.checkDocument(by, catalog, collection, before, null);
+    memory.checkDocument(collection, before, null);
     requireTimeForKeys(collection, before, null);
     DocumentWrite write = DocumentWrite.delete(collection, recordId, before);
     write.expired(expired);

@@ -10,6 +10,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EnginePorts;
 import io.tapdb.engine.EngineSettings;
+import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
@@ -45,6 +46,7 @@ public final class NodeData {
   private final MemberFiles files;
   private final TransactionRules rules;
   private final RequiredLevels levels;
+  private final MemoryTables memory;
   private volatile Opened now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
@@ -76,6 +78,7 @@ public final class NodeData {
     this.settings = settings;
     this.files = files;
     this.rules = rules;
+    this.memory = new MemoryTables(settings.heapBytes() / 8);
     this.levels = new RequiredLevels(ports.stores().mark());
   }
 
@@ -99,7 +102,9 @@ public final class NodeData {
     OplogJournal journal = new OplogJournal(() -> appendListener);
     Engine engine =
         Engine.open(
-            EngineSettings.ofHeap(settings.heapBytes(), rules), enginePorts(ports, journal));
+            EngineSettings.ofHeap(settings.heapBytes(), rules),
+            enginePorts(ports, journal),
+            memory);
     Oplog oplog = Oplog.open(ports.oplogDisk(), settings.oplog(), engine.flushed());
     past = StartupFacts.read(files, settings.isMember());
     whole =

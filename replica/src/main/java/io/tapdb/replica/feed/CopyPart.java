@@ -29,6 +29,7 @@ final class CopyPart {
 
   /** The range after a record id. With a filter it may be empty, and not the last. */
   FeedRange after(long recordId, int mostDocuments, boolean asDigest) {
+    view.requireDocuments(collection);
     List<FeedRange.Row> rows = new ArrayList<>();
     long last = recordId;
     long bytes = 0;

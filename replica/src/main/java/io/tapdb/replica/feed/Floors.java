@@ -26,6 +26,7 @@ final class Floors {
 
   /** Not from the collection's totals, which may count inserts that are not committed. */
   private static long lastRecord(ReadView view, CollectionEntry collection) {
+    view.requireDocuments(collection);
     try (EntryCursor records = view.snapshot().scan(collection.recordTable(), KeyRange.ALL, true)) {
       return records.next() ? Tables.recordId(records.key()) : 0;
     }

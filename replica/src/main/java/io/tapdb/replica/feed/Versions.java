@@ -49,7 +49,7 @@ final class Versions {
       return image;
     }
     try (ReadView earlier = states.at(change.timestamp() - 1)) {
-      return earlier == null ? null : record(earlier, change);
+      return hasDocuments(earlier) ? record(earlier, change) : null;
     }
   }
 
@@ -67,7 +67,7 @@ final class Versions {
       return DocDiff.apply(image, object.get("diff").doc());
     }
     try (ReadView then = states.at(change.timestamp())) {
-      if (then != null) {
+      if (hasDocuments(then)) {
         return record(then, change);
       }
     }
@@ -92,8 +92,17 @@ final class Versions {
         : PreImages.read(latest.snapshot(), change.timestamp(), change.number(), collection);
   }
 
+  /** False if the state is not available, or this member lacked a collection in memory then. */
+  private boolean hasDocuments(ReadView view) {
+    CollectionEntry entry = view == null ? null : view.catalog().find(collection);
+    return entry == null ? view != null : view.hasDocuments(entry);
+  }
+
   private Doc record(ReadView view, Change change) {
     CollectionEntry entry = view.catalog().find(collection);
+    if (entry != null) {
+      view.requireDocuments(entry);
+    }
     byte[] record =
         entry == null ? null : view.snapshot().record(entry.recordTable(), change.recordId());
     return record == null ? null : new Doc(record);

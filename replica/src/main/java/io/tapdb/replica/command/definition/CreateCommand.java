@@ -63,6 +63,7 @@ public final class CreateCommand extends Command {
           "mirror",
           "sources",
           "writable",
+          "storage",
           "temp");
 
   private final NodeData data;
@@ -133,6 +134,7 @@ public final class CreateCommand extends Command {
   private static boolean asksForNothing(String name, Value value) {
     return switch (name) {
       case "autoIndexId" -> true;
+      case "storage" -> value.sameBytes(Value.of("file"));
       case "collation" -> Collation.of(value).isSimple();
       case "storageEngine", "indexOptionDefaults" -> value.isDocument() && value.doc().isEmpty();
       case "changeStreamPreAndPostImages" ->
