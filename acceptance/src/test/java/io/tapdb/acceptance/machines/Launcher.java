@@ -10,10 +10,11 @@ import java.nio.file.attribute.PosixFilePermissions;
  * A {@code tapdb} for the machines. It runs the classes under test and builds nothing, or, with
  * {@code -Dtapdb.installed=FILE}, the installed launcher in that file.
  */
-final class Launcher {
+public final class Launcher {
   private Launcher() {}
 
-  static void write(Path file) throws IOException {
+  /** Writes the script. */
+  public static void write(Path file) throws IOException {
     String installed = System.getProperty("tapdb.installed");
     Files.writeString(file, installed == null ? ofClasses() : ofInstalled(installed));
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
@@ -33,6 +34,7 @@ final class Launcher {
         #!/bin/sh
         case $1 in
           start) shift; main=io.tapdb.server.Main; set -- "$@" --oplogSize 990 --cacheSizeMB 64 ;;
+          backup | restore) main=io.tapdb.server.backup.Main ;;
           *) main=io.tapdb.shell.Main ;;
         esac
         JAVA_HOME='%s' exec '%s/tapdb' java -Xmx256m -XX:TieredStopAtLevel=1 -Dtapdb.launcher="$0" -cp '%s' $main "$@"

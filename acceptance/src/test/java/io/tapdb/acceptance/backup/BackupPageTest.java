@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.acceptance.machines.Launcher;
+import io.tapdb.perf.set.TestCluster;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Goal: the recipes of docs/backup.md work. Method: its shell blocks run as one script in an empty
+ * folder, on free ports.
+ */
+class BackupPageTest {
+  private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/backup.md");
+  private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
+  private static final Pattern PORT = Pattern.compile("\\b2810(\\d)\\b");
+  private static final int PORTS = 5;
+
+  /** Ends what the script has started, also after a failure. */
+  private static final String PRELUDE =
+      """
+      set -e
+      trap 'kill $(jobs -p) 2>/dev/null || true; ./tapdb cluster stop --dir drill || true; wait' EXIT
+      """;
+
+  @TempDir private Path folder;
+
+  @Test
+  @Tag("soak")
+  @Timeout(600)
+  void theRecipesDoWhatTheySay() throws IOException, InterruptedException {
+    String recipes = Files.readString(PAGE).split("\n## ", -1)[1];
+    assertThat(recipes).startsWith("Recipes");
+    String blocks =
+        BLOCK.matcher(recipes).results().map(block -> block.group(1)).collect(Collectors.joining());
+    int first = freePorts();
+    String script =
+        PORT.matcher(blocks).replaceAll(port -> "" + (first + Integer.parseInt(port.group(1))));
+    Launcher.write(folder.resolve("tapdb"));
+    Path output = folder.resolve("output");
+
+    Process bash =
+        new ProcessBuilder("bash", "-c", PRELUDE + script)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+
+    int code = bash.waitFor();
+    String said = Files.readString(output);
+    assertThat(code).as(said).isZero();
+    assertThat(said)
+        .containsSubsequence(
+            "Starting backup of set \"rs0\"",
+            "no damage",
+            "1000 orders after the drill",
+            "1000 orders before the mistake",
+            "1 order in the new set");
+  }
+
+  /** The first of some consecutive ones. */
+  private static int freePorts() throws IOException {
+    while (true) {
+      int first = TestCluster.freePort(List.of());
+      if (IntStream.range(first, first + PORTS).allMatch(BackupPageTest::isFree)) {
+        return first;
+      }
+    }
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException taken) {
+      return false;
+    }
+  }
+}
