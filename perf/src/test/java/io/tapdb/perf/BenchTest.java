@@ -56,6 +56,14 @@ class BenchTest {
   }
 
   @Test
+  @Tag("soak")
+  void backupsAreMeasuredAndWhatIsRestoredIsCompared() throws IOException {
+    assertThat(run("backup", "--trial", "--documents=2000", "--rounds=1", "--parts=random,inserts"))
+        .extracting(finding -> finding.getString("name"))
+        .contains("random: backup", "random: restore into a folder, until a node serves");
+  }
+
+  @Test
   void startupTellsTimeAndMemory() throws IOException {
     List<Document> findings = run("startup", "--runs=1", "--idle=0");
     assertThat(findings)

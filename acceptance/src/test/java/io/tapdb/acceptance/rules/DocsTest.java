@@ -26,6 +26,8 @@ class DocsTest {
           "RocksDB",
           "PostgreSQL",
           "PyMongo",
+          "JetStream",
+          "DolphinDB",
           "MapDB",
           "Arena",
           "GraalJS",

@@ -22,7 +22,7 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
   private static final int BUFFER_BYTES = 1 << 20;
 
   /**
-   * One backup.
+   * What was found of one backup.
    *
    * @param sound whether all its files are there and undamaged
    * @param reachMillis up to when the followed oplog continues it
