@@ -33,7 +33,7 @@ public final class BackupFolder {
   /** By time, and within a second by number. */
   private static final Comparator<String> OLDEST_FIRST =
       Comparator.comparing((String name) -> name.substring(0, name.indexOf('Z')))
-          .thenComparing(String::length)
+          .thenComparingInt(String::length)
           .thenComparing(Comparator.naturalOrder());
 
   private final BackupDisk disk;

@@ -142,7 +142,7 @@ final class RestoreCommand implements Callable<Integer> {
   /** Refuses all but an option and those that go with it, instead of ignoring them. */
   private void allowOnly(String option, String... others) {
     CommandLine.ParseResult given = spec.commandLine().getParseResult();
-    refuseIf(!given.matchedPositionals().isEmpty(), option + " needs no server, so give no URI");
+    refuseIf(remote.isGiven(), option + " needs no server, so give no URI");
     for (CommandLine.Model.OptionSpec each : given.matchedOptions()) {
       String name = each.longestName();
       refuseIf(

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 class BackupOfSetTest {
   private static final Following.Limits USUAL = Following.Limits.keeping(0);
   private static final Following.Limits SMALL_FILES = new Following.Limits(0, 1000, 1 << 30);
-  private static final Predicate<Doc> FILES = request -> request.has("read");
 
   private final TestSet set = TestSet.of(3).initiate();
   private final BackupTool tool = new BackupTool(set);
@@ -38,6 +36,10 @@ class BackupOfSetTest {
   @AfterEach
   void stop() {
     set.close();
+  }
+
+  private static boolean readsFile(Doc request) {
+    return request.has("read");
   }
 
   private void insert(int count, int bytes) {
@@ -75,7 +77,7 @@ class BackupOfSetTest {
     primary.ok(
         "{createIndexes: 'c', indexes: [{key: {at: 1}, name: 'at', expireAfterSeconds: 5}]}");
     primary.ok("{insert: 'c', documents: [{_id: 1, at: {$date: " + set.clock().millis() + "}}]}");
-    tool.slow = FILES;
+    tool.slow = BackupOfSetTest::readsFile;
     tool.start(Preference.PRIMARY, 0);
     tool.until(() -> !tool.opened.isEmpty());
 
@@ -108,7 +110,7 @@ class BackupOfSetTest {
   @Test
   void whenTheSourceDiesAnotherMemberGivesALaterMoment() throws IOException {
     insert(3, 10);
-    tool.slow = FILES;
+    tool.slow = BackupOfSetTest::readsFile;
     tool.start(Preference.PRIMARY, 0);
     tool.until(() -> !tool.opened.isEmpty());
     insert(2, 10);
@@ -143,7 +145,7 @@ class BackupOfSetTest {
   @Test
   void killedToolsLeaveNoBackupAndDoNotKeepOthersOut() throws IOException {
     insert(3, 10);
-    tool.slow = FILES;
+    tool.slow = BackupOfSetTest::readsFile;
     for (int round = 1; round <= 6; round++) {
       int rounds = round;
       tool.start(Preference.PRIMARY, 0);
@@ -164,7 +166,7 @@ class BackupOfSetTest {
 
   @Test
   void twoBackupsDoNotWriteIntoOneFolderAtOnce() {
-    tool.slow = FILES;
+    tool.slow = BackupOfSetTest::readsFile;
     tool.start(Preference.PRIMARY, 0);
     tool.start(Preference.PRIMARY, 0);
     tool.until(() -> tool.failure != null);
