@@ -57,6 +57,7 @@ public final class Engine implements AutoCloseable {
   private final Outputs outputs;
   private final CatalogChanges catalogChanges;
   private final Listings listings;
+  private final Expiry expiry;
   private final SessionRecords sessions;
   private final Links links;
   private final MemoryCollections memory;
@@ -85,6 +86,7 @@ public final class Engine implements AutoCloseable {
         new Outputs(sets, replicated, reads, aggregations, writes::context, ports.workers());
     this.catalogChanges = new CatalogChanges(sets, new DefinitionParsing(queries), ports);
     this.listings = new Listings(replicated, local, queries);
+    this.expiry = new Expiry(replicated, local, queries);
     this.sessions = new SessionRecords(replicated);
     this.links = new Links(replicated, local, writes);
     this.system = new SystemCollections(replicated, writes);
@@ -270,6 +272,10 @@ public final class Engine implements AutoCloseable {
   /** The collections whose documents never reach the disk. */
   public MemoryCollections memory() {
     return memory;
+  }
+
+  public Expiry expiry() {
+    return expiry;
   }
 
   public Listings listings() {

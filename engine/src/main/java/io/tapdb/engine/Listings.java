@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.query.CollectionDigest;
@@ -270,38 +271,56 @@ public final class Listings {
       long afterSeconds,
       boolean hidden,
       Doc partial,
-      Collation collation) {}
+      Collation collation) {
+    /** Matches the documents that have expired by that time. */
+    public Doc filter(long nowMillis) {
+      return new DocWriter()
+          .open(path)
+          .put("$lte", Value.date(nowMillis - afterSeconds * 1000))
+          .close()
+          .openArray("$and")
+          .add(partial)
+          .close()
+          .build();
+    }
+  }
 
-  /** All TTL indexes, and the indexes on {@code _id} of clustered collections that expire. */
+  /** The {@link #expiring(CollectionEntry) rules} of all collections whose expiry is on. */
   public List<Expiring> expiring() {
-    List<Expiring> found = new ArrayList<>();
     try (ReadView moment = replicated.readView()) {
-      for (CollectionEntry collection : moment.catalog().all()) {
-        Value seconds = collection.options().get(CollectionEntry.EXPIRY);
-        if (seconds.isNumber()) {
-          found.add(
-              new Expiring(
-                  collection.namespace(),
-                  "_id",
-                  IndexEntry.ID_NAME,
-                  seconds.int64(),
-                  false,
-                  Doc.EMPTY,
-                  collection.collation()));
-        }
-        for (IndexEntry index : collection.indexes()) {
-          if (index.expireAfterSeconds() >= 0 && !index.building()) {
-            found.add(
-                new Expiring(
-                    collection.namespace(),
-                    index.fields().getFirst().path().text(),
-                    index.name(),
-                    index.expireAfterSeconds(),
-                    index.hidden(),
-                    index.isPartial() ? index.spec().get(PartialFilter.OPTION).doc() : Doc.EMPTY,
-                    index.collation()));
-          }
-        }
+      return moment.catalog().all().stream()
+          .filter(collection -> !Retention.isExpiryOff(collection))
+          .flatMap(collection -> expiring(collection).stream())
+          .toList();
+    }
+  }
+
+  /** The TTL indexes, and the index on {@code _id} of a clustered collection that expires. */
+  static List<Expiring> expiring(CollectionEntry collection) {
+    List<Expiring> found = new ArrayList<>();
+    Value seconds = collection.options().get(CollectionEntry.EXPIRY);
+    if (seconds.isNumber() && collection.isClustered()) {
+      found.add(
+          new Expiring(
+              collection.namespace(),
+              "_id",
+              IndexEntry.ID_NAME,
+              seconds.int64(),
+              false,
+              Doc.EMPTY,
+              collection.collation()));
+    }
+    for (IndexEntry index : collection.indexes()) {
+      if (index.expireAfterSeconds() >= 0 && !index.building()) {
+        found.add(
+            new Expiring(
+                collection.namespace(),
+                index.fields().getFirst().path().text(),
+                index.name(),
+                index.expireAfterSeconds(),
+                index.hidden(),
+                index.isPartial() ? index.spec().get(PartialFilter.OPTION).doc() : Doc.EMPTY,
+                index.collation()));
       }
     }
     return found;

@@ -54,6 +54,7 @@ import io.tapdb.replica.command.admin.WhatsMyUriCommand;
 import io.tapdb.replica.command.definition.CollModCommand;
 import io.tapdb.replica.command.definition.CollStatsCommand;
 import io.tapdb.replica.command.definition.ConvertToCappedCommand;
+import io.tapdb.replica.command.definition.CountExpiredCommand;
 import io.tapdb.replica.command.definition.CreateCommand;
 import io.tapdb.replica.command.definition.CreateIndexesCommand;
 import io.tapdb.replica.command.definition.DbHashCommand;
@@ -254,6 +255,7 @@ public final class Commands {
         new ValidateCommand(data),
         new CollStatsCommand(data),
         new DbStatsCommand(data, node.process()),
+        new CountExpiredCommand(data, node.clock()),
         new DbHashCommand(data, node.clock(), node.process()),
         new TopCommand(data, slow),
         new PlanCacheClearCommand(data, options),

@@ -39,7 +39,7 @@ public record CollectionEntry(
   /** The option of a clustered collection: the specification of its index on {@code _id}. */
   public static final String CLUSTERED_INDEX = "clusteredIndex";
 
-  /** The option by which documents of a clustered collection expire. */
+  /** The option by which documents expire: by their age or, if clustered, by their id. */
   public static final String EXPIRY = "expireAfterSeconds";
 
   /** The option that says where the documents are; stored only with the value {@link #MEMORY}. */

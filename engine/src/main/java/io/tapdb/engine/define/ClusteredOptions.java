@@ -7,7 +7,6 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -15,33 +14,24 @@ import io.tapdb.engine.index.KeyPatterns;
 import java.util.List;
 import java.util.Set;
 
-/** Validates the options {@code clusteredIndex} and {@code expireAfterSeconds} of a collection. */
+/** Validates the option {@code clusteredIndex} of a collection. */
 final class ClusteredOptions {
   private static final Set<String> FIELDS = Set.of("key", "unique", "name", "v");
   private static final Doc KEY = new DocWriter().put("_id", 1).build();
-  private static final Value OFF = Value.of("off");
   private static final int VERSION = 2;
 
   private ClusteredOptions() {}
 
-  /** Adds those that are given to the options to store. */
+  /** Adds it to the options to store, if it is given. */
   static void check(Doc given, boolean capped, DocWriter kept) {
     Value index = given.get(CollectionEntry.CLUSTERED_INDEX);
-    Value expiry = given.get(CollectionEntry.EXPIRY);
     if (index.isMissing()) {
-      if (!expiry.isMissing()) {
-        throw invalid(
-            "'expireAfterSeconds' requires a clustered collection; others need a TTL index");
-      }
       return;
     }
     if (capped || given.has("idIndex")) {
       throw invalid("a clustered collection can neither be capped nor have an 'idIndex'");
     }
     kept.put(CollectionEntry.CLUSTERED_INDEX, index(index));
-    if (!expiry.isMissing() && !expiry.sameBytes(OFF)) {
-      kept.put(CollectionEntry.EXPIRY, seconds(expiry));
-    }
   }
 
   /**
@@ -113,17 +103,6 @@ final class ClusteredOptions {
       throw new TapdbException(ErrorCode.BAD_VALUE, "The index name " + name + " is not valid.");
     }
     return name.string();
-  }
-
-  private static long seconds(Value expiry) {
-    if (!expiry.isNumber()) {
-      throw CollectionOptions.wrongType(CollectionEntry.EXPIRY, expiry, "long");
-    }
-    long seconds = Numbers.toLong(expiry);
-    if (Numbers.isNaN(expiry) || seconds < 0 || seconds > Integer.MAX_VALUE) {
-      throw invalid("'expireAfterSeconds' must be within 0 and " + Integer.MAX_VALUE);
-    }
-    return seconds;
   }
 
   private static TapdbException invalid(String message) {

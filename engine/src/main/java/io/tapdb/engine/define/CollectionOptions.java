@@ -12,6 +12,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.link.LinkOptions;
 
@@ -51,6 +52,8 @@ final class CollectionOptions {
         case CollectionEntry.CLUSTERED_INDEX, CollectionEntry.EXPIRY -> {}
         case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> {}
         case CollectionEntry.STORAGE -> {}
+        case Retention.DISCARD, Retention.MAX_DOCUMENT_BYTES, Retention.EXPIRY_SWITCH -> {}
+        case Retention.ALLOW_DELETE, Retention.ALLOW_PURGE -> {}
         case "timeseries" -> throw noTimeSeries();
         case PreImages.OPTION -> {
           if (PreImages.enables(field.value())) {
@@ -71,6 +74,7 @@ final class CollectionOptions {
     LinkChecks.keep(given, kept);
     StorageOption.check(given, kept);
     ClusteredOptions.check(given, capped, kept);
+    RetentionOptions.check(given, capped, kept);
     return kept.put(Collation.FIELD, Collation.in(given).stored()).build();
   }
 
@@ -97,7 +101,7 @@ final class CollectionOptions {
     return merged.build();
   }
 
-  private static boolean flag(Value value, String name) {
+  static boolean flag(Value value, String name) {
     if (value.isMissing()) {
       return false;
     }

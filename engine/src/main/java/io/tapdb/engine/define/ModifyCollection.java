@@ -14,6 +14,7 @@ import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.link.LinkOptions;
@@ -72,6 +73,9 @@ public final class ModifyCollection implements WriteTask<Doc> {
         }
         case "dryRun" -> {}
         case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> options.copy(field);
+        case Retention.DISCARD, Retention.MAX_DOCUMENT_BYTES -> options.copy(field);
+        case Retention.ALLOW_DELETE, Retention.ALLOW_PURGE, Retention.EXPIRY_SWITCH ->
+            options.copy(field);
         case "cappedSize" -> options.put("size", capped(collection, field.value()));
         case "cappedMax" -> options.put("max", capped(collection, field.value()));
         case ViewEntry.VIEW_ON, ViewEntry.PIPELINE ->
@@ -93,6 +97,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
     PlanBuilder plan = new PlanBuilder(moment);
     if (!changed.isEmpty()) {
       Doc all = changedOptions(collection.options(), changed);
+      RetentionOptions.checkChange(collection, all);
       LinkGraph.checkChange(moment, plan, collection, all);
       command.put("options", all);
     }

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
@@ -140,7 +141,10 @@ final class TargetCollection {
    */
   void insert(long recordId, Doc document, long born) {
     check(null, document);
-    plan.insert(collection, recordId, document);
+    if (isCapped()) {
+      Retention.checkRoom(collection, records, bytes, document);
+    }
+    plan.insert(collection, recordId, document, born);
     changed(recordId, null, document);
   }
 
@@ -173,6 +177,7 @@ final class TargetCollection {
               + " bytes, at most "
               + collection.cappedBytes());
     }
+    Retention.checkSize(collection, before, after);
     context.validate(collection, before, after);
   }
 
@@ -207,7 +212,7 @@ final class TargetCollection {
   }
 
   private boolean isOver() {
-    if (!isCapped()) {
+    if (!isCapped() || Retention.discardsNew(collection)) {
       return false;
     }
     long most = collection.cappedDocuments();

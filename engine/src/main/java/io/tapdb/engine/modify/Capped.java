@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -57,6 +58,7 @@ final class Capped {
               + " bytes, at most "
               + collection.cappedBytes());
     }
+    Retention.checkRoom(collection, records, bytes, document);
     plan.insert(collection, document);
     added.add(new Added(nextRecordId++, document));
     records++;

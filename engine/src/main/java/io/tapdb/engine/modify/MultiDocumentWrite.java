@@ -3,6 +3,7 @@ package io.tapdb.engine.modify;
 
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.query.RecordIds;
 import io.tapdb.engine.request.FindRequest;
@@ -78,6 +79,9 @@ public final class MultiDocumentWrite {
       FindRequest target,
       Author author,
       WriteListener<UpdateResult> listener) {
+    if (author == Author.USER) {
+      Retention.checkPurge(environment.catalog().find(target.namespace()));
+    }
     ParsedQuery query =
         context.queries().parse(target.inheriting(environment.catalog()), context.operation());
     MultiDocumentWrite all = new MultiDocumentWrite(environment, context, query, null, listener);

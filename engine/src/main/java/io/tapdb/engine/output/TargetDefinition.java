@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.link.LinkOptions;
 import java.util.List;
 
@@ -33,6 +34,7 @@ record TargetDefinition(Doc options, List<Doc> indexes) {
           ErrorCode.USER_WRITES_BLOCKED,
           "User writes blocked: " + target + " is written by links, so $out cannot replace it");
     }
+    Retention.checkPurge(present);
     if (present.isCapped()) {
       throw new TapdbException(
           QueryErrorCode.OUT_INTO_CAPPED,

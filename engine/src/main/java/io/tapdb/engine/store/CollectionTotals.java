@@ -11,21 +11,30 @@ import java.nio.ByteBuffer;
  * @param lastRecordId the largest record id ever assigned
  * @param changed timestamp of the newest entry that changed a document; 0 if there is none
  * @param operation the last one of that entry that did so, counted from 0
+ * @param born the second of its last {@link AgeMarks age mark}; 0 if it has none, or if a version
+ *     that keeps no marks has written to it since
  */
 public record CollectionTotals(
-    long records, long bytes, long lastRecordId, long changed, int operation) {
+    long records, long bytes, long lastRecordId, long changed, int operation, long born) {
   public static final CollectionTotals NONE = new CollectionTotals(0, 0, 0, 0, 0);
 
   /** Rows of the first versions end after the record id. */
   private static final int FIRST_BYTES = 24;
 
+  /** The totals of a collection without age marks. */
+  public CollectionTotals(
+      long records, long bytes, long lastRecordId, long changed, int operation) {
+    this(records, bytes, lastRecordId, changed, operation, 0);
+  }
+
   byte[] encode() {
-    return ByteBuffer.allocate(FIRST_BYTES + Long.BYTES + Integer.BYTES)
+    return ByteBuffer.allocate(FIRST_BYTES + 2 * Long.BYTES + Integer.BYTES)
         .putLong(records)
         .putLong(bytes)
         .putLong(lastRecordId)
         .putLong(changed)
         .putInt(operation)
+        .putLong(born)
         .array();
   }
 
@@ -42,7 +51,8 @@ public record CollectionTotals(
         buffer.getLong(),
         buffer.getLong(),
         buffer.hasRemaining() ? buffer.getLong() : flushed,
-        buffer.hasRemaining() ? buffer.getInt() : Integer.MAX_VALUE);
+        buffer.hasRemaining() ? buffer.getInt() : Integer.MAX_VALUE,
+        buffer.hasRemaining() ? buffer.getLong() : 0);
   }
 
   static byte[] key(int recordTable) {
@@ -56,6 +66,16 @@ public record CollectionTotals(
         bytes + moreBytes,
         Math.max(lastRecordId, recordId),
         timestamp,
-        number);
+        number,
+        born);
+  }
+
+  CollectionTotals withBorn(long second) {
+    return new CollectionTotals(records, bytes, lastRecordId, changed, operation, second);
+  }
+
+  /** The second of the last change; no record was inserted later. */
+  long changedSecond() {
+    return Math.max(1, changed >>> Integer.SIZE);
   }
 }

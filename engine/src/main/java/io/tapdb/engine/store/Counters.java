@@ -61,6 +61,12 @@ final class Counters {
     counter.put = counter.put.plus(records, bytes, recordId, timestamp, operation);
   }
 
+  /** Notes the second of the last age mark of a collection; lane only. */
+  void born(int recordTable, long second) {
+    Counter counter = counter(recordTable);
+    counter.put = counter.put.withBorn(second);
+  }
+
   private Counter counter(int recordTable) {
     Counter counter = counters.get(recordTable);
     return counter == null

@@ -3,6 +3,7 @@ package io.tapdb.engine.store;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
@@ -41,6 +42,9 @@ public final class Tables {
   /** The positions of links. */
   public static final int LINKS = id(6, POINT);
 
+  /** When records were inserted: the {@link AgeMarks} of all collections. */
+  public static final int AGES = id(9, RANGE);
+
   /** The first number that the catalog assigns. */
   public static final int FIRST_FREE = 16;
 
@@ -75,6 +79,11 @@ public final class Tables {
     byte[] key = new byte[Long.BYTES];
     LONG.set(key, 0, recordId);
     return key;
+  }
+
+  /** The table id at the beginning of a key, in tables that describe other tables. */
+  static int table(byte[] key) {
+    return ByteBuffer.wrap(key).getInt();
   }
 
   /** The record id at the end of a key. */

@@ -44,6 +44,7 @@ public final class VersionStore implements AutoCloseable {
   private final StoreSettings settings;
   private final History history;
   private final Counters counters = new Counters();
+  private final AgeMarks ages = new AgeMarks(this, counters);
   private final AtomicInteger views = new AtomicInteger();
   private final SealedLayers sealed = new SealedLayers();
   private final DroppedTables droppedTables = new DroppedTables();
@@ -89,19 +90,20 @@ public final class VersionStore implements AutoCloseable {
             droppedTables.load(rows.key());
           } else {
             counters.load(
-                number(rows.key()), CollectionTotals.decode(rows.value(), published.timestamp()));
+                Tables.table(rows.key()),
+                CollectionTotals.decode(rows.value(), published.timestamp()));
           }
         }
       }
     }
   }
 
-  private static int number(byte[] key) {
-    return java.nio.ByteBuffer.wrap(key).getInt();
-  }
-
   RecordCache cache() {
     return cache;
+  }
+
+  public AgeMarks ages() {
+    return ages;
   }
 
   long currentFlush() {

@@ -73,6 +73,7 @@ final class Applier {
       memory.passedOver(write.passedOver());
     }
     images.applied(opTime, write.collection(), image);
+    store.ages().written(table, write.recordId(), write.born(opTime), opTime);
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());
     putKeys(write, opTime);
     if (write.isExpired()) {

@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.link.LinkOptions;
 
 /** Decides who may write what. Every step of every plan passes here. */
@@ -27,6 +28,7 @@ final class AuthorRules {
     }
     if (author == Author.USER && !collection.options().isEmpty()) {
       checkWritable(collection);
+      Retention.checkUser(collection, before, after);
     }
   }
 

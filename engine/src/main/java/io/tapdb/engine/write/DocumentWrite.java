@@ -7,6 +7,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.OrdinaryKind;
+import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +27,7 @@ final class DocumentWrite {
   private int bytes;
   private boolean expired;
   private ParsedLogEntry passedOver;
+  private long born;
 
   private DocumentWrite(
       CollectionEntry collection, long recordId, Doc before, Doc after, boolean limited) {
@@ -76,7 +78,7 @@ final class DocumentWrite {
 
   /** The same change with the index keys of another definition of the collection. */
   DocumentWrite derivedFor(CollectionEntry present) {
-    return new DocumentWrite(present, recordId, before, after, true);
+    return new DocumentWrite(present, recordId, before, after, true).bornIn(born);
   }
 
   private void index(int number, IndexEntry index, boolean limited) {
@@ -141,6 +143,20 @@ final class DocumentWrite {
 
   long recordId() {
     return recordId;
+  }
+
+  /** Gives a new document the second in which it was inserted elsewhere; 0 for none. */
+  DocumentWrite bornIn(long second) {
+    born = second;
+    return this;
+  }
+
+  /** The second in which a new document counts as inserted; 0 for other writes. */
+  long born(OpTime opTime) {
+    if (before != null) {
+      return 0;
+    }
+    return born != 0 ? born : Math.max(1, opTime.timestamp() >>> Integer.SIZE);
   }
 
   /** Copies the new document out of its request, which may be much larger. */

@@ -41,7 +41,8 @@ final class EntryWrites {
       return DocumentWrite.passingOver(collection, entry);
     }
     Doc before = entry.isInsert() ? null : before(collection.recordTable(), entry.recordId());
-    return DocumentWrite.logged(collection, entry.recordId(), before, after(entry, before));
+    return DocumentWrite.logged(collection, entry.recordId(), before, after(entry, before))
+        .bornIn(entry.born());
   }
 
   /** The document that an entry leaves, or null. */

@@ -30,6 +30,9 @@ final class LogEntryEncoder {
   static final String COMMAND = "c";
   static final String NOOP = "n";
 
+  /** In the insert of a copy: the second in which the document was inserted at its origin. */
+  static final String BORN = "born";
+
   /** The namespace of entries that remove the records of a session. */
   private static final long FORMAT = 2;
 
@@ -70,7 +73,14 @@ final class LogEntryEncoder {
   }
 
   static byte[] insert(Namespace namespace, Value uuid, Doc document, StatementMark mark) {
+    return insert(namespace, uuid, document, mark, 0);
+  }
+
+  /** The same with the value of {@link #BORN}, or 0 for none. */
+  static byte[] insert(
+      Namespace namespace, Value uuid, Doc document, StatementMark mark, long born) {
     return begin(INSERT, namespace, document.length(), mark)
+        .put(BORN, born == 0 ? Value.MISSING : Value.of(born))
         .put("ui", uuid)
         .open("o2")
         .put("_id", document.get("_id"))

@@ -22,6 +22,7 @@ public final class ParsedLogEntry {
   private char op;
   private UUID collection;
   private long recordId;
+  private long born;
   private boolean marked;
   private boolean linked;
   private boolean expired;
@@ -39,6 +40,8 @@ public final class ParsedLogEntry {
       // the remaining fields are read on demand
       if (field.nameIs("rid")) {
         recordId = field.value().int64();
+      } else if (field.nameIs(LogEntryEncoder.BORN)) {
+        born = field.value().int64();
       } else if (field.nameIs("lsid")) {
         marked = true;
       } else if (field.nameIs("op")) {
@@ -57,6 +60,11 @@ public final class ParsedLogEntry {
 
   public OpTime opTime() {
     return opTime;
+  }
+
+  /** The second in which the document of an insert counts as inserted. */
+  public long born() {
+    return born != 0 ? born : opTime.timestamp() >>> Integer.SIZE;
   }
 
   /** The entry as it was logged. */

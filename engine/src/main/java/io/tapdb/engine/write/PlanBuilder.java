@@ -144,11 +144,16 @@ public final class PlanBuilder {
    * @throws io.tapdb.document.TapdbException for a duplicate key; the plan is unchanged then
    */
   public void insert(CollectionEntry collection, Doc document) {
-    insert(collection, 0, document);
+    insert(collection, 0, document, 0);
   }
 
-  /** The same with its record id, which must be free, provisional, or 0 for the next one. */
-  public void insert(CollectionEntry collection, long recordId, Doc document) {
+  /**
+   * The same for a copy.
+   *
+   * @param recordId must be free, provisional, or 0 for the next one
+   * @param born the second in which its origin got it; 0 for now
+   */
+  public void insert(CollectionEntry collection, long recordId, Doc document, long born) {
     AuthorRules.checkDocument(author, catalog, collection, null, document);
     if (plan.handledBytes() > MAX_INSERTED_BYTES) {
       throw new TapdbException(
@@ -159,11 +164,12 @@ public final class PlanBuilder {
     }
     memory.checkDocument(collection, null, document);
     requireTimeForKeys(collection, null, document);
-    DocumentWrite write = DocumentWrite.insert(collection, recordId, document);
+    DocumentWrite write = DocumentWrite.insert(collection, recordId, document).bornIn(born);
     unique.admit(write);
     StatementMark mark = takeMark();
     byte[] entry =
-        LogEntryEncoder.insert(collection.namespace(), collection.uuidValue(), document, mark);
+        LogEntryEncoder.insert(
+            collection.namespace(), collection.uuidValue(), document, mark, born);
     plan.add(new WritePlan.DocumentStep(write, entry, mark));
   }
 

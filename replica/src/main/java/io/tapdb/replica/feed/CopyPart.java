@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.RangeDigest;
+import io.tapdb.engine.store.Ages;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
@@ -35,7 +36,8 @@ final class CopyPart {
     long bytes = 0;
     long readBytes = 0;
     KeyRange rest = new KeyRange(Tables.recordKey(recordId + 1), null);
-    try (EntryCursor records = view.snapshot().scan(collection.recordTable(), rest, false)) {
+    try (EntryCursor records = view.snapshot().scan(collection.recordTable(), rest, false);
+        Ages ages = Ages.of(view.snapshot(), collection.recordTable())) {
       while (records.next()) {
         if (rows.size() >= mostDocuments
             || bytes >= LogPart.ROUND_BYTES
@@ -48,7 +50,7 @@ final class CopyPart {
         readBytes += stored.length();
         Doc sent = selection.carried(stored);
         if (sent != null) {
-          rows.add(new FeedRange.Row(last, 0, sent));
+          rows.add(new FeedRange.Row(last, ages.secondOf(last), sent));
           bytes += sent.length();
         }
       }

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.store.CollectionTotals;
 import java.util.List;
 import java.util.UUID;
@@ -38,6 +39,6 @@ public record FeedCollection(
         totals.records(),
         totals.bytes(),
         totals.lastRecordId(),
-        collection.isCapped());
+        Retention.removesDocuments(collection));
   }
 }

@@ -3,6 +3,7 @@ package io.tapdb.replica.feed;
 
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.store.Ages;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
@@ -20,7 +21,10 @@ final class Floors {
     return switch (start.kind()) {
       case AFTER_RECORD -> Math.clamp(start.value(), 0, FeedPosition.ALL - 1);
       case NOW -> isNew ? 0 : lastRecord(view, collection);
-      case SINCE -> 0;
+      case SINCE ->
+          Ages.firstSince(
+                  view.snapshot(), collection.recordTable(), Math.floorDiv(start.value(), 1000))
+              - 1;
     };
   }
 

@@ -7,6 +7,7 @@ import io.tapdb.engine.CommittedStates;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.image.PreImages;
+import io.tapdb.engine.store.Ages;
 import java.util.UUID;
 
 /**
@@ -77,7 +78,13 @@ final class Versions {
 
   /** The second in which the changed document was inserted; 0 if that is not known. */
   long born(Change change) {
-    return 0;
+    CollectionEntry entry = latest.catalog().find(collection);
+    if (entry == null) {
+      return 0;
+    }
+    try (Ages ages = Ages.of(latest.snapshot(), entry.recordTable())) {
+      return ages.secondOf(change.recordId());
+    }
   }
 
   /** See {@link FeedMessage#exactFrom}. */

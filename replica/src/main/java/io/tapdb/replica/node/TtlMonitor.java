@@ -14,24 +14,31 @@ import io.tapdb.replica.port.NodeLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Deletes expired documents: repeated passes over all TTL indexes, with a pause in between. */
+/**
+ * Deletes expired documents: repeated passes over all TTL indexes, with a pause in between. Its
+ * {@link AgeMonitor} does the same for documents that expire by their age.
+ */
 public final class TtlMonitor {
   private static final int LOG_FAILED = 7310020;
 
   private final NodeContext node;
   private final FindRequest.Options options;
+  private final AgeMonitor ages;
   private volatile boolean stopped;
 
   public TtlMonitor(NodeContext node) {
     this.node = node;
     this.options = new FindRequest.Options(true, false, true, node.limits().sortBytes());
+    this.ages = new AgeMonitor(node, this::leads);
   }
 
   public void start() {
+    ages.start();
     pause();
   }
 
   public void stop() {
+    ages.stop();
     stopped = true;
   }
 
@@ -73,15 +80,7 @@ public final class TtlMonitor {
       pause();
       return;
     }
-    Doc filter =
-        new DocWriter()
-            .open(index.path())
-            .put("$lte", Value.date(node.clock().millis() - index.afterSeconds() * 1000))
-            .close()
-            .openArray("$and")
-            .add(index.partial())
-            .close()
-            .build();
+    Doc filter = index.filter(node.clock().millis());
     Value hint = index.hidden() ? Value.MISSING : Value.of(index.index());
     FindRequest expired =
         FindRequest.of(index.namespace(), filter, options)

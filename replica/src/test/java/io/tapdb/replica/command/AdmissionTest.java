@@ -85,7 +85,14 @@ class AdmissionTest {
           "getDefaultRWConcern");
   private static final Set<String> DATA =
       Set.of(
-          "getMore", "dbHash", "validate", "planCacheClear", "_mirroredRead", "_feed", "_backup");
+          "getMore",
+          "dbHash",
+          "countExpired",
+          "validate",
+          "planCacheClear",
+          "_mirroredRead",
+          "_feed",
+          "_backup");
   private static final Set<Integer> CODES = Set.of(10107, 13435, 13436);
   private static final String NEAREST = "{mode: 'nearest'}";
 

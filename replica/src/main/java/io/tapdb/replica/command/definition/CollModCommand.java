@@ -7,6 +7,9 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.Listings;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -43,6 +46,11 @@ public final class CollModCommand extends Command {
           "pipeline",
           "changeStreamPreAndPostImages",
           "expireAfterSeconds",
+          "expiry",
+          "discard",
+          "maxDocumentBytes",
+          "allowDelete",
+          "allowPurge",
           "timeseries",
           "cappedSize",
           "cappedMax",
@@ -76,9 +84,18 @@ public final class CollModCommand extends Command {
         levels,
         invocation,
         namespace,
-        changes,
+        withKind(namespace, changes),
         () -> data.engine().catalogChanges().tryModify(namespace, changes, invocation.operation()),
         () -> modify(invocation, namespace, changes));
+  }
+
+  /** What a change needs can depend on whether the collection is clustered. */
+  private Doc withKind(Namespace namespace, Doc changes) {
+    Listings.Size present =
+        changes.has(CollectionEntry.EXPIRY) ? data.engine().listings().sizeOf(namespace) : null;
+    Value clustered =
+        present == null ? Value.MISSING : present.options().get(CollectionEntry.CLUSTERED_INDEX);
+    return new DocWriter().copyAll(changes).put(CollectionEntry.CLUSTERED_INDEX, clustered).build();
   }
 
   private void modify(Invocation invocation, Namespace namespace, Doc changes) {

@@ -4,6 +4,7 @@ package io.tapdb.replica.command.definition;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.replica.level.FeatureLevel;
 import java.util.List;
@@ -50,7 +51,13 @@ final class DefinitionNeeds {
     FieldCursor option = options.fields();
     while (option.next()) {
       String name = option.name();
-      if (!EARLIER_COLLECTION_OPTIONS.contains(name) && !DEFINITIONS_OPTIONS.contains(name)) {
+      // earlier versions would apply this limit to the dates in _id, as in a clustered collection
+      boolean byAge =
+          name.equals(CollectionEntry.EXPIRY)
+              && option.value().isNumber()
+              && !options.has(CollectionEntry.CLUSTERED_INDEX);
+      if (byAge
+          || (!EARLIER_COLLECTION_OPTIONS.contains(name) && !DEFINITIONS_OPTIONS.contains(name))) {
         return "collections with the option '" + name + "'";
       }
     }

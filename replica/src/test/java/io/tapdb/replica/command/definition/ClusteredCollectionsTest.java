@@ -138,8 +138,6 @@ class ClusteredCollectionsTest {
         72 {convertToCapped: 'c', size: 1000}
         72 {collMod: 'c', expireAfterSeconds: -1}
         14 {collMod: 'c', expireAfterSeconds: 'never'}
-        72 {collMod: 'plain', expireAfterSeconds: 1}
-        72 {create: 'd', expireAfterSeconds: 1}
         14 {create: 'd', clusteredIndex: true}
         197 {create: 'd', clusteredIndex: {key: {n: 1}, unique: true}}
         5979700 {create: 'd', clusteredIndex: {key: {_id: 1}, unique: false}}
