@@ -25,6 +25,9 @@ import java.util.Map;
  * replaces.
  */
 final class ByDocumentId implements Placement {
+  private static final String TAKEN =
+      "E11000 duplicate key error: another source or a user has written this _id";
+
   private final TargetCollection target;
   private final LinkTarget link;
   private final LinkRow row;
@@ -62,13 +65,13 @@ final class ByDocumentId implements Placement {
     Doc document = shaped(change.body(), change.recordId());
     Present present = find(document);
     boolean known = hasPassed(change.recordId());
+    tally.arrived(change.recordId());
     boolean onlyUpdates = change.op() == OriginChange.Op.REPLACE && !updatesMayEnter;
     if (known && (present.document() == null ? onlyUpdates : wasSkipped(document))) {
       tally.missed();
     } else {
       write(present, document, known);
     }
-    tally.arrived(change.recordId());
   }
 
   @Override
@@ -76,6 +79,7 @@ final class ByDocumentId implements Placement {
     Doc document = shaped(copied.document(), copied.recordId());
     Present present = find(document);
     boolean known = hasPassed(copied.recordId());
+    tally.arrived(copied.recordId());
     if (known && (present.document() == null ? removesDocuments() : wasSkipped(document))) {
       tally.missed();
     } else if (present.document() == null || !present.document().sameBytes(document)) {
@@ -85,7 +89,6 @@ final class ByDocumentId implements Placement {
         tally.displaced(target.entry(), present.document());
       }
     }
-    tally.arrived(copied.recordId());
   }
 
   private boolean hasPassed(long recordId) {
@@ -108,7 +111,7 @@ final class ByDocumentId implements Placement {
     }
     Value id = document.get("_id");
     for (FailedChange skipped : row.skipped()) {
-      if (skipped.reason().startsWith(takenId()) && skipped.id().sameBytes(id)) {
+      if (skipped.reason().startsWith(TAKEN) && skipped.id().sameBytes(id)) {
         return true;
       }
     }
@@ -158,14 +161,10 @@ final class ByDocumentId implements Placement {
     tally.wrote(document);
   }
 
-  private static String takenId() {
-    return "E11000 duplicate key error: another source or a user has written this _id";
-  }
-
   private TapdbException taken(Value id) {
     return new TapdbException(
         ErrorCode.DUPLICATE_KEY,
-        takenId()
+        TAKEN
             + " to "
             + target.entry().namespace()
             + ": { _id: "

@@ -27,6 +27,7 @@ public final class CollectionDigest {
 
   /** The checksum at that snapshot, in hexadecimal digits. */
   public static String of(CollectionEntry collection, ReadView moment, Operation operation) {
+    moment.requireDocuments(collection);
     MessageDigest digest = md5();
     int table = collection.isCapped() ? collection.recordTable() : collection.idIndex().table();
     long documents = 0;

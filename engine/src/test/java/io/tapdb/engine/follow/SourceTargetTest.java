@@ -79,10 +79,11 @@ class SourceTargetTest {
   void skippedDocumentNeverOverwritesTheOneThatStayed() {
     create("{sources: ['o.orders', 'o.returns']}");
     orders.origin.insert("{_id: 1, m: 'order'}");
-    returns.origin.insert("{_id: 1, m: 'return'}", "{_id: 2}");
+    returns.origin.insert("{_id: 1, m: 'return'}");
     orders.catchUp();
     returns.skip();
     returns.origin.update("{_id: 1}", "{$set: {a: 1}}", false, false);
+    returns.origin.insert("{_id: 2}");
     returns.catchUp();
     returns.edit(LinkRow::comparingAgain);
     returns.catchUp();
