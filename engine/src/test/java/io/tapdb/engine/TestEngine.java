@@ -173,6 +173,10 @@ public final class TestEngine {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
+    recover();
+  }
+
+  private void recover() {
     OpTime flushed = engine.flushed();
     for (Logged entry : List.copyOf(log)) {
       if (entry.opTime().isAfter(flushed)) {

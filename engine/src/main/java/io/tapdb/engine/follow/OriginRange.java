@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record OriginRange(long upTo, List<Copied> records, byte[] digest, boolean removesOthers) {
   /**
-   * One document.
+   * A document with its record id at the origin.
    *
    * @param born the second in which the origin got it; 0 if unknown
    */

@@ -137,7 +137,7 @@ final class TargetCollection {
   /**
    * Adds a document.
    *
-   * @param born the second in which the origin got it; 0 for now
+   * @param born the second in which the origin got it; 0 for the present second
    */
   void insert(long recordId, Doc document, long born) {
     check(null, document);

@@ -26,7 +26,7 @@ final class TaskChanges {
   private final ReadView moment;
   private final PlanBuilder plan;
   private final FollowOrigin.Setting setting;
-  private final TaskTally tally;
+  private final TaskTally tally = new TaskTally();
   private final boolean skip;
 
   /** By the UUID of the origin's collection. */
@@ -40,14 +40,13 @@ final class TaskChanges {
       ReadView moment,
       PlanBuilder plan,
       FollowOrigin.Setting setting,
-      TaskTally tally,
       boolean skip) {
     this.link = link;
     this.row = row;
     this.moment = moment;
     this.plan = plan;
     this.setting = setting;
-    this.tally = tally;
+
     this.skip = skip;
   }
 
@@ -197,6 +196,10 @@ final class TaskChanges {
   /** Applies the limits of capped targets, after the last change. */
   void trim() {
     placements.values().forEach(placement -> placement.target().trim());
+  }
+
+  TaskTally tally() {
+    return tally;
   }
 
   boolean hasFailed() {

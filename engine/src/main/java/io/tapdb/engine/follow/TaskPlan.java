@@ -21,11 +21,10 @@ final class TaskPlan {
 
   private final LinkTarget link;
   private final LinkRow row;
-  private final ReadView moment;
   private final FollowOrigin.Setting setting;
   private final boolean skip;
   private final PlanBuilder plan;
-  private final TaskTally tally = new TaskTally();
+  private final TaskTally tally;
   private final TaskChanges changes;
   private final long maxBytes;
   private LinkPosition position;
@@ -37,11 +36,11 @@ final class TaskPlan {
       LinkTarget link, LinkRow row, ReadView moment, FollowOrigin.Setting setting, boolean skip) {
     this.link = link;
     this.row = row;
-    this.moment = moment;
     this.setting = setting;
     this.skip = skip;
     this.plan = new PlanBuilder(moment, Author.LINK);
-    this.changes = new TaskChanges(link, row, moment, plan, setting, tally, skip);
+    this.changes = new TaskChanges(link, row, moment, plan, setting, skip);
+    this.tally = changes.tally();
     this.maxBytes = Math.min(MAX_BYTES, setting.maxBytesAtOnce() / 4);
     this.position = row.position();
   }
@@ -118,7 +117,7 @@ final class TaskPlan {
   }
 
   private void takeRecords(OriginRange range, Placement placement, long after) {
-    // what a mirror has before its first copy is of an origin that was replaced
+    // a mirror that copies without comparing can only have documents of a replaced origin
     boolean removes = range.removesOthers() || (link.kind() == LinkKind.MIRROR && !row.comparing());
     try (Extras extras = Extras.of(removes ? placement : null, after, range.upTo())) {
       for (OriginRange.Copied copied : range.records()) {
