@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.oplog.OpTime;
 import java.util.function.Consumer;
 
@@ -98,7 +99,7 @@ final class CollectionSieve implements Sieve {
     boolean wanted =
         switch (subject.deletes()) {
           case NONE -> false;
-          case OF_USERS -> !change.operation().has("expired") || rules.carriesExpiry();
+          case OF_USERS -> !change.operation().has(ParsedLogEntry.EXPIRED) || rules.carriesExpiry();
           case ALL -> true;
         };
     return wanted && (!filters() || mayHave(change))

@@ -6,7 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.query.RangeDigest;
+import io.tapdb.engine.follow.RangeDigest;
 import io.tapdb.engine.store.Ages;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -65,6 +65,6 @@ final class CopyPart {
     }
     RangeDigest digest = new RangeDigest();
     rows.forEach(row -> digest.add(row.recordId(), row.document()));
-    return new FeedRange(after, upTo, rows.size(), List.of(), digest.finish());
+    return new FeedRange(after, upTo, rows.size(), List.of(), Value.binary(0, digest.finish()));
   }
 }

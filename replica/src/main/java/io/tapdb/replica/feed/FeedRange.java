@@ -3,7 +3,7 @@ package io.tapdb.replica.feed;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.query.RangeDigest;
+import io.tapdb.engine.follow.RangeDigest;
 import java.util.List;
 
 /**

@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.oplog.EntriesDroppedException;
 import io.tapdb.oplog.OpTime;
@@ -100,7 +101,7 @@ final class LogPart {
   /** Readers that wrote their position for such entries would keep each other busy for ever. */
   private static boolean recordsPosition(Doc logged) {
     return logged.get("ns").sameBytes(OF_HOLDS)
-        || (logged.has("from") && logged.get("op").string().equals("n"));
+        || (logged.has(LinkMark.FIELD) && logged.get("op").string().equals("n"));
   }
 
   boolean hasReadMuch() {

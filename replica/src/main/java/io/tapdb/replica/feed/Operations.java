@@ -4,13 +4,14 @@ package io.tapdb.replica.feed;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.engine.link.LinkMark;
 import java.util.List;
 
 /** Makes the operations that a feed sends out of those in the oplog. */
 final class Operations {
   /** Fields that concern the entry as a whole, the origin's sessions, or its own links. */
   private static final List<String> LEFT_BEHIND =
-      List.of("ts", "t", "v", "wall", "lsid", "txnNumber", "stmtId", "needsRetryImage", "from");
+      List.of("ts", "t", "v", "wall", "lsid", "txnNumber", "stmtId", "needsRetryImage", LinkMark.FIELD);
 
   private Operations() {}
 

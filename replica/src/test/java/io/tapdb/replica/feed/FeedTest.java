@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
-import io.tapdb.engine.query.RangeDigest;
+import io.tapdb.engine.follow.RangeDigest;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.Pending;
 import io.tapdb.replica.TestNode;
@@ -131,6 +131,18 @@ class FeedTest {
   }
 
   @Test
+  void whatRetentionRemovesIsSentOnlyToReadersOfAllDeletes() {
+    node.ok("{create: 'c', capped: true, size: 100000, max: 2}");
+    Origin.Copy mirror = origin.copy(MIRROR).catchUp();
+    Origin.Copy clone = origin.copy(FeedSubject.OneCollection.copy(C, Doc.EMPTY, List.of(), false)).catchUp();
+    node.fill("c", 1, 4, "");
+    origin.delete(4);
+
+    assertThat(mirror.catchUp().records).containsOnlyKeys(1L, 2L, 3L);
+    assertThat(clone.catchUp().records).containsOnlyKeys(3L);
+  }
+
+  @Test
   void aDigestStandsForTheDocumentsOfItsRange() {
     node.fill("c", 1, 1500, "");
     FeedRequest request = FeedRequest.of(MIRROR, FeedPosition.BEGINNING);
@@ -142,7 +154,7 @@ class FeedTest {
 
     assertThat(range.rows()).isEmpty();
     assertThat(range.upTo()).isEqualTo(1000);
-    assertThat(range.digest().binaryData()).isEqualTo(expected.finish().binaryData());
+    assertThat(range.digest().binaryData()).isEqualTo(expected.finish());
     assertThat(origin.ask(request.with(FeedRequest.Copy.DIGEST)).range().digest().binaryData())
         .isNotEqualTo(range.digest().binaryData());
   }
