@@ -23,7 +23,12 @@ public record FeedStart(Kind kind, long value) {
     return new FeedStart(Kind.AFTER_RECORD, recordId);
   }
 
-  /** Documents inserted in the second of that time or later. */
+  /** Whether the feed can begin: a time in the future is waited for. */
+  boolean hasCome(long nowMillis) {
+    return kind != Kind.SINCE || value <= nowMillis;
+  }
+
+  /** Documents inserted at that time or later; to the second, where the oplog does not reach. */
   public static FeedStart since(long millis) {
     return new FeedStart(Kind.SINCE, millis);
   }

@@ -11,7 +11,8 @@ import java.util.List;
 final class Operations {
   /** Fields that concern the entry as a whole, the origin's sessions, or its own links. */
   private static final List<String> LEFT_BEHIND =
-      List.of("ts", "t", "v", "wall", "lsid", "txnNumber", "stmtId", "needsRetryImage", LinkMark.FIELD);
+      List.of(
+          "ts", "t", "v", "wall", "lsid", "txnNumber", "stmtId", "needsRetryImage", LinkMark.FIELD);
 
   private Operations() {}
 

@@ -117,15 +117,17 @@ final class Round {
   }
 
   /** Sets the position of a reader that begins at the commit point. */
-  private void begin(ReadView latest) {
+  private void begin(ReadView latest) throws IOException {
     UUID collection = position.collection();
     long floor = position.floor();
     if (collection == null && request.subject() instanceof FeedSubject.OneCollection one) {
       latest.catalog().refuseView(one.namespace());
       CollectionEntry found = latest.find(one.namespace());
-      if (found != null) {
+      if (found != null && one.start().hasCome(parts.ports().clock().millis())) {
         collection = found.uuid();
-        floor = Floors.of(one.start(), latest, found, !position.after().equals(OpTime.NULL));
+        floor =
+            new Floors(parts.tail(), latest, found)
+                .of(one.start(), !position.after().equals(OpTime.NULL));
       }
     }
     position = new FeedPosition(origin.committed(), collection, floor, position.copied());

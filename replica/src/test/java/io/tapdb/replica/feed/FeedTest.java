@@ -134,12 +134,33 @@ class FeedTest {
   void whatRetentionRemovesIsSentOnlyToReadersOfAllDeletes() {
     node.ok("{create: 'c', capped: true, size: 100000, max: 2}");
     Origin.Copy mirror = origin.copy(MIRROR).catchUp();
-    Origin.Copy clone = origin.copy(FeedSubject.OneCollection.copy(C, Doc.EMPTY, List.of(), false)).catchUp();
+    Origin.Copy clone =
+        origin.copy(FeedSubject.OneCollection.copy(C, Doc.EMPTY, List.of(), false)).catchUp();
     node.fill("c", 1, 4, "");
     origin.delete(4);
 
     assertThat(mirror.catchUp().records).containsOnlyKeys(1L, 2L, 3L);
     assertThat(clone.catchUp().records).containsOnlyKeys(3L);
+  }
+
+  @Test
+  void beginsAtATimeAndSendsTheAgesOfDocuments() {
+    node.fill("c", 1, 20, "");
+    node.clock().advance(5000);
+    node.fill("c", 21, 30, "");
+    node.clock().advance(2);
+    long between = node.clock().millis() - 1;
+    node.fill("c", 31, 100, "");
+    Origin.Copy future = startingAt(FeedStart.since(between + 60_000));
+    future.round();
+    node.fill("c", 101, 101, "");
+    node.clock().advance(60_000);
+    node.fill("c", 102, 102, "");
+
+    assertThat(startingAt(FeedStart.since(between)).catchUp().records).hasSize(72);
+    assertThat(future.catchUp().records).containsOnlyKeys(102L);
+    List<FeedRange.Row> rows = origin.copy(MIRROR).round().range().rows();
+    assertThat(rows.get(20).born() - rows.get(19).born()).isEqualTo(5);
   }
 
   @Test
