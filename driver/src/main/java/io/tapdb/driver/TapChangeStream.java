@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.bson.BsonDocument;
 
@@ -29,9 +30,15 @@ import org.bson.BsonDocument;
 public final class TapChangeStream<T> implements Iterator<TapChange<T>>, AutoCloseable {
   private final ChangeFeed feed;
   private final DocumentReader<T> reader;
+  private final Consumer<BsonDocument> acknowledging;
   private Batch batch;
 
-  TapChangeStream(ChangeFeed feed, Batch first, DocumentReader<T> reader) {
+  TapChangeStream(
+      ChangeFeed feed,
+      Batch first,
+      DocumentReader<T> reader,
+      Consumer<BsonDocument> acknowledging) {
+    this.acknowledging = acknowledging;
     this.feed = feed;
     this.reader = reader;
     this.batch = first;
@@ -97,6 +104,22 @@ public final class TapChangeStream<T> implements Iterator<TapChange<T>>, AutoClo
    */
   public BsonDocument resumeToken() {
     return feed.position().token();
+  }
+
+  /**
+   * Stores the place of a stream that has a {@link TapWatch#name}: the next stream of that name
+   * goes on after the events that this one has returned.
+   *
+   * @throws IllegalStateException if the stream has no name
+   */
+  public void acknowledge() {
+    if (acknowledging == null) {
+      throw new IllegalStateException("Only a change stream with a name can be acknowledged.");
+    }
+    BsonDocument token = resumeToken();
+    if (token != null) {
+      acknowledging.accept(token);
+    }
   }
 
   private void fetch() {

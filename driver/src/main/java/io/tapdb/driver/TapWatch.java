@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.driver;
 
+import io.tapdb.driver.internal.bson.CommandWriter;
 import io.tapdb.driver.internal.bson.DocumentReader;
 import io.tapdb.driver.internal.bson.Encoding;
 import io.tapdb.driver.internal.bson.FieldList;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
@@ -93,6 +95,16 @@ public final class TapWatch<T> {
     return inStage("fullDocumentBeforeChange", new BsonString(mode));
   }
 
+  /**
+   * Has the set keep the place of this stream of a collection under a name, so that the next stream
+   * of that name goes on there. Each event is delivered at least once: fetching a batch
+   * acknowledges the previous one, and {@link TapChangeStream#acknowledge} what has been returned
+   * so far.
+   */
+  public TapWatch<T> name(String reader) {
+    return inStage("name", new BsonString(reader));
+  }
+
   /** Continues after the place of a resume token; null has no effect. */
   public TapWatch<T> resumeAfter(Bson token) {
     return token("resumeAfter", token);
@@ -148,13 +160,28 @@ public final class TapWatch<T> {
   public TapChangeStream<T> open() {
     Await.check();
     ChangeFeed feed = feed();
-    return new TapChangeStream<>(feed, Await.on(feed.fetch(Function.identity())), reader);
+    return new TapChangeStream<>(
+        feed, Await.on(feed.fetch(Function.identity())), reader, acknowledging());
   }
 
   /** Opens the stream without blocking. */
   public CompletableFuture<TapChangeStream<T>> openAsync() {
     ChangeFeed feed = feed();
-    return feed.fetch(first -> new TapChangeStream<>(feed, first, reader));
+    Consumer<BsonDocument> acknowledging = acknowledging();
+    return feed.fetch(first -> new TapChangeStream<>(feed, first, reader, acknowledging));
+  }
+
+  /** Stores the place of a named reader; null if the stream has no name. */
+  private Consumer<BsonDocument> acknowledging() {
+    BsonValue name = ofStage.get("name");
+    if (name == null) {
+      return null;
+    }
+    return token -> {
+      CommandWriter command = CommandWriter.on("ackReader", collection, 256);
+      scope.run(
+          scope.writing(command.value("name", name).document("resumeToken", token), reply -> true));
+    };
   }
 
   private ChangeFeed feed() {

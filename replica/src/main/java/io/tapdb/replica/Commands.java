@@ -89,6 +89,7 @@ import io.tapdb.replica.command.document.UpdateCommand;
 import io.tapdb.replica.command.document.WritingAggregation;
 import io.tapdb.replica.command.feed.FeedCommand;
 import io.tapdb.replica.command.feed.FeedHoldCommand;
+import io.tapdb.replica.command.feed.ReaderCommand;
 import io.tapdb.replica.command.replset.AppendOplogNoteCommand;
 import io.tapdb.replica.command.replset.HelloCommand;
 import io.tapdb.replica.command.replset.MemoryDocumentsCommand;
@@ -183,6 +184,7 @@ public final class Commands {
     commands.add(new FeedCommand(node.feeds()));
     commands.add(new FeedHoldCommand(node.feeds().holds()));
     commands.add(new BackupCommand(new BackupSource(node)));
+    commands.addAll(ReaderCommand.all(node.feeds().readers(), all.acknowledgement));
     commands.addAll(SearchIndexCommand.all());
     commands.addAll(UserCommands.of(node, all.acknowledgement));
     CommandTable table = new CommandTable(commands);

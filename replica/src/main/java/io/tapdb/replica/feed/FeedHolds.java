@@ -33,7 +33,8 @@ public final class FeedHolds {
   /** The command with which a secondary passes a row to the primary. */
   static final String COMMAND = "_feedHold";
 
-  private static final int MOST_READERS = 1000;
+  static final int MOST_READERS = 1000;
+
   private static final long MOVE_MILLIS = 10_000;
   private static final long SEEN_MILLIS = 60_000;
   private static final long FORGET_MILLIS = 24 * 3_600_000;
@@ -47,9 +48,10 @@ public final class FeedHolds {
 
   private Map<String, Row> stored = Map.of();
 
-  /** The rest is used by {@link #tick} only. */
-  private long storedAt;
+  /** Guards the rest, and may be held while the disk is read. */
+  private final Object holding = new Object();
 
+  private long storedAt;
   private Oplog oplog;
   private OplogHold hold;
 
@@ -69,7 +71,7 @@ public final class FeedHolds {
       Doc note) {
     /** Whether it is a named reader, whose name is the target, rather than a link. */
     public boolean isNamedReader() {
-      return name.startsWith("reader:");
+      return name.startsWith(NamedReader.PREFIX);
     }
 
     Doc toDoc() {
@@ -152,7 +154,8 @@ public final class FeedHolds {
   /** Notes a reader of this member or another one. Those beyond the limit get no hold. */
   public synchronized void heard(Row row) {
     boolean known = heard.containsKey(row.name()) || stored.containsKey(row.name());
-    if (known || Math.max(heard.size(), stored.size()) < MOST_READERS) {
+    boolean fits = known || Math.max(heard.size(), stored.size()) < MOST_READERS;
+    if (fits && !row.isNamedReader()) {
       heard.merge(row.name(), row, FeedHolds::newer);
     }
   }
@@ -167,10 +170,17 @@ public final class FeedHolds {
             .data()
             .use(
                 () -> {
-                  readRows();
-                  hold();
+                  refresh();
                   writeRows();
                 });
+  }
+
+  /** Reads the rows if they have changed, and moves the hold; inside {@link NodeData#use}. */
+  void refresh() {
+    synchronized (holding) {
+      readRows();
+      hold();
+    }
   }
 
   private void readRows() {
@@ -239,7 +249,7 @@ public final class FeedHolds {
       changed = heard.values().stream().filter(row -> isDue(row, now)).toList();
       forgotten =
           readers().stream()
-              .filter(row -> now - row.lastSeenMillis() > FORGET_MILLIS)
+              .filter(row -> !row.isNamedReader() && now - row.lastSeenMillis() > FORGET_MILLIS)
               .map(Row::name)
               .toList();
     }

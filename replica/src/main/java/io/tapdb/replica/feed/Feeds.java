@@ -18,12 +18,14 @@ public final class Feeds {
   private final FeedParts parts;
   private final EntrySignal entries;
   private final FeedHolds holds;
+  private final NamedReaders readers;
   private final List<FeedGate> gates = new CopyOnWriteArrayList<>();
 
   public Feeds(FeedParts parts) {
     this.parts = parts;
     this.entries = new EntrySignal(parts.tail());
     this.holds = new FeedHolds(parts);
+    this.readers = new NamedReaders(parts, holds);
   }
 
   /** Answers a request; on a worker. The caller has checked the right to read its subject. */
@@ -87,6 +89,10 @@ public final class Feeds {
 
   public FeedHolds holds() {
     return holds;
+  }
+
+  public NamedReaders readers() {
+    return readers;
   }
 
   public FeedRules rules() {

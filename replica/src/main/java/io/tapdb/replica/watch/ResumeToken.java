@@ -105,7 +105,7 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
   }
 
   /** The last operation of its entry that has been seen whole; the largest number for all. */
-  int lastSeen() {
+  public int lastSeen() {
     if (number < 0 || kind == Kind.INVALIDATE) {
       return Integer.MAX_VALUE;
     }
@@ -113,7 +113,7 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
   }
 
   /** Whether the place lies before an event. */
-  boolean isBefore(ResumeToken event) {
+  public boolean isBefore(ResumeToken event) {
     int order = Long.compareUnsigned(timestamp, event.timestamp);
     if (order == 0) {
       order = Integer.compareUnsigned(number, event.number);

@@ -34,6 +34,12 @@ public record StreamRequest(
     RESUMED
   }
 
+  /** The same stream from another place, which an earlier one has reached. */
+  public StreamRequest resumedAt(ResumeToken place) {
+    return new StreamRequest(
+        scope, place, Start.RESUMED, fullDocument, before, expanded, splits, stages);
+  }
+
   /** Whether events have documents that must be looked up. */
   boolean looksUp() {
     return fullDocument != FullDocument.NONE || before != Image.OFF;

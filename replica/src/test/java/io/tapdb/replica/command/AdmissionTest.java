@@ -32,6 +32,8 @@ class AdmissionTest {
   private static final Set<String> PRIMARY =
       Set.of(
           "abortTransaction",
+          "ackReader",
+          "dropReader",
           "setClusterParameter",
           "commitTransaction",
           "bulkWrite",

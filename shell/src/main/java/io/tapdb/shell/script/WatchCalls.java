@@ -20,6 +20,12 @@ final class WatchCalls {
   static void addTo(HostFunctions table, ScriptArguments crossing) {
     WatchCalls calls = new WatchCalls(crossing);
     table.add("watch", calls::watch);
+    table.add(
+        "streamAcknowledge",
+        arguments -> {
+          stream(arguments).acknowledge();
+          return null;
+        });
     table.add("streamHasEnded", arguments -> stream(arguments).isExhausted());
     table.add("streamToken", arguments -> crossing.toScript(stream(arguments).resumeToken()));
   }
@@ -63,6 +69,7 @@ final class WatchCalls {
       case "fullDocument" -> watch.fullDocument(OptionReader.text(name, value));
       case "fullDocumentBeforeChange" ->
           watch.fullDocumentBeforeChange(OptionReader.text(name, value));
+      case "name" -> watch.name(OptionReader.text(name, value));
       case "resumeAfter" -> watch.resumeAfter(OptionReader.document(name, value));
       case "startAfter" -> watch.startAfter(OptionReader.document(name, value));
       case "startAtOperationTime" -> {

@@ -73,6 +73,9 @@
       const { ChangeStreamCursor } = tap.cursors;
       return new ChangeStreamCursor(this._database._client(), this._database.getName(), this._name, pipeline, options);
     }
+    dropReader(name) {
+      return this._run('dropReader', { name });
+    }
     countDocuments(filter = {}, options = {}) {
       return this._host('countDocuments', filter, options);
     }

@@ -17,6 +17,9 @@
     getResumeToken() {
       return host.streamToken(this._handle) ?? undefined;
     }
+    acknowledge() {
+      host.streamAcknowledge(this._handle);
+    }
     isClosed() {
       return host.streamHasEnded(this._handle);
     }

@@ -90,6 +90,27 @@ class ChangeStreamScriptsTest {
   }
 
   @Test
+  void aNamedReaderGoesOnAfterWhatItHasAcknowledged() {
+    assertThat(
+            value(
+                """
+                {
+                  db.orders.watch([], { name: 'NEW' }).close();
+                  db.orders.insertMany([{ _id: 1 }, { _id: 2 }, { _id: 3 }]);
+                  const take = (acknowledges) => {
+                    const stream = db.orders.watch([], { name: 'NEW' });
+                    const id = stream.next().documentKey._id;
+                    acknowledges && stream.acknowledge();
+                    stream.close();
+                    return id;
+                  };
+                  [take(true), take(false), take(true), take(false), db.orders.dropReader('NEW').ok].join();
+                }
+                """))
+        .isEqualTo("1,2,2,3,1");
+  }
+
+  @Test
   void aCollectionADatabaseAndAllOfThemAreWatched() {
     assertThat(
             value(

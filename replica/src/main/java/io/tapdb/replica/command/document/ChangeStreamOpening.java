@@ -4,6 +4,7 @@ package io.tapdb.replica.command.document;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
@@ -12,8 +13,10 @@ import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.OpenCursor;
 import io.tapdb.replica.watch.ChangeStream;
 import io.tapdb.replica.watch.ChangeStreams;
+import io.tapdb.replica.watch.Signal;
 import io.tapdb.replica.watch.StreamErrors;
 import io.tapdb.replica.watch.StreamRequest;
+import java.util.function.BiConsumer;
 
 /** Opens change streams, once the oplog says what clients do. */
 public final class ChangeStreamOpening {
@@ -65,16 +68,23 @@ public final class ChangeStreamOpening {
     invocation.showsCommittedOnly();
     try {
       StreamRequest asked = ChangeStreamStage.parse(request, invocation, streams::now);
-      ChangeStream stream = streams.open(asked, request, invocation.operation());
-      replies.first(
-          invocation,
-          request.namespace(),
-          stream,
-          new CursorReplies.First(
-              batchSize,
-              false,
-              new OpenCursor.Keeping(false, stream, invocation.command()),
-              request.options().at()));
+      BiConsumer<QueryCursor, Signal> reply =
+          (cursor, signal) ->
+              replies.first(
+                  invocation,
+                  request.namespace(),
+                  cursor,
+                  new CursorReplies.First(
+                      batchSize,
+                      false,
+                      new OpenCursor.Keeping(false, signal, invocation.command()),
+                      request.options().at()));
+      if (ChangeStreamStage.reader(request) == null) {
+        ChangeStream stream = streams.open(asked, request, invocation.operation());
+        reply.accept(stream, stream);
+      } else {
+        new NamedStreamOpening(node, invocation, request, asked, reply).begin();
+      }
     } catch (TapdbException failed) {
       throw StreamErrors.labelled(failed);
     }

@@ -13,6 +13,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.feed.NamedReader;
 import io.tapdb.replica.watch.ResumeToken;
 import io.tapdb.replica.watch.StreamRequest;
 import io.tapdb.replica.watch.StreamScope;
@@ -30,6 +31,7 @@ final class ChangeStreamStage {
   private static final String RESUME_AFTER = "resumeAfter";
   private static final String START_AFTER = "startAfter";
   private static final String START_AT = "startAtOperationTime";
+  private static final String READER = "name";
   private static final String WHOLE_CLUSTER = "allChangesForCluster";
 
   private static final Set<String> FIELDS =
@@ -40,6 +42,7 @@ final class ChangeStreamStage {
           START_AFTER,
           START_AT,
           WHOLE_CLUSTER,
+          READER,
           "showExpandedEvents");
 
   /** The stages that may follow. */
@@ -98,6 +101,20 @@ final class ChangeStreamStage {
     ChangeStreamStage parsed =
         new ChangeStreamStage(request, NodeStages.options(NAME, stage.get(NAME), FIELDS));
     return parsed.stream(now);
+  }
+
+  /** The reader that a valid request names, or null. */
+  static NamedReader reader(AggregateRequest request) {
+    Value stage = request.pipeline().doc().get("0").doc().get(NAME);
+    Arguments options = NodeStages.options(NAME, stage, FIELDS);
+    if (!options.has(READER)) {
+      return null;
+    }
+    if (request.namespace().collection().equals(AggregateRequest.NO_COLLECTION)) {
+      throw new TapdbException(
+          ErrorCode.INVALID_OPTIONS, "only the change stream of a collection can have a name");
+    }
+    return new NamedReader(request.namespace(), options.requiredString(READER));
   }
 
   private static void checkConcern(Value concern) {

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.document;
+
+import io.tapdb.document.TapdbException;
+import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.engine.request.QueryCursor;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.command.AccessCheck;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.concern.WriteConcern;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.feed.NamedReader;
+import io.tapdb.replica.feed.NamedReaders;
+import io.tapdb.replica.feed.NamedStream;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.watch.ResumeToken;
+import io.tapdb.replica.watch.Signal;
+import io.tapdb.replica.watch.StreamErrors;
+import io.tapdb.replica.watch.StreamRequest;
+import java.util.function.BiConsumer;
+
+/** Opens the stream of a named reader, once a majority has its place. */
+final class NamedStreamOpening implements WriteListener<ResumeToken> {
+  private final NodeContext node;
+  private final Invocation invocation;
+  private final AggregateRequest request;
+  private final NamedReader reader;
+  private final StreamRequest asked;
+  private final BiConsumer<QueryCursor, Signal> opened;
+
+  /**
+   * One opening.
+   *
+   * @param opened replies with the first batch; called inside {@link NodeData#use}
+   */
+  NamedStreamOpening(
+      NodeContext node,
+      Invocation invocation,
+      AggregateRequest request,
+      StreamRequest asked,
+      BiConsumer<QueryCursor, Signal> opened) {
+    this.node = node;
+    this.invocation = invocation;
+    this.request = request;
+    this.reader = ChangeStreamStage.reader(request);
+    this.asked = asked;
+    this.opened = opened;
+  }
+
+  private boolean namesPlace() {
+    return asked.start() != StreamRequest.Start.NOW;
+  }
+
+  void begin() {
+    if (invocation.isRestricted()) {
+      // it stores its place, which others rely on
+      AccessCheck rights =
+          new AccessCheck(invocation.identity(), invocation.database(), invocation.command());
+      rights.need(Action.UPDATE.onCollection());
+    }
+    NamedReaders readers = node.feeds().readers();
+    readers.requirePrimary();
+    readers.register(reader, namesPlace() ? asked.from() : null, invocation.operation(), this);
+  }
+
+  @Override
+  public void committed(ResumeToken stored, OpTime at) {
+    StreamRequest stream = namesPlace() ? asked : asked.resumedAt(stored);
+    node.concerns()
+        .waiters()
+        .await(
+            WriteConcern.MAJORITY,
+            at,
+            invocation.operation(),
+            error -> {
+              if (error == null) {
+                node.workers().execute(() -> open(stream));
+              } else {
+                failed(new TapdbException(error.code(), error.message()));
+              }
+            });
+  }
+
+  private void open(StreamRequest stream) {
+    try {
+      if (!node.data().use(() -> openOnData(stream))) {
+        throw NodeData.closedForNow();
+      }
+    } catch (RuntimeException failure) {
+      failed(failure);
+    }
+  }
+
+  private void openOnData(StreamRequest stream) {
+    NamedStream cursor =
+        node.feeds()
+            .readers()
+            .open(reader, stream, request, node.watching().streams(), invocation.operation());
+    opened.accept(cursor, cursor);
+  }
+
+  @Override
+  public void failed(RuntimeException failure) {
+    invocation.fail(failure instanceof TapdbException why ? StreamErrors.labelled(why) : failure);
+  }
+}
