@@ -58,6 +58,7 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
   restore   checks a backup, or restores any moment that it covers
   stat      prints the activity of a set's members, one line per second
   top       a full-screen view of a set: roles, lag, flow control, slow operations
+  report    prints the collections of a set with their mirrors and sources
   inspect   shows what the data folder of a stopped node holds, and where it is damaged
   user      resets the password of a user in the data folder of a stopped node
   demo      starts a replica set, kills its primary under load, and checks that no data is lost
@@ -211,7 +212,7 @@ run_command() {
       with_archive node
       become_node -cp "$class_path" io.tapdb.server.Main "$@"
       ;;
-    shell | import | export | demo | cluster | stat | top)
+    shell | import | export | demo | cluster | stat | top | report)
       become_tool "$command" "$@"
       ;;
     backup | restore)

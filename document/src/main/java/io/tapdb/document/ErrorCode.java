@@ -139,6 +139,7 @@ public enum ErrorCode implements AnyErrorCode {
   AUTHENTICATION_ABANDONED(337, "AuthenticationAbandoned"),
   UNSUPPORTED_OP_QUERY_COMMAND(352, "UnsupportedOpQueryCommand"),
   CANNOT_CONVERT_INDEX_TO_UNIQUE(359, "CannotConvertIndexToUnique"),
+  COLLECTION_UUID_MISMATCH(361, "CollectionUUIDMismatch"),
   TEMPORARILY_UNAVAILABLE(365, "TemporarilyUnavailable"),
   USER_WRITES_BLOCKED(371, "UserWritesBlocked"),
   CHANGE_STREAM_NOT_ENABLED(376, "ChangeStreamNotEnabled"),

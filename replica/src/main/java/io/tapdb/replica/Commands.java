@@ -90,6 +90,8 @@ import io.tapdb.replica.command.document.WritingAggregation;
 import io.tapdb.replica.command.feed.FeedCommand;
 import io.tapdb.replica.command.feed.FeedHoldCommand;
 import io.tapdb.replica.command.feed.ReaderCommand;
+import io.tapdb.replica.command.link.CollectionLinks;
+import io.tapdb.replica.command.link.LinkCommands;
 import io.tapdb.replica.command.replset.AppendOplogNoteCommand;
 import io.tapdb.replica.command.replset.HelloCommand;
 import io.tapdb.replica.command.replset.MemoryDocumentsCommand;
@@ -123,6 +125,7 @@ import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.ShutdownSequence;
 import io.tapdb.replica.node.WriteLock;
 import io.tapdb.replica.parameter.ClusterParameters;
+import io.tapdb.replica.report.LinkServices;
 import io.tapdb.replica.slow.SlowOperations;
 import io.tapdb.replica.sync.Checkpoints;
 import java.util.ArrayList;
@@ -141,9 +144,13 @@ public final class Commands {
   private final SetFacts facts;
   private final TransactionStatus transactions;
   private final OperationRows operations;
+  private final LinkServices links;
+  private final CollectionLinks collectionLinks;
   private final WriteLock writeLock = new WriteLock();
 
-  private Commands(NodeContext node) {
+  private Commands(NodeContext node, LinkServices links) {
+    this.links = links;
+    this.collectionLinks = new CollectionLinks(node.data(), node.clock(), links.links());
     this.node = node;
     this.data = node.data();
     this.member = node.member();
@@ -168,8 +175,8 @@ public final class Commands {
    * @param volatileStore whether the store is empty after a restart
    */
   public static CommandTable table(
-      NodeContext node, Checkpoints checkpoints, boolean volatileStore) {
-    Commands all = new Commands(node);
+      NodeContext node, Checkpoints checkpoints, LinkServices links, boolean volatileStore) {
+    Commands all = new Commands(node, links);
     List<Command> commands = new ArrayList<>();
     commands.addAll(all.documents());
     commands.addAll(all.catalog());
@@ -187,6 +194,7 @@ public final class Commands {
     commands.addAll(ReaderCommand.all(node.feeds().readers(), all.acknowledgement));
     commands.addAll(SearchIndexCommand.all());
     commands.addAll(UserCommands.of(node, all.acknowledgement));
+    commands.addAll(LinkCommands.of(links, all.acknowledgement));
     CommandTable table = new CommandTable(commands);
     table.add(new MirroredReadCommand(node.requestHooks().mirror(), node.clock(), table));
     table.add(new ListCommandsCommand(table));
@@ -233,17 +241,18 @@ public final class Commands {
 
   private NodeStages stages() {
     CollStatsStage collStats =
-        new CollStatsStage(new CollStatsCommand(data), slow, node.process(), node.clock());
+        new CollStatsStage(
+            new CollStatsCommand(data, collectionLinks), slow, node.process(), node.clock());
     return new NodeStages(data, node.sessions(), node.process(), operations, collStats);
   }
 
   private List<Command> catalog() {
     return List.of(
-        new CreateCommand(data, node.levels(), acknowledgement),
+        new CreateCommand(data, node.levels(), collectionLinks, acknowledgement),
         new DropCommand(data, slow, acknowledgement),
         new DropDatabaseCommand(data, slow, acknowledgement),
         new RenameCollectionCommand(data, slow, acknowledgement),
-        new CollModCommand(data, node.levels(), acknowledgement),
+        new CollModCommand(data, node.levels(), collectionLinks, acknowledgement),
         new ConvertToCappedCommand(data, acknowledgement),
         new CreateIndexesCommand(data, node.levels(), node.log(), node.clock(), acknowledgement),
         new DropIndexesCommand(data, acknowledgement),
@@ -255,7 +264,7 @@ public final class Commands {
   private List<Command> collections() {
     return List.of(
         new ValidateCommand(data),
-        new CollStatsCommand(data),
+        new CollStatsCommand(data, collectionLinks),
         new DbStatsCommand(data, node.process()),
         new CountExpiredCommand(data, node.clock()),
         new DbHashCommand(data, node.clock(), node.process()),
@@ -333,7 +342,8 @@ public final class Commands {
                 writeLock,
                 node.requestHooks().flow(),
                 node.clock(),
-                node.exposure())),
+                node.exposure(),
+                links.health())),
         new ReplSetStepDownCommand(member),
         new ReplSetStepUpCommand(member),
         new ReplSetFreezeCommand(member),
@@ -383,6 +393,7 @@ public final class Commands {
     sections.add(
         new Section("flowControl", true, into -> node.requestHooks().flow().status().write(into)));
     sections.add(new Section("globalLock", true, requests::clients));
+    sections.add(new Section("links", true, collectionLinks::status));
     sections.add(
         new Section(
             "logicalSessionRecordCache",

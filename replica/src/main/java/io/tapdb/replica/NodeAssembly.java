@@ -166,7 +166,7 @@ final class NodeAssembly {
             ports.log(),
             ports.process(),
             ports.onFault());
-    return ReplicaNode.begin(ports, context, settings);
+    return ReplicaNode.begin(ports, context, settings, rules);
   }
 
   private Feeds feeds(Membership member, Watching watching) {

@@ -13,6 +13,7 @@ import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.health.Exposure;
+import io.tapdb.replica.link.Links;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.node.MemoryRefill;
@@ -30,6 +31,7 @@ import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.replica.report.LinkServices;
 import io.tapdb.replica.sync.Checkpoints;
 import java.io.IOException;
 import java.util.Optional;
@@ -57,17 +59,20 @@ public final class ReplicaNode implements AutoCloseable {
   private final MemoryRefill refill;
   private final SessionSweep sessions;
   private final Checkpoints checkpoints;
+  private final LinkServices links;
   private final CommandTable commands;
   private final Dispatcher dispatcher;
   private volatile boolean closing;
 
-  private ReplicaNode(NodePorts ports, NodeContext context, NodeSettings settings) {
+  private ReplicaNode(
+      NodePorts ports, NodeContext context, NodeSettings settings, SafetyRules rules) {
     this.ports = ports;
     this.data = context.data();
     this.context = context;
     this.checkpoints =
         new Checkpoints(data, ports.clock(), ports.random(), ports.workers(), ports.log());
-    this.commands = Commands.table(context, checkpoints, settings.volatileStore());
+    this.links = LinkServices.of(context, ports, rules.links(), settings.volatileStore());
+    this.commands = Commands.table(context, checkpoints, links, settings.volatileStore());
     this.dispatcher = DispatcherAssembly.of(context, commands);
     this.ttl = new TtlMonitor(context);
     this.refill = new MemoryRefill(context, ports.peers());
@@ -100,9 +105,10 @@ public final class ReplicaNode implements AutoCloseable {
   }
 
   /** Accepts requests from here on; called once everything is constructed. */
-  static ReplicaNode begin(NodePorts ports, NodeContext context, NodeSettings settings)
+  static ReplicaNode begin(
+      NodePorts ports, NodeContext context, NodeSettings settings, SafetyRules rules)
       throws IOException {
-    ReplicaNode node = new ReplicaNode(ports, context, settings);
+    ReplicaNode node = new ReplicaNode(ports, context, settings, rules);
     node.start();
     return node;
   }
@@ -133,6 +139,7 @@ public final class ReplicaNode implements AutoCloseable {
     repeat(CURSOR_SWEEP_MILLIS, this::sweepCursors);
     repeat(IMAGE_SWEEP_MILLIS, this::expireImages);
     repeat(Feeds.TICK_MILLIS, context.feeds()::tick);
+    links.links().start();
     sealLater();
     new RequestedUsers(context, ports.stores().userRequests()).start();
   }
@@ -233,6 +240,11 @@ public final class ReplicaNode implements AutoCloseable {
   /** All commands that it knows. */
   CommandTable commands() {
     return commands;
+  }
+
+  /** The links whose target is in this set. */
+  public Links links() {
+    return links.links();
   }
 
   /** Accepts requests. */
@@ -345,6 +357,7 @@ public final class ReplicaNode implements AutoCloseable {
     context.requestHooks().audit().stopping();
     ttl.stop();
     refill.stop();
+    links.links().stop();
     sessions.stop();
     context.member().close();
     context.operations().killAll(ErrorCode.INTERRUPTED_AT_SHUTDOWN);

@@ -2,6 +2,7 @@
 package io.tapdb.replica;
 
 import io.tapdb.election.core.VotingRule;
+import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.replica.feed.FeedRules;
 import io.tapdb.replica.sync.CommitRule;
@@ -16,43 +17,51 @@ import io.tapdb.replica.watch.StreamRules;
  * @param transactions what keeps transactions apart
  * @param streams what change streams show
  * @param feeds what links are sent
+ * @param links what makes a link apply each change once
  */
 public record SafetyRules(
     VotingRule voting,
     CommitRule commit,
     TransactionRules transactions,
     StreamRules streams,
-    FeedRules feeds) {
+    FeedRules feeds,
+    LinkRules links) {
   public static final SafetyRules SOUND =
       new SafetyRules(
           VotingRule.RULES,
           CommitRule.SOUND,
           TransactionRules.SOUND,
           StreamRules.SOUND,
-          FeedRules.SOUND);
+          FeedRules.SOUND,
+          LinkRules.SOUND);
 
   /** Returns these rules with another way to vote. */
   public SafetyRules with(VotingRule other) {
-    return new SafetyRules(other, commit, transactions, streams, feeds);
+    return new SafetyRules(other, commit, transactions, streams, feeds, links);
   }
 
   /** Returns these rules with another way to commit entries. */
   public SafetyRules with(CommitRule other) {
-    return new SafetyRules(voting, other, transactions, streams, feeds);
+    return new SafetyRules(voting, other, transactions, streams, feeds, links);
   }
 
   /** Returns these rules with others for transactions. */
   public SafetyRules with(TransactionRules other) {
-    return new SafetyRules(voting, commit, other, streams, feeds);
+    return new SafetyRules(voting, commit, other, streams, feeds, links);
   }
 
   /** Returns these rules with others for change streams. */
   public SafetyRules with(StreamRules other) {
-    return new SafetyRules(voting, commit, transactions, other, feeds);
+    return new SafetyRules(voting, commit, transactions, other, feeds, links);
   }
 
   /** Returns these rules with others for feeds. */
   public SafetyRules with(FeedRules other) {
-    return new SafetyRules(voting, commit, transactions, streams, other);
+    return new SafetyRules(voting, commit, transactions, streams, other, links);
+  }
+
+  /** Returns these rules with others for the targets of links. */
+  public SafetyRules with(LinkRules other) {
+    return new SafetyRules(voting, commit, transactions, streams, feeds, other);
   }
 }

@@ -8,6 +8,7 @@ import io.tapdb.shell.cli.Version;
 import io.tapdb.shell.cluster.ClusterCommand;
 import io.tapdb.shell.console.ShellCommand;
 import io.tapdb.shell.demo.DemoCommand;
+import io.tapdb.shell.report.ReportCommand;
 import io.tapdb.shell.transfer.ExportCommand;
 import io.tapdb.shell.transfer.ImportCommand;
 import io.tapdb.shell.watch.StatCommand;
@@ -26,7 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * Entry point of all tools: {@code tapdb shell}, {@code import}, {@code export}, {@code demo},
- * {@code cluster}, {@code stat}, {@code top}.
+ * {@code cluster}, {@code stat}, {@code top}, {@code report}.
  */
 @Command(
     name = "tapdb",
@@ -39,7 +40,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       DemoCommand.class,
       ClusterCommand.class,
       StatCommand.class,
-      TopCommand.class
+      TopCommand.class,
+      ReportCommand.class
     })
 public final class Main implements Runnable {
   /** A strong reference: loggers that are garbage-collected lose their level. */

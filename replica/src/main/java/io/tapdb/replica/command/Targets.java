@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.session.SessionTable;
 import io.tapdb.replica.account.Role;
 import io.tapdb.replica.account.User;
@@ -59,6 +60,7 @@ public final class Targets {
   public static boolean isReserved(Namespace namespace) {
     return namespace.isSystem()
         || namespace.equals(SessionTable.SHOWN)
+        || namespace.equals(LinkRows.SHOWN)
         || (namespace.database().equals("local") && namespace.collection().startsWith("oplog."));
   }
 

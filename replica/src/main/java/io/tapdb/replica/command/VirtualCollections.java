@@ -13,6 +13,8 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.image.PreImages;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
@@ -22,12 +24,15 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.data.OplogBounds;
 import io.tapdb.replica.data.OplogRows;
 import io.tapdb.replica.member.Membership;
+import java.util.Iterator;
+import java.util.List;
 
 /**
  * Reads data that look like collections but are stored elsewhere: the oplog as {@code
  * local.oplog.rs}, where a filter on {@code ts} bounds the scan; the configuration of the set, the
  * only document of {@code local.system.replset}; the last writes of sessions, {@code
- * config.transactions}; and documents before changes, {@code config.system.preimages}.
+ * config.transactions}; the rows of links, {@code config.links}; and documents before changes,
+ * {@code config.system.preimages}.
  */
 public final class VirtualCollections {
   public static final Namespace LOG = new Namespace("local", "oplog.rs");
@@ -62,6 +67,7 @@ public final class VirtualCollections {
     return isLog(namespace)
         || namespace.equals(CONFIG)
         || namespace.equals(SessionTable.SHOWN)
+        || namespace.equals(LinkRows.SHOWN)
         || namespace.equals(PreImages.SHOWN);
   }
 
@@ -142,7 +148,12 @@ public final class VirtualCollections {
   private Rows rows(
       AggregateRequest request, OplogBounds bounds, boolean backward, Operation reader) {
     if (request.namespace().equals(CONFIG)) {
-      return new OneRow(config());
+      return new FewRows(config());
+    }
+    if (request.namespace().equals(LinkRows.SHOWN)) {
+      List<LinkRow> rows = data.engine().links().rows(request.options().at());
+      return new FewRows(
+          (backward ? rows.reversed() : rows).stream().map(LinkRow::encode).toList());
     }
     if (request.namespace().equals(SessionTable.SHOWN)) {
       return data.engine().sessions().rows(request.options().at(), backward);
@@ -157,23 +168,22 @@ public final class VirtualCollections {
     return showsSecrets ? entries : OplogSecrets.hiddenIn(entries);
   }
 
-  private Doc config() {
-    return member.view().config().map(config -> BsonDocuments.bytes(config.toBson())).orElse(null);
+  private List<Doc> config() {
+    return member.view().config().map(config -> BsonDocuments.bytes(config.toBson())).stream()
+        .toList();
   }
 
-  /** One document, or none. */
-  private static final class OneRow implements Rows {
-    private Doc next;
+  /** Documents that are in memory. */
+  private static final class FewRows implements Rows {
+    private final Iterator<Doc> left;
 
-    OneRow(Doc only) {
-      next = only;
+    FewRows(List<Doc> all) {
+      left = all.iterator();
     }
 
     @Override
     public Doc next() {
-      Doc row = next;
-      next = null;
-      return row;
+      return left.hasNext() ? left.next() : null;
     }
 
     @Override

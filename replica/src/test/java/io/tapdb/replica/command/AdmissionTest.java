@@ -50,6 +50,9 @@ class AdmissionTest {
           "createIndexes",
           "dropIndexes",
           "appendOplogNote",
+          "skipReplicationTask",
+          "startReplication",
+          "stopReplication",
           "setDefaultRWConcern",
           "setFeatureCompatibilityVersion");
 
@@ -89,6 +92,7 @@ class AdmissionTest {
       Set.of(
           "getMore",
           "dbHash",
+          "replicationReport",
           "countExpired",
           "validate",
           "planCacheClear",

@@ -11,6 +11,7 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
+import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.TransactionRules;
@@ -55,6 +56,7 @@ import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.port.ReplySink;
+import io.tapdb.replica.report.LinkServices;
 import io.tapdb.replica.session.ClusterClock;
 import io.tapdb.replica.session.OpenTransactions;
 import io.tapdb.replica.session.Sessions;
@@ -197,7 +199,13 @@ final class HeapMember implements DirectPeers.Party {
       throw new UncheckedIOException(refused);
     }
     dispatcher =
-        DispatcherAssembly.of(context, Commands.table(context, checkpoints, volatileStore));
+        DispatcherAssembly.of(
+            context,
+            Commands.table(
+                context,
+                checkpoints,
+                LinkServices.of(context, ports, LinkRules.SOUND, false),
+                volatileStore));
     up = true;
   }
 

@@ -16,6 +16,7 @@ import io.tapdb.document.bson.Value;
 final class NodeMetrics implements MeterBinder {
   private final StatusSource source;
   private volatile Doc status = Doc.EMPTY;
+  private volatile LinkMetrics links;
 
   NodeMetrics(StatusSource source) {
     this.source = source;
@@ -24,10 +25,12 @@ final class NodeMetrics implements MeterBinder {
   /** Takes a new snapshot. */
   void refresh() {
     status = source.ask();
+    links.update(status);
   }
 
   @Override
   public void bindTo(MeterRegistry registry) {
+    links = new LinkMetrics(registry);
     for (MetricDefinition each : MetricDefinitions.all()) {
       if (each.isCounter()) {
         FunctionCounter.builder(each.name(), this, figures -> figures.value(each))

@@ -43,7 +43,8 @@ public final class ScriptEngine implements AutoCloseable {
           "session",
           "help",
           "shell",
-          "replication");
+          "replication",
+          "report");
   private static final String MAKERS =
       """
       ({
@@ -106,6 +107,7 @@ public final class ScriptEngine implements AutoCloseable {
     WriteCalls.addTo(host, crossing);
     BulkCalls.addTo(host, crossing);
     SessionCalls.addTo(host, crossing);
+    ReportCalls.addTo(host, crossing);
     new CommandCalls(crossing, client, uri -> new ShellClient(TapClient.connect(uri))).addTo(host);
     ConsoleCalls.addTo(host, reader, output, this::load);
     host.add("askPassword", arguments -> passwords.get());

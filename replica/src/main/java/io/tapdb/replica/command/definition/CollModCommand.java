@@ -17,6 +17,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
+import io.tapdb.replica.command.link.CollectionLinks;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
@@ -61,11 +62,14 @@ public final class CollModCommand extends Command {
 
   private final NodeData data;
   private final FeatureLevels levels;
+  private final CollectionLinks links;
   private final Acknowledgement acknowledgement;
 
-  public CollModCommand(NodeData data, FeatureLevels levels, Acknowledgement acknowledgement) {
+  public CollModCommand(
+      NodeData data, FeatureLevels levels, CollectionLinks links, Acknowledgement acknowledgement) {
     super(SPEC);
     this.levels = levels;
+    this.links = links;
     this.data = data;
     this.acknowledgement = acknowledgement;
   }
@@ -86,7 +90,9 @@ public final class CollModCommand extends Command {
         namespace,
         withKind(namespace, changes),
         () -> data.engine().catalogChanges().tryModify(namespace, changes, invocation.operation()),
-        () -> modify(invocation, namespace, changes));
+        () ->
+            links.check(
+                invocation, namespace, changes, () -> modify(invocation, namespace, changes)));
   }
 
   /** What a change needs can depend on whether the collection is clustered. */
@@ -107,7 +113,12 @@ public final class CollModCommand extends Command {
             changes,
             invocation.operation(),
             acknowledgement.listener(
-                invocation, concern, changed -> new DocWriter(64).copyAll(changed)));
+                invocation,
+                concern,
+                changed -> {
+                  links.defined(changes);
+                  return new DocWriter(64).copyAll(changed);
+                }));
   }
 
   private static Doc changes(Doc command) {

@@ -14,6 +14,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
+import io.tapdb.replica.command.link.CollectionLinks;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import java.util.List;
@@ -32,10 +33,12 @@ public final class CollStatsCommand extends Command {
       new Listings.Size(0, 0, 0, Map.of(), List.of(), Doc.EMPTY);
 
   private final NodeData data;
+  private final CollectionLinks links;
 
-  public CollStatsCommand(NodeData data) {
+  public CollStatsCommand(NodeData data, CollectionLinks links) {
     super(SPEC);
     this.data = data;
+    this.links = links;
   }
 
   @Override
@@ -56,6 +59,7 @@ public final class CollStatsCommand extends Command {
       data.engine().listings().refuseView(namespace);
       Listings.Size size = data.engine().listings().sizeOf(namespace);
       write(size == null ? NONE : size, scale, stats);
+      links.describe(namespace, size == null ? Doc.EMPTY : size.options(), stats);
     }
     return stats.put("scaleFactor", scale).build();
   }

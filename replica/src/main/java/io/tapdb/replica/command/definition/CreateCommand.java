@@ -17,6 +17,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
+import io.tapdb.replica.command.link.CollectionLinks;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
@@ -73,11 +74,14 @@ public final class CreateCommand extends Command {
 
   private final NodeData data;
   private final FeatureLevels levels;
+  private final CollectionLinks links;
   private final Acknowledgement acknowledgement;
 
-  public CreateCommand(NodeData data, FeatureLevels levels, Acknowledgement acknowledgement) {
+  public CreateCommand(
+      NodeData data, FeatureLevels levels, CollectionLinks links, Acknowledgement acknowledgement) {
     super(SPEC);
     this.levels = levels;
+    this.links = links;
     this.data = data;
     this.acknowledgement = acknowledgement;
   }
@@ -108,7 +112,9 @@ public final class CreateCommand extends Command {
         namespace,
         options,
         () -> data.engine().catalogChanges().tryCreate(namespace, options),
-        () -> create(invocation, namespace, options));
+        () ->
+            links.check(
+                invocation, namespace, options, () -> create(invocation, namespace, options)));
   }
 
   private void create(Invocation invocation, Namespace namespace, Doc options) {
@@ -120,7 +126,13 @@ public final class CreateCommand extends Command {
             options,
             invocation.transaction(),
             invocation.operation(),
-            acknowledgement.listener(invocation, concern, made -> new DocWriter(16)));
+            acknowledgement.listener(
+                invocation,
+                concern,
+                made -> {
+                  links.defined(options);
+                  return new DocWriter(16);
+                }));
   }
 
   /** The options of the collection, without those whose value is the default. */

@@ -6,6 +6,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Listings;
 import io.tapdb.engine.image.PreImages;
+import io.tapdb.engine.link.LinkRows;
+import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.session.SessionTable;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -87,6 +89,10 @@ public final class ListCollectionsCommand extends Command {
       if (data.levels().data() >= FeatureLevel.CHANGE_STREAMS) {
         all.add(readOnly(PreImages.SHOWN));
       }
+    }
+    if (database.equals(LinkRows.SHOWN.database())
+        && !data.engine().links().rows(ReadAt.NEWEST).isEmpty()) {
+      all.add(readOnly(LinkRows.SHOWN));
     }
     all.sort(Comparator.comparing(each -> each.get("name").string()));
     return all;

@@ -19,7 +19,9 @@ import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.node.WriteLock;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.report.LinkHealth;
 import io.tapdb.replica.sync.Progress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +45,8 @@ public final class ReplSetHealthCommand extends SetCommand {
       WriteLock writeLock,
       FlowControl flow,
       NodeClock clock,
-      Optional<Exposure> exposure) {}
+      Optional<Exposure> exposure,
+      LinkHealth links) {}
 
   public ReplSetHealthCommand(Membership member, Parts parts) {
     super(
@@ -56,6 +59,10 @@ public final class ReplSetHealthCommand extends SetCommand {
 
   @Override
   void run(Invocation invocation, Arguments arguments) {
+    parts.links().find(ofLinks -> reply(invocation, ofLinks));
+  }
+
+  private void reply(Invocation invocation, List<Finding> ofLinks) {
     SetView view = member().view();
     Progress progress = member().progress();
     FlowStatus flow = parts.flow().status();
@@ -70,7 +77,8 @@ public final class ReplSetHealthCommand extends SetCommand {
                 parts.waiters().size(), parts.writeLock().count(), isShortOfRoom()),
             new Symptoms.Levels(parts.levels().current(), member().reportedLevels()),
             parts.clock().nanos() / NANOS_PER_MILLI);
-    List<Finding> findings = Diagnosis.of(seen);
+    List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
+    findings.addAll(ofLinks);
     DocWriter reply =
         new DocWriter(1024)
             .put("healthy", findings.isEmpty())

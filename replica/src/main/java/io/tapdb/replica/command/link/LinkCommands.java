@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.link;
+
+import io.tapdb.replica.command.Acknowledgement;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.report.LinkServices;
+import java.util.List;
+
+/** Makes the commands about links. */
+public final class LinkCommands {
+  private LinkCommands() {}
+
+  public static List<Command> of(LinkServices services, Acknowledgement acknowledgement) {
+    LinkChoice choice = new LinkChoice(services.links(), acknowledgement);
+    return List.of(
+        new ReplicationReportCommand(services.reports()),
+        new StartReplicationCommand(choice, services.control()),
+        new StopReplicationCommand(choice, services.control()),
+        new SkipReplicationTaskCommand(choice, services.control()));
+  }
+}

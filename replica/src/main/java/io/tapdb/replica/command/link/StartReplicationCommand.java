@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.link;
+
+import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.link.LinkControl;
+import java.util.Set;
+
+/** Lets links go on, perhaps after comparing all documents with their origins. */
+final class StartReplicationCommand extends Command {
+  private static final CommandSpec SPEC =
+      LinkChoice.changing(CommandSpec.of("startReplication", "lets links go on, or compare"))
+          .build();
+
+  private static final Set<String> FIELDS = Set.of("from", "compare");
+
+  private final LinkChoice choice;
+  private final LinkControl control;
+
+  StartReplicationCommand(LinkChoice choice, LinkControl control) {
+    super(SPEC);
+    this.choice = choice;
+    this.control = control;
+  }
+
+  @Override
+  public void run(Invocation invocation) {
+    Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    control.start(
+        choice.of(arguments),
+        arguments.flag("compare", false),
+        invocation.operation(),
+        choice.reply(invocation));
+  }
+}

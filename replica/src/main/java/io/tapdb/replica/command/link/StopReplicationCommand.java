@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.link;
+
+import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.link.LinkControl;
+import java.util.Set;
+
+/** Disables links, which keep their positions. */
+final class StopReplicationCommand extends Command {
+  private static final CommandSpec SPEC =
+      LinkChoice.changing(CommandSpec.of("stopReplication", "pauses links")).build();
+
+  private static final Set<String> FIELDS = Set.of("from");
+
+  private final LinkChoice choice;
+  private final LinkControl control;
+
+  StopReplicationCommand(LinkChoice choice, LinkControl control) {
+    super(SPEC);
+    this.choice = choice;
+    this.control = control;
+  }
+
+  @Override
+  public void run(Invocation invocation) {
+    Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    control.stop(choice.of(arguments), choice.reply(invocation));
+  }
+}

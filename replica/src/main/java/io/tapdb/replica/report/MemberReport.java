@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.report;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.link.LinkId;
+import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.store.CollectionTotals;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.Tables;
+import io.tapdb.replica.feed.FeedHolds;
+import io.tapdb.replica.link.LinkStatus;
+import io.tapdb.replica.link.Links;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.RollbackFiles;
+import io.tapdb.replica.port.SetView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** What one member knows about its collections, the links into them, and their readers. */
+final class MemberReport {
+  private final NodeContext node;
+  private final Links links;
+  private final RollbackFiles rollbackFiles;
+  private final boolean inMemory;
+  private final List<Supplier<List<Doc>>> moreLinks = new CopyOnWriteArrayList<>();
+
+  MemberReport(NodeContext node, Links links, RollbackFiles rollbackFiles, boolean inMemory) {
+    this.node = node;
+    this.links = links;
+    this.rollbackFiles = rollbackFiles;
+    this.inMemory = inMemory;
+  }
+
+  void addLinks(Supplier<List<Doc>> rows) {
+    moreLinks.add(rows);
+  }
+
+  /**
+   * The report. The data must be open.
+   *
+   * @param only the collection that it is about; null for all
+   */
+  DocWriter of(Namespace only) {
+    SetView view = node.member().view();
+    String host =
+        view.self().map(self -> self.host().toString()).orElse(node.process().hostAndPort());
+    Predicate<String> isWanted = name -> only == null || only.toString().equals(name);
+    List<LinkStatus> statuses = links.statuses();
+    DocWriter report =
+        new DocWriter(4096)
+            .put("host", host)
+            .put("writable", view.isWritable() || !node.member().isInSet())
+            .put("term", view.term())
+            .openArray("collections");
+    collections(false, only, report);
+    collections(true, only, report);
+    report.close().openArray("links");
+    for (LinkStatus status : statuses) {
+      if (isWanted.test(status.label().target())) {
+        status.write(report.addOpen().put("member", host), node.clock().millis());
+        status.writeSkipped(report);
+        report.close();
+      }
+    }
+    moreLinks.stream()
+        .flatMap(rows -> rows.get().stream())
+        .filter(row -> isWanted.test(row.get("target").string()))
+        .forEach(row -> report.addOpen().put("member", host).copyAll(row).close());
+    report.close().openArray("readers");
+    readers(statuses).stream()
+        .filter(row -> isWanted.test(row.get("ns").string()))
+        .forEach(report::add);
+    report.close().openArray("lost");
+    Map.<String, Long>of()
+        .forEach((name, lost) -> report.addOpen().put("ns", name).put("documents", lost).close());
+    return report.close();
+  }
+
+  private ReadView view(boolean isLocal) {
+    return node.engine().links().readView(new LinkId("", isLocal), ReadAt.NEWEST);
+  }
+
+  private void collections(boolean isLocal, Namespace only, DocWriter into) {
+    try (ReadView view = view(isLocal)) {
+      for (CollectionEntry each : view.catalog().all()) {
+        if (only == null ? isOfUsers(each.namespace()) : each.namespace().equals(only)) {
+          collection(each, view, into.addOpen());
+          into.put("options", only == null ? Value.MISSING : Value.of(each.options())).close();
+        }
+      }
+    }
+  }
+
+  private static boolean isOfUsers(Namespace name) {
+    return !name.isSystem()
+        && !name.isUnfinishedOutput()
+        && !name.database().equals("admin")
+        && !name.database().equals("config");
+  }
+
+  private void collection(CollectionEntry collection, ReadView view, DocWriter into) {
+    CollectionTotals totals = view.snapshot().totals(collection.recordTable());
+    long first = totals.records() == 0 ? 0 : firstRecordId(collection, view);
+    Doc options = collection.options();
+    boolean isMirror = LinkOptions.isMirror(collection);
+    boolean isVolatile = inMemory || options.get("storage").sameBytes(Value.of("memory"));
+    into.put("ns", collection.namespace().toString())
+        .put("storage", isVolatile ? "Memory" : "File")
+        .put("replication", isMirror ? "Mirror" : options.has(LinkOptions.SOURCES) ? "Sourced" : "")
+        .put("writable", !isMirror && !options.has(LinkOptions.WRITABLE))
+        .putCount("documents", totals.records())
+        .putCount("bytes", totals.bytes())
+        .putCount("firstRecordId", first)
+        .putCount("lastRecordId", totals.lastRecordId())
+        .putCount("deleted", first == 0 ? 0 : totals.lastRecordId() - first + 1 - totals.records());
+  }
+
+  private static long firstRecordId(CollectionEntry collection, ReadView view) {
+    try (EntryCursor records =
+        view.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
+      return records.next() ? Tables.recordId(records.key()) : 0;
+    }
+  }
+
+  /** The links of this set that read its collections, and those of other sets. */
+  private List<Doc> readers(List<LinkStatus> statuses) {
+    List<Doc> readers = new ArrayList<>();
+    try (ReadView view = view(false)) {
+      for (LinkStatus status : statuses) {
+        if (!status.definition().isRemote()) {
+          UUID uuid = status.row().origin();
+          CollectionEntry followed = uuid == null ? null : view.catalog().find(uuid);
+          String name =
+              followed == null ? status.label().origin() : followed.namespace().toString();
+          readers.add(reader(name, status.label().target(), status.label().target()).build());
+        }
+      }
+      for (FeedHolds.Row row : node.feeds().holds().readers()) {
+        for (String name : collectionsIn(row.namespaces(), view)) {
+          readers.add(
+              reader(name, row.target(), "").putDate("lastContact", row.lastSeenMillis()).build());
+        }
+      }
+    }
+    return readers;
+  }
+
+  /** A name without a dot stands for all collections of a database. */
+  private static List<String> collectionsIn(List<String> names, ReadView view) {
+    return names.stream()
+        .flatMap(
+            name ->
+                name.contains(".")
+                    ? Stream.of(name)
+                    : view.catalog().inDatabase(name).stream()
+                        .map(each -> each.namespace().toString()))
+        .toList();
+  }
+
+  /** A reader; the target is empty unless it is a collection of this set. */
+  private static DocWriter reader(String collection, String name, String target) {
+    return new DocWriter().put("ns", collection).put("name", name).put("target", target);
+  }
+}

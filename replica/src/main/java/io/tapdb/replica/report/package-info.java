@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * What a set tells about its collections and links. {@link io.tapdb.replica.report.MemberReport} is
+ * the view of one member, {@link io.tapdb.replica.report.MemberPoll} asks the others, and {@link
+ * io.tapdb.replica.report.SetReport} merges their answers, of which {@link
+ * io.tapdb.replica.report.LinkGraph} draws the links. {@link io.tapdb.replica.report.LinkHealth}
+ * names the links that need attention.
+ */
+package io.tapdb.replica.report;

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tables, and the reports about collections and their links.
+(function (tap, global) {
+  'use strict';
+  const { host } = tap;
+
+  /** A value that prints as a text, and whose fields scripts can read. */
+  const shownAs = (text, fields = {}) =>
+    Object.defineProperties({ ...fields }, {
+      _kind: { value: 'shown' }, _shown: { value: () => text }, toString: { value: () => text },
+    });
+
+  /** A table; each row is an array with a value for each column. */
+  tap.table = (columns, rows, fields) =>
+    shownAs(host.table(columns, rows.map((row) => row.map((cell) => String(cell ?? '')))), fields);
+
+  const report = (database, subject) =>
+    database.adminCommand({ replicationReport: subject, $readPreference: { mode: 'primaryPreferred' } });
+  const parts = ({ collections, links, readers }) => ({ collections, links, readers });
+
+  global.rs.report = () => {
+    const reply = report(global.db, 1);
+    return shownAs(host.reportText(reply), parts(reply));
+  };
+
+  tap.Collection.prototype.info = function info() {
+    const reply = report(this.getDB(), this.getFullName());
+    return shownAs(host.collectionInfo(reply), parts(reply));
+  };
+})

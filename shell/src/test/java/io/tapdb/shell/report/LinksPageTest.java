@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.shell.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.driver.TapClient;
+import io.tapdb.shell.TestOutput;
+import io.tapdb.shell.ToolRun;
+import io.tapdb.shell.demo.TestNode;
+import io.tapdb.shell.script.ResultPrinter;
+import io.tapdb.shell.script.ScriptEngine;
+import io.tapdb.shell.script.ShellClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The session and the table of docs/links.md, typed into a real set of one member. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(120)
+class LinksPageTest {
+  private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/links.md");
+  private static final Pattern TYPED =
+      Pattern.compile("(?m)^(\\$|rs0 \\[primary] shop>) (.*)\\n((?:(?!\\$ |rs0 |```).*\\n)*+)");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+?) \\| `(.+?)` \\|.*\\|$");
+  private static final int ATTEMPTS = 200;
+
+  /** For each row of the table, what becomes true when its example has run and returned `last`. */
+  private static final String EFFECTS =
+      """
+      `stream add --source` | db.ALL.countDocuments() == 200
+      `stream add --mirror` | db.COPY.countDocuments() == 100 && fails(() => db.COPY.insertOne({})) == 371
+      sources without subjects | db.CLOSED.countDocuments() == 100 && fails(() => db.CLOSED.insertOne({})) == 371
+      start sequence | db.LATER.findOne()?.m == 'ORDER 51'
+      start time | db.SINCE.countDocuments() == 100
+      filter by subject | db.SOME.countDocuments() == 10
+      source header | db.TAGGED.findOne({'_id.o': 'shop.ORDERS', '_id.n': 7})?.m == 'ORDER 7'
+      other domain or account | db.FAR.countDocuments() == 100
+      replicas 1 | db.getSiblingDB('local').ONE.countDocuments() == 100
+      promoting a mirror | db.COPY.insertOne({}).acknowledged
+      duplicate window | db.ALL.countDocuments({_id: 'm1', n: 1}) == 1
+      roll-up | db.ALL.findOne({_id: 'm1'}).n == 2
+      purge | db.ALL.countDocuments() == 0
+      acknowledgements | last.acknowledged
+      `stream info` | String(last).includes('Writable: false')
+      `stream report` | last.links.length > 3 && String(last).includes('| shop.ARCHIVE ')
+      `stream report --dot` | last.startsWith('digraph')
+      """;
+
+  @TempDir private static Path folder;
+  private static final TestOutput OUTPUT = new TestOutput();
+  private static TestNode node;
+  private static TapClient client;
+  private static ScriptEngine engine;
+
+  @BeforeAll
+  static void start() throws Exception {
+    node = TestNode.start(folder, "--replSet", "rs0");
+    client = node.client("shop");
+    engine = new ScriptEngine(OUTPUT);
+    engine.start(new ShellClient(client));
+    engine.eval(
+        "rs.initiate({_id: 'rs0', members: [{_id: 0, host: '"
+            + node.host()
+            + "'}]}); while (!db.hello().isWritablePrimary) { sleep(20) }"
+            + "var fails = (write) => { try { write() } catch (refused) { return refused.code } }",
+        "test");
+  }
+
+  @AfterAll
+  static void stop() throws InterruptedException {
+    engine.close();
+    client.close();
+    node.close();
+  }
+
+  private static String section(String heading) throws IOException {
+    String page = Files.readString(PAGE);
+    int begin = page.indexOf("\n## " + heading);
+    int end = page.indexOf("\n## ", begin + 1);
+    return page.substring(begin, end < 0 ? page.length() : end);
+  }
+
+  /** Without times, ids and members, and so without the widths of columns. */
+  private static String comparable(String output) {
+    return output
+        .replaceAll("\\d+\\.\\d\\ds", "TIME")
+        .replaceAll("ObjectId\\('\\w+'\\)", "ID")
+        .replaceAll("(127\\.0\\.0\\.1:)?\\d{4,5}\\*(, (127\\.0\\.0\\.1:)?\\d{5})*", "MEMBERS")
+        .replaceAll("-+", "-")
+        .replaceAll("[ \\n]+", " ")
+        .strip();
+  }
+
+  private static String type(String line) {
+    if (!line.startsWith("./tapdb report")) {
+      new ResultPrinter(engine, OUTPUT, ResultPrinter.Form.WHOLE).print(engine.eval(line, "page"));
+      return String.join("\n", OUTPUT.take());
+    }
+    String arguments = line.replace("./tapdb ", "").replace("--dot ", "--dot " + folder + "/");
+    return ToolRun.of((arguments + " " + node.uri("shop")).split(" ", -1)).out();
+  }
+
+  @Test
+  @Order(1)
+  void theSessionPrintsWhatThePageShows() throws IOException {
+    List<MatchResult> lines = TYPED.matcher(section("A first session")).results().toList();
+    assertThat(lines).hasSizeGreaterThan(7);
+    for (MatchResult line : lines) {
+      String typed = line.group(2);
+      boolean isReport = typed.contains("report") || typed.endsWith("info()");
+      if (isReport || !line.group(1).equals("$")) {
+        String expected = comparable(line.group(3));
+        String printed = type(typed);
+        for (int i = 0; isReport && i < ATTEMPTS && !comparable(printed).equals(expected); i++) {
+          printed = type(typed);
+          engine.eval("sleep(20)", "test");
+        }
+        assertThat(comparable(printed)).as("%s%n%s", typed, printed).isEqualTo(expected);
+      }
+    }
+    assertThat(Files.readAllLines(folder.resolve("replication.dot")))
+        .filteredOn(line -> line.contains("->"))
+        .hasSize(3);
+  }
+
+  @Test
+  @Order(2)
+  void theToolDescribesOneCollectionAndPrintsJson() {
+    String uri = node.uri("shop");
+    assertThat(ToolRun.of("report", uri, "shop.REPORT").out())
+        .contains("Maximum Age: 30d0h", "Mirror Information:", "Collection Name: shop.ARCHIVE");
+    assertThat(
+            Document.parse(ToolRun.of("report", "--json", uri).out())
+                .getList("links", Document.class))
+        .extracting(link -> link.getString("kind"))
+        .containsExactly("Source", "Source", "Mirror");
+    ToolRun missing = ToolRun.of("report", "shop.NONE", uri);
+    assertThat(missing.code()).isEqualTo(1);
+    assertThat(missing.err()).isEqualTo("tapdb: no report: there is no collection shop.NONE");
+    assertThat(ToolRun.of("report", uri, "--dot", folder + "/no/such.dot").err())
+        .contains("cannot write");
+    assertThat(ToolRun.of("report", uri, uri).code()).isEqualTo(2);
+  }
+
+  @Test
+  @Order(3)
+  void eachRowOfTheTableForNatsDoesWhatItSays() throws IOException {
+    Map<String, String> effects = new LinkedHashMap<>();
+    EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
+    List<MatchResult> rows = ROW.matcher(section("Coming from NATS JetStream")).results().toList();
+    assertThat(rows).extracting(row -> row.group(1)).containsExactlyElementsOf(effects.keySet());
+    for (MatchResult row : rows) {
+      engine.eval("var last = " + row.group(2).replace("127.0.0.1:27117", node.host()), "page");
+      String holds = "(" + effects.get(row.group(1)) + ")";
+      String awaited = "for (let i = 0; i < " + ATTEMPTS + " && !" + holds + "; i++) sleep(50);";
+      assertThat(engine.eval(awaited + holds, "test").toString())
+          .as(row.group(1))
+          .isEqualTo("true");
+    }
+  }
+}

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.scenario;
+
+import static io.tapdb.sim.scenario.Pending.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Links in sets that fail over, lose their network or fill their disks. */
+class LinksInSetsTest {
+  private static final String REPORT = "{replicationReport: 1}";
+
+  private static void insert(TestSet set, String collection, int first, int count) {
+    String documents =
+        IntStream.range(first, first + count)
+            .mapToObj(id -> "{_id: " + id + "}")
+            .collect(Collectors.joining(", "));
+    set.ok(
+        "test",
+        "{insert: '"
+            + collection
+            + "', documents: ["
+            + documents
+            + "], writeConcern: {w: 'majority'}}");
+  }
+
+  private static Value link(TestMember member, String field) {
+    return at(member.ok("admin", REPORT), "links.0." + field);
+  }
+
+  private static TestMember secondary(TestSet set) {
+    return set.members().stream().filter(each -> !each.isWritable()).findFirst().orElseThrow();
+  }
+
+  private static void mirror(TwoSets sets) {
+    sets.a().ok("test", "{create: 'c'}");
+    sets.b().ok("test", "{create: 'c', mirror: '" + sets.a().uri() + "/test.c'}");
+  }
+
+  @Test
+  void everyMemberReportsTheWholeSetWithTheMirrorOfOneMember() {
+    try (TestSet set = TestSet.of(3).initiate()) {
+      set.ok("test", "{create: 'ORDERS'}");
+      set.ok("test", "{create: 'ARCHIVE', sources: ['ORDERS']}");
+      TestMember owner = secondary(set);
+      owner.ok("local", "{create: 'REPORT', mirror: 'test.ARCHIVE'}");
+      insert(set, "ORDERS", 1, 100);
+      set.advance(1500);
+      for (TestMember member : set.members()) {
+        Doc report = member.ok("admin", REPORT);
+        assertThat(at(report, "collections.0.ns").string()).isEqualTo("local.REPORT");
+        assertThat(at(report, "collections.0.members").toString()).isEqualTo("[\"" + owner + "\"]");
+        assertThat(at(report, "collections.0.documents").int32()).isEqualTo(100);
+        assertThat(at(report, "collections.1.members").doc().size()).isEqualTo(3);
+        assertThat(at(report, "collections.1.writer").string()).isEqualTo(set.primary().toString());
+        assertThat(at(report, "collections.1.readers").int32()).isEqualTo(1);
+        assertThat(at(report, "links.0.lag").int64()).isZero();
+        assertThat(at(report, "links.1.lag").int64()).isZero();
+      }
+      owner.ok("admin", "{stopReplication: 'local.REPORT'}");
+      owner.kill();
+      insert(set, "ORDERS", 101, 10);
+      set.advance(15_000);
+      assertThat(at(set.ok("admin", REPORT), "unreachable.0.host").string())
+          .isEqualTo(owner.toString());
+      owner.restart();
+      set.advance(5000);
+      owner.ok("admin", "{startReplication: 'local.REPORT'}");
+      set.advance(100);
+      assertThat(owner.documents("local", "REPORT")).hasSize(110);
+    }
+  }
+
+  @Test
+  void nothingIsLostOrRepeatedWhenThePrimariesOfBothSetsFailTenTimes() {
+    try (TwoSets sets = TwoSets.of(3, 3)) {
+      mirror(sets);
+      sets.b().ok("test", "{create: 'all', sources: [{from: 'c', ids: 'tag'}]}");
+      for (int round = 0; round < 10; round++) {
+        insert(sets.a(), "c", round * 1000, 1000);
+        TestMember killed = (round % 2 == 0 ? sets.a() : sets.b()).primary();
+        sets.advance(round % 4);
+        killed.kill();
+        sets.advance(3000);
+        killed.restart();
+        sets.advance(3000);
+      }
+      assertThat(sets.awaitEqual("test", "c")).hasSize(10_000);
+      sets.advance(2000);
+      Doc report = sets.b().ok("admin", REPORT);
+      assertThat(at(report, "links.0.documents").int64()).isEqualTo(10_000);
+      assertThat(at(report, "links.1.documents").int64()).isEqualTo(10_000);
+      assertThat(at(sets.a().ok("admin", REPORT), "readers.0.name").string()).isEqualTo("b/test.c");
+    }
+  }
+
+  @Test
+  void aSilentOriginIsShownAndWaitedFor() {
+    try (TwoSets sets = TwoSets.of(1, 1)) {
+      mirror(sets);
+      sets.advance(1000);
+      sets.separate(true);
+      insert(sets.a(), "c", 1, 10);
+      sets.advance(6000);
+      TestMember target = sets.b().primary();
+      assertThat(link(target, "lag").isNullish()).isTrue();
+      assertThat(link(target, "error").string()).startsWith("the origin does not answer");
+      assertThat(at(target.ok("admin", "{replSetHealth: 1}"), "problems.0.problem").string())
+          .isEqualTo("linkWaits");
+      sets.advance(120_000);
+      sets.separate(false);
+      sets.advance(5000);
+      assertThat(target.documents("test", "c")).hasSize(10);
+      assertThat(link(target, "error").string()).isEmpty();
+    }
+  }
+
+  @Test
+  void aCycleThroughTwoSetsIsRefused() {
+    try (TwoSets sets = TwoSets.of(1, 1)) {
+      sets.a().ok("test", "{create: 'A', sources: ['" + sets.b().uri() + "/test.B']}");
+      sets.a().ok("test", "{create: 'COPY', mirror: 'A'}");
+      sets.advance(100);
+      Doc refusal =
+          sets.b()
+              .primary()
+              .run("test", "{create: 'B', mirror: '" + sets.a().uri() + "/test.COPY'}");
+      assertThat(refusal.get("code").int32()).isEqualTo(5);
+      assertThat(sets.b().ok("admin", REPORT).get("collections").doc().isEmpty()).isTrue();
+    }
+  }
+
+  @Test
+  void aCycleThatIsClosedDuringAPartitionStopsALink() {
+    try (TwoSets sets = TwoSets.of(1, 1)) {
+      sets.separate(true);
+      sets.a().ok("test", "{create: 'A', sources: ['" + sets.b().uri() + "/test.B']}");
+      sets.b().ok("test", "{create: 'B', sources: ['" + sets.a().uri() + "/test.A']}");
+      sets.separate(false);
+      sets.advance(20_000);
+      assertThat(sets.a().ok("admin", REPORT).toString() + sets.b().ok("admin", REPORT))
+          .contains("STOPPED", "which gets documents from");
+    }
+  }
+
+  @Test
+  void aStoppedLinkStaysStoppedOverAFailoverAndHealthNamesIt() {
+    try (TestSet set = TestSet.of(3).initiate()) {
+      insert(set, "from", 1, 3);
+      set.ok("test", "{insert: 'to', documents: [{_id: 2, mine: true}]}");
+      set.ok("test", "{collMod: 'to', sources: ['from']}");
+      set.advance(60_000);
+      set.primary().kill();
+      set.advance(5000);
+      Doc health = set.ok("admin", "{replSetHealth: 1}");
+      assertThat(health.toString())
+          .contains("linkStopped", "test.from to test.to", "task 2 failed");
+      set.ok("admin", "{skipReplicationTask: 'test.to', task: 2}");
+      set.ok("admin", "{startReplication: 'test.to'}");
+      set.advance(100);
+      assertThat(set.primary().documents("test", "to")).hasSize(3);
+    }
+  }
+
+  @Test
+  void aFullDiskStopsTheLinkAndNothingIsLost() {
+    try (TwoSets sets = TwoSets.of(1, 1)) {
+      mirror(sets);
+      sets.advance(1000);
+      TestMember target = sets.b().primary();
+      target.diskIsFull(true);
+      for (int i = 0; i < 10; i++) {
+        insert(sets.a(), "c", i * 1000, 1000);
+        sets.advance(100);
+      }
+      sets.advance(70_000);
+      assertThat(link(target, "state").string()).isEqualTo("STOPPED");
+      assertThat(link(target, "failedTask.code").int32()).isEqualTo(14031);
+      target.diskIsFull(false);
+      sets.advance(5000);
+      assertThat(link(target, "state").string()).isEqualTo("STOPPED");
+      target.ok("admin", "{startReplication: 'test.c'}");
+      assertThat(sets.awaitEqual("test", "c")).hasSize(10_000);
+    }
+  }
+
+  @Test
+  void aRetriedInsertArrivesOnceOverAFailover() {
+    try (TestSet set = TestSet.of(3).initiate()) {
+      set.ok("test", "{create: 'to', sources: ['from']}");
+      String insert =
+          "{insert: 'from', documents: [{m: 1}], writeConcern: {w: 'majority'}, txnNumber:"
+              + " {$numberLong: '1'}, lsid: {id: {$uuid: '00112233-4455-6677-8899-aabbccddeeff'}}}";
+      set.ok("test", insert);
+      set.primary().kill();
+      set.ok("test", insert);
+      set.advance(2000);
+      assertThat(set.primary().documents("test", "to")).hasSize(1);
+    }
+  }
+}
