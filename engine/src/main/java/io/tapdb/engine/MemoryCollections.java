@@ -10,6 +10,7 @@ import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.HeldRecords;
 import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.engine.write.Author;
@@ -19,6 +20,7 @@ import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
 import io.tapdb.oplog.OpTime;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -93,6 +95,25 @@ public final class MemoryCollections {
     data.lane()
         .runBetweenWrites(
             () -> taken.accept(!data.lane().isClosed() && applier.refill(need, part)));
+  }
+
+  /** The collections of which this member lacks documents. */
+  public List<UUID> incomplete() {
+    try (ReadView moment = data.readView()) {
+      return moment.catalog().all().stream()
+          .filter(each -> !moment.hasDocuments(each))
+          .map(CollectionEntry::uuid)
+          .toList();
+    }
+  }
+
+  /** The collections of which an image lacks documents, although they existed at its time. */
+  public List<Namespace> incompleteIn(MemoryImage image) {
+    return data.catalogs().newest().all().stream()
+        .filter(each -> each.isInMemory() && !image.holds(each.recordTable()))
+        .filter(each -> Long.compareUnsigned(each.version(), image.at().timestamp()) <= 0)
+        .map(CollectionEntry::namespace)
+        .toList();
   }
 
   /** The name of a collection; null if it has been dropped. */

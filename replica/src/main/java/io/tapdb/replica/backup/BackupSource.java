@@ -8,6 +8,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.EntriesFile;
+import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogHold;
@@ -140,7 +141,10 @@ public final class BackupSource {
     try {
       parts.put(StoredFile.LOCAL, engine.localCheckpoint(id, List.of(EntriesFile.FORMAT)));
       if (!hold.from().equals(OpTime.NULL)) {
-        parts.put(StoredFile.BASE, engine.checkpoint(id, BASE_FORMATS));
+        MemoryImage before = node.data().memoryImage();
+        Checkpoint base = engine.checkpoint(id, BASE_FORMATS);
+        parts.put(StoredFile.BASE, base);
+        parts.put(StoredFile.MEMORY, memoryAt(base.at(), before));
       }
       OpTime end = log.end();
       Description.End moment = log.moment(end, log.writtenMillis(end));
@@ -152,6 +156,15 @@ public final class BackupSource {
       backup.close();
       throw failed;
     }
+  }
+
+  /** A flush may have ended just before the checkpoint was made. */
+  private MemoryImage memoryAt(OpTime at, MemoryImage before) {
+    MemoryImage image = before.at().equals(at) ? before : node.data().memoryImage();
+    if (!image.at().equals(at)) {
+      throw new TapdbException(ErrorCode.TEMPORARILY_UNAVAILABLE, "a flush was under way");
+    }
+    return image;
   }
 
   private synchronized Description.Source source() {

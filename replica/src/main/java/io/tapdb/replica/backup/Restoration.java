@@ -8,6 +8,8 @@ import io.tapdb.document.sort.HeapSpill;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EnginePorts;
 import io.tapdb.engine.EngineSettings;
+import io.tapdb.engine.store.MemoryImage;
+import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.store.Tables;
@@ -16,9 +18,11 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.replica.data.MemberFiles;
+import io.tapdb.replica.data.RestoredMemory;
 import io.tapdb.replica.level.StoredLevel;
 import io.tapdb.replica.port.StoreFiles;
 import io.tapdb.replica.sync.OpTimeField;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -52,8 +56,8 @@ public final class Restoration {
     /** That many of {@link RestorePlan#bytes} have been read. */
     default void moved(long bytes) {}
 
-    /** All entries are applied; the engine accepts writes, which become part of the result. */
-    default void replayed(Engine engine) {}
+    /** All entries are applied; changes become part of the result. */
+    default void replayed(RestoredData data) throws IOException {}
   }
 
   /**
@@ -89,16 +93,20 @@ public final class Restoration {
     install(StoredFile.BASE, target.stores().stableStore());
     install(StoredFile.LOCAL, target.stores().localStore());
     Description.Content content;
-    try (Engine engine = Engine.open(EngineSettings.ofHeap(target.heapBytes()), ports())) {
+    MemoryTables memory = memory();
+    try (Engine engine = Engine.open(EngineSettings.ofHeap(target.heapBytes()), ports(), memory)) {
       replay(engine);
       engine.role().lead(Math.max(FIRST_TERM, plan.upTo().term()));
-      listener.replayed(engine);
+      RestoredData data = new RestoredData(engine, target.clock());
+      data.emptyIncomplete();
+      listener.replayed(data);
       flushAll(engine);
       int level = Math.max(plan.backup().source().featureLevel(), StoredLevel.read(engine));
       target.stores().mark().set(level, level);
       content = SourceContents.count(engine.listings());
     }
     beginHistory();
+    RestoredMemory.store(memory, target.oplogDisk());
     return new Result(plan.upTo(), content);
   }
 
@@ -127,6 +135,18 @@ public final class Restoration {
       }
       copy.finish(part.format(), part.at());
     }
+  }
+
+  private MemoryTables memory() throws IOException {
+    MemoryTables tables = new MemoryTables(Long.MAX_VALUE);
+    MemoryImage.begin(tables, plan.backup().baseAt());
+    for (StoredFile file : plan.backup().filesOf(StoredFile.MEMORY)) {
+      ByteArrayOutputStream content = new ByteArrayOutputStream();
+      plan.folder().read(file, buffer, (offset, piece, length) -> content.write(piece, 0, length));
+      MemoryImage.load(tables, content.toByteArray());
+      moved(content.size());
+    }
+    return tables;
   }
 
   private void moved(int more) {

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Listings;
 import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.replica.data.BsonDocuments;
 import io.tapdb.replica.node.NodeContext;
 import java.util.ArrayList;
@@ -47,7 +48,13 @@ final class SourceContents {
                 "rollback files",
                 "the database local of other members")
             : List.of("parameters");
-    return new Description("", source, end, content, parts, files, omitted, details.build());
+    List<String> all = new ArrayList<>(omitted);
+    if (checkpoints.get(StoredFile.MEMORY) instanceof MemoryImage image) {
+      for (Namespace each : node.engine().memory().incompleteIn(image)) {
+        all.add("the documents of " + each + ", which the source has lost from its memory");
+      }
+    }
+    return new Description("", source, end, content, parts, files, all, details.build());
   }
 
   /** The size of the users' collections. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * A file of a backup. Its name in the folder is made of all its properties, so that backups share
  * the files that they have in common.
  *
- * @param part what it belongs to: {@link #BASE}, {@link #LOCAL} or {@link #LOG}
+ * @param part what it belongs to: {@link #BASE}, {@link #MEMORY}, {@link #LOCAL} or {@link #LOG}
  * @param name its name at the source
  * @param checksum empty until the file has been fetched
  */
@@ -23,6 +23,9 @@ public record StoredFile(String part, String name, long bytes, String checksum) 
 
   /** The data that are not replicated. */
   public static final String LOCAL = "local";
+
+  /** The collections in memory, as of the same entry as the stable store. */
+  public static final String MEMORY = "memory";
 
   /** The entries after those in the stable store. */
   public static final String LOG = "log";

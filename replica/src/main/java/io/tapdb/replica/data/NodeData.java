@@ -10,6 +10,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EnginePorts;
 import io.tapdb.engine.EngineSettings;
+import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.DiskFullException;
@@ -100,11 +101,13 @@ public final class NodeData {
 
   private void open() throws IOException {
     OplogJournal journal = new OplogJournal(() -> appendListener);
-    Engine engine =
-        Engine.open(
-            EngineSettings.ofHeap(settings.heapBytes(), rules),
-            enginePorts(ports, journal),
-            memory);
+    EnginePorts stores = enginePorts(ports, journal);
+    RestoredMemory.load(
+        memory,
+        stores.stableStore().flushed(),
+        ports.oplogDisk(),
+        !files.readOnlyBackup().isEmpty());
+    Engine engine = Engine.open(EngineSettings.ofHeap(settings.heapBytes(), rules), stores, memory);
     Oplog oplog = Oplog.open(ports.oplogDisk(), settings.oplog(), engine.flushed());
     past = StartupFacts.read(files, settings.isMember());
     whole =
@@ -205,6 +208,11 @@ public final class NodeData {
   /** The feature levels required to read these data. */
   public RequiredLevels levels() {
     return levels;
+  }
+
+  /** The collections in memory as of the last flush. */
+  public MemoryImage memoryImage() {
+    return new MemoryImage(memory);
   }
 
   /** The size of the heap. */

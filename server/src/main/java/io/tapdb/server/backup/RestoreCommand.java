@@ -67,6 +67,11 @@ final class RestoreCommand implements Callable<Integer> {
   private boolean readOnly;
 
   @Option(
+      names = "--no-expiry",
+      description = "turns expiry off for each collection, until collMod turns it on")
+  private boolean noExpiry;
+
+  @Option(
       names = "--check",
       description =
           "reads all files of the backup folder and lists what it covers; changes nothing")
@@ -121,7 +126,8 @@ final class RestoreCommand implements Callable<Integer> {
         "--read-only",
         "--no-expiry",
         "--no-progress");
-    new Restoring(dir, plan(), terminal).into(dbpath, new Restoring.Choices(drop, readOnly));
+    new Restoring(dir, plan(), terminal)
+        .into(dbpath, new Restoring.Choices(drop, readOnly, noExpiry));
     return 0;
   }
 

@@ -1,16 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.engine.store.io.RocksLibrary;
 import io.tapdb.oplog.io.FileDisk;
 import io.tapdb.replica.backup.Restoration;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.RestoreTarget;
+import io.tapdb.replica.backup.RestoredData;
+import io.tapdb.replica.backup.StoredFile;
 import io.tapdb.server.config.DataFolder;
 import io.tapdb.server.process.FolderStores;
 import io.tapdb.server.process.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 
 /** Restores a backup into a data folder, and says what happens. */
@@ -20,11 +25,12 @@ final class Restoring {
    *
    * @param drop whether data in the folder may be moved aside
    */
-  record Choices(boolean drop, boolean readOnly) {}
+  record Choices(boolean drop, boolean readOnly, boolean noExpiry) {}
 
   private final Path dir;
   private final RestorePlan plan;
   private final Terminal terminal;
+  private final List<String> remarks = new ArrayList<>();
 
   Restoring(Path dir, RestorePlan plan, Terminal terminal) {
     this.dir = dir;
@@ -37,7 +43,8 @@ final class Restoring {
     long begun = System.nanoTime();
     try (Staging staging = Staging.in(dbpath, dir, choices.drop())) {
       announce();
-      Restoration.Result result = build(staging.folder(), choices.readOnly());
+      Restoration.Result result =
+          build(staging.folder(), choices.readOnly(), data -> expiry(data, choices));
       staging
           .moveIntoPlace()
           .ifPresent(old -> terminal.say("The old content of " + dbpath + " is now in " + old));
@@ -53,7 +60,35 @@ final class Restoring {
               + ", "
               + Sizes.bytes(result.content().bytes())
               + " uncompressed");
+      remarks.forEach(terminal::say);
     }
+  }
+
+  private void expiry(RestoredData data, Choices choices) throws IOException {
+    long expired = data.countExpired();
+    if (expired > 0) {
+      remarks.add(
+          Sizes.count(expired, "document")
+              + (expired == 1 ? " is past its age" : " are past their age")
+              + (choices.noExpiry() || choices.readOnly()
+                  ? ""
+                  : " and will be removed after the start; --no-expiry would prevent that"));
+    }
+    List<Namespace> off = choices.noExpiry() ? data.turnExpiryOff() : List.of();
+    if (!off.isEmpty()) {
+      remarks.add(
+          "Expiry is off for "
+              + Sizes.count(off.size(), "collection")
+              + "; turn it on with db.runCommand({collMod: NAME, expiry: true})");
+    }
+    if (!plan.backup().filesOf(StoredFile.MEMORY).isEmpty() && !choices.readOnly()) {
+      remarks.add("Collections in memory have their documents at the first start only");
+    }
+  }
+
+  /** What is done with the data before they are flushed. */
+  private interface Finishing {
+    void finish(RestoredData data) throws IOException;
   }
 
   private void announce() throws IOException {
@@ -75,6 +110,11 @@ final class Restoring {
 
   /** Makes the data in a folder that is new, and closes it. */
   Restoration.Result build(DataFolder folder, boolean readOnly) throws IOException {
+    return build(folder, readOnly, data -> {});
+  }
+
+  private Restoration.Result build(DataFolder folder, boolean readOnly, Finishing finishing)
+      throws IOException {
     try (folder;
         Bar bar = terminal.bar(plan.bytes())) {
       RocksLibrary.load(folder.part("scratch"));
@@ -91,6 +131,11 @@ final class Restoring {
             @Override
             public void moved(long bytes) {
               bar.moveTo(bytes);
+            }
+
+            @Override
+            public void replayed(RestoredData data) throws IOException {
+              finishing.finish(data);
             }
           };
       Restoration.Result result = new Restoration(plan, target, progress).run();

@@ -321,6 +321,35 @@ class BackupOfSetTest {
   }
 
   @Test
+  void aCollectionInMemoryIsInTheBackupAndFollowsTheOplog() throws IOException {
+    set.primary().ok("{create: 'c', storage: 'memory'}");
+    insert(3, 10);
+    tool.follow(USUAL);
+    long early = tool.catchUp();
+    insert(2, 10);
+    set.primary().ok("{delete: 'c', deletes: [{q: {_id: 1}, limit: 1}]}");
+    tool.catchUp();
+
+    assertThat(until(early)).isEqualTo(upTo(3));
+    assertThat(newest()).containsExactly(2, 3, 4, 5);
+  }
+
+  @Test
+  void documentsThatTheSourceHasLostFromItsMemoryAreNamed() throws IOException {
+    set.primary().ok("{create: 'c', storage: 'memory'}");
+    insert(3, 10);
+    tool.backup();
+    TestMember restarted = set.primary();
+    set.members().forEach(TestMember::kill);
+    restarted.restartAlone();
+
+    tool.disk.list("").keySet().forEach(tool.disk::delete);
+
+    assertThat(tool.backup().omitted()).anyMatch(each -> each.contains("documents of test.c"));
+    assertThat(newest()).isEmpty();
+  }
+
+  @Test
   void malformedRequestsAreRefused() {
     TestMember primary = set.primary();
     String id =

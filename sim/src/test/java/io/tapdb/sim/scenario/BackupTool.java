@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.engine.StoredData;
 import io.tapdb.engine.store.HeapStableStore;
+import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupFolder;
@@ -22,6 +23,7 @@ import io.tapdb.replica.backup.Restoration;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.RestoreTarget;
 import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.data.RestoredMemory;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
@@ -126,13 +128,15 @@ final class BackupTool implements Following.Listener {
   List<Integer> restore(RestorePlan plan) throws IOException {
     HeapStableStore base = new HeapStableStore();
     HeapStores stores = new HeapStores(base, new HeapStableStore(), new HeapRollbackFiles());
-    RestoreTarget target =
-        new RestoreTarget(stores, new MemoryDisk(), 64 << 20, set.clock(), random, false);
+    MemoryDisk oplog = new MemoryDisk();
+    RestoreTarget target = new RestoreTarget(stores, oplog, 64 << 20, set.clock(), random, false);
     assertThat(new Restoration(plan, target, Restoration.Listener.NONE).run().upTo())
         .isEqualTo(plan.upTo());
     List<Integer> ids = new ArrayList<>();
+    MemoryTables memory = new MemoryTables(Long.MAX_VALUE);
+    RestoredMemory.load(memory, base.flushed(), oplog, true);
     StoredData.documents(
-        base, new Namespace("test", "c"), each -> ids.add(each.get("_id").int32()));
+        memory.with(base), new Namespace("test", "c"), each -> ids.add(each.get("_id").int32()));
     return ids;
   }
 

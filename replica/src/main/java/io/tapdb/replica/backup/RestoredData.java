@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.Engine;
+import io.tapdb.engine.Writes;
+import io.tapdb.engine.request.UpdateResult;
+import io.tapdb.engine.request.UpdateStatement;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.level.StoredLevel;
+import io.tapdb.replica.port.NodeClock;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * The data of a restore after the last entry, while they can still be changed. Confined to the
+ * thread of the restore, on which its writes complete at once.
+ */
+public final class RestoredData {
+  private final Engine engine;
+  private final NodeClock clock;
+
+  RestoredData(Engine engine, NodeClock clock) {
+    this.engine = engine;
+    this.clock = clock;
+  }
+
+  /** How many documents expiry would remove now, whether it is on or off. */
+  public long countExpired() {
+    return engine.expiry().countExpired(null, clock.millis(), Operation.UNSTOPPABLE);
+  }
+
+  /** Turns expiry off until {@code collMod} turns it on, and returns the collections. */
+  public List<Namespace> turnExpiryOff() throws IOException {
+    List<Namespace> expiring = engine.expiry().collections();
+    if (!expiring.isEmpty()) {
+      // earlier versions would ignore the option
+      UpdateStatement raise =
+          StoredLevel.raiseTo(FeatureLevel.LINKS, engine.published().timestamp());
+      this.<UpdateResult>write(
+          done ->
+              engine.writes().update(raise, new Writes.Call(Operation.UNSTOPPABLE, false), done));
+    }
+    Doc off = new DocWriter().put("expiry", false).build();
+    for (Namespace each : expiring) {
+      this.<Doc>write(
+          done -> engine.catalogChanges().modify(each, off, Operation.UNSTOPPABLE, done));
+    }
+    return expiring;
+  }
+
+  /** Empties the collections in memory whose documents the source did not have. */
+  void emptyIncomplete() throws IOException {
+    for (UUID each : engine.memory().incomplete()) {
+      this.<Boolean>write(done -> engine.memory().giveUp(each, done));
+    }
+  }
+
+  private <R> void write(Consumer<WriteListener<R>> submit) throws IOException {
+    engine.advanceStable(engine.published());
+    engine.makeRoom();
+    RuntimeException[] outcome = {new IllegalStateException("a write of a restore has not ended")};
+    submit.accept(
+        new WriteListener<>() {
+          @Override
+          public void committed(R result, OpTime at) {
+            outcome[0] = null;
+          }
+
+          @Override
+          public void failed(RuntimeException failure) {
+            outcome[0] = failure;
+          }
+        });
+    if (outcome[0] != null) {
+      throw outcome[0];
+    }
+  }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.server.RawClient;
+import io.tapdb.server.RunningServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a restore makes of collections in memory, and of documents that are past their age. */
+class RestoredKindsTest {
+  private static final String OLD = "{$date: '2001-01-01T00:00:00Z'}";
+
+  @TempDir static Path shared;
+  private static Path backup;
+  private static String hashes;
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void takeBackup() throws IOException {
+    backup = shared.resolve("backup");
+    try (RunningServer source = RunningServer.start(shared, Map.of("ttlMonitorEnabled", "false"));
+        RawClient client = source.client()) {
+      client.ok("{create: 'fast', storage: 'memory', expireAfterSeconds: 100000}");
+      client.ok("{createIndexes: 'fast', indexes: [{key: {n: 1}, name: 'n'}]}");
+      client.fill("fast", 900, 4000);
+      client.ok(
+          "{createIndexes: 'ttl', indexes: [{key: {at: 1}, name: 'at', expireAfterSeconds: 1}]}");
+      client.ok("{insert: 'ttl', documents: [{at: " + OLD + "}, {at: " + OLD + "}, {}]}");
+      hashes = client.ok("{dbHash: 1}").get("collections").toString();
+      Tool.ok("backup", "tapdb://127.0.0.1:" + source.port(), "--dir", backup);
+    }
+  }
+
+  private static int count(RawClient client, String collection) {
+    return client
+        .ok("{count: '" + collection + "', query: {_id: {$exists: true}}}")
+        .get("n")
+        .int32();
+  }
+
+  private List<String> restore(String... options) {
+    List<Object> all =
+        new ArrayList<>(List.of("restore", "--dir", backup, "--dbpath", folder.resolve("data")));
+    all.addAll(List.of(options));
+    return Tool.ok(all.toArray());
+  }
+
+  @Test
+  void collectionsInMemoryAreThereAtTheFirstStartAndExpiryCanBeKeptOff() throws IOException {
+    assertThat(restore("--no-expiry"))
+        .contains("2 documents are past their age")
+        .anyMatch(line -> line.startsWith("Expiry is off for 2 collections"));
+    assertThat(folder.resolve("data/FORMAT")).content().contains("0.6.0");
+
+    try (RunningServer node = RunningServer.start(folder, Map.of());
+        RawClient client = node.client()) {
+      assertThat(client.ok("{dbHash: 1}").get("collections").toString()).isEqualTo(hashes);
+      assertThat(client.ok("{validate: 'fast', full: true}").get("valid").bool()).isTrue();
+      assertThat(RawClient.batch(client.ok("{listCollections: 1}")))
+          .hasSize(2)
+          .allMatch(each -> each.toString().contains("\"expiry\": false"));
+      client.ok("{insert: 'fast', documents: [{_id: 'new'}]}");
+      assertThat(count(client, "fast")).isEqualTo(901);
+    }
+    assertThat(folder.resolve("data/oplog").toFile().list())
+        .noneMatch(name -> name.startsWith("MEMORY"));
+  }
+
+  @Test
+  void withoutThatOptionTheRestoreWarns() {
+    assertThat(restore())
+        .anyMatch(line -> line.startsWith("2 documents are past their age and will be removed"));
+  }
+
+  @Test
+  void aReadOnlyFolderShowsTheSameAtEveryStart() throws IOException {
+    restore("--read-only");
+    for (int start = 0; start < 2; start++) {
+      try (RunningServer node = RunningServer.start(folder, Map.of());
+          RawClient client = node.client()) {
+        assertThat(client.ok("{dbHash: 1}").get("collections").toString()).isEqualTo(hashes);
+        assertThat(client.fails(20, "{insert: 'ttl', documents: [{}]}")).contains("--read-only");
+      }
+    }
+  }
+}
