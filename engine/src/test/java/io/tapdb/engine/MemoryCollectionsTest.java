@@ -126,6 +126,26 @@ class MemoryCollectionsTest {
   }
 
   @Test
+  void documentsKeepTheirAgesThroughARefill() {
+    follower.follow();
+    primary.create("{storage: 'memory', expireAfterSeconds: 50}");
+    primary.insert("{_id: 1}");
+    primary.advanceClock(100_000);
+    primary.insert("{_id: 2}");
+    primary.update("{}", "{$set: {a: 1}}", true, false);
+    catchUp(primary, follower);
+    follower.restart();
+    MemoryApplier.Need need = need(follower);
+    assertThat(refill(follower, need, primary.engine().memory().read(need.collection(), 0)))
+        .isTrue();
+
+    long now = follower.engine().published().seconds() * 1000;
+    assertThat(
+            follower.engine().expiry().countExpiredIn(TestEngine.COLL, now, Operation.UNSTOPPABLE))
+        .isEqualTo(1);
+  }
+
+  @Test
   void fullMemoryRefusesGrowthUntilDocumentsAreRemoved() {
     primary.create(MEMORY);
     String large = "{text: '" + "x".repeat(400_000) + "'}";

@@ -53,7 +53,7 @@ public final class Retention {
 
   /** Whether documents can disappear without a user deleting them. */
   public static boolean removesDocuments(CollectionEntry collection) {
-    return hasExpiry(collection) || collection.isCapped();
+    return hasExpiry(collection) || collection.isCapped() || collection.isInMemory();
   }
 
   public static boolean discardsNew(CollectionEntry collection) {

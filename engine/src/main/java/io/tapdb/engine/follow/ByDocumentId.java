@@ -6,7 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.link.CollectionLink;
 import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkOptions;
@@ -97,11 +97,7 @@ final class ByDocumentId implements Placement {
 
   /** Whether the target's retention may have removed a document, which must not come back. */
   private boolean removesDocuments() {
-    CollectionEntry collection = target.entry();
-    return link.declared()
-        && (collection.isCapped()
-            || collection.options().has(CollectionEntry.EXPIRY)
-            || collection.indexes().stream().anyMatch(index -> index.expireAfterSeconds() >= 0));
+    return link.declared() && Retention.removesDocuments(target.entry());
   }
 
   /** Whether the {@code _id} belongs to another writer, as a task that was skipped has shown. */

@@ -68,7 +68,7 @@ final class DocumentWrite {
   static DocumentWrite passingOver(CollectionEntry collection, ParsedLogEntry entry) {
     DocumentWrite nothing = logged(collection, entry.recordId(), null, null);
     nothing.passedOver = entry;
-    return nothing;
+    return nothing.bornIn(entry.born());
   }
 
   /** The entry of such a write, which changes no document; null for any other. */
@@ -153,7 +153,7 @@ final class DocumentWrite {
 
   /** The second in which a new document counts as inserted; 0 for other writes. */
   long born(OpTime opTime) {
-    if (before != null) {
+    if (before != null || (passedOver != null && !passedOver.isInsert())) {
       return 0;
     }
     return born != 0 ? born : Math.max(1, opTime.timestamp() >>> Integer.SIZE);
