@@ -22,6 +22,7 @@ final class DefinitionRights {
 
   /** A user who may insert creates the collection by that, so it may also do so by command. */
   static void ofCreate(AccessCheck request) {
+    ofLinks(request);
     Resource created = request.collection();
     boolean isView = request.command().has("viewOn");
     if (isView || !request.has(Action.INSERT, created)) {
@@ -30,7 +31,6 @@ final class DefinitionRights {
     if (request.arguments().flag("capped", false)) {
       request.need(Action.CONVERT_TO_CAPPED, created);
     }
-    ofLinks(request);
     if (isView) {
       ofView(request);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,7 +28,6 @@ class DefinitionNeedsTest {
       {capped: true, validator: {}}                   | validators
       {validationAction: 'warn'}                      | validators
       {clusteredIndex: {}}                            | clustered collections
-      {later: 1}                                      | collections with the option 'later'
       """)
   void optionsOfCollections(String options, String feature) {
     assertThat(DefinitionNeeds.ofCollection(Json.parse(options))).isEqualTo(feature);
@@ -51,5 +51,12 @@ class DefinitionNeedsTest {
   void indexes(String spec, String feature) {
     List<Doc> specs = List.of(Json.parse("{key: {plain: 1}}"), Json.parse(spec));
     assertThat(DefinitionNeeds.ofIndexes(specs)).isEqualTo(feature);
+  }
+
+  @Test
+  void optionsThatAreAddedLaterNeedTheLevelOfLinks() {
+    assertThat(DefinitionNeeds.ofLinksLevel(Json.parse("{capped: true, later: 1}")))
+        .isEqualTo("collections with the option 'later'");
+    assertThat(DefinitionNeeds.ofLinksLevel(Json.parse("{capped: true, validator: {}}"))).isNull();
   }
 }
