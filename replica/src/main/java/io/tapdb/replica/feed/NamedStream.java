@@ -30,7 +30,7 @@ public final class NamedStream implements QueryCursor, Signal {
   /** What comes before the live events, until it is sent; otherwise null. */
   private QueryCursor backlog;
 
-  private boolean hasSent;
+  private boolean hasMoved;
   private long storedNanos;
   private volatile TapdbException dropped;
 
@@ -46,12 +46,14 @@ public final class NamedStream implements QueryCursor, Signal {
     this.backlog = backlog;
     this.live = live;
     this.storedNanos = readers.nanos();
+    // it has passed over a time without changes, which the oplog may no longer have
+    this.hasMoved = backlog == null && !live.resumeToken().sameBytes(start.toDoc());
   }
 
   @Override
   public int fill(DocWriter array, Batch batch, Operation operation) {
     readers.requirePrimary();
-    if (backlog == null && (hasSent || readers.nanos() - storedNanos >= IDLE_NANOS)) {
+    if (backlog == null && (hasMoved || readers.nanos() - storedNanos >= IDLE_NANOS)) {
       acknowledge();
     }
     if (dropped != null) {
@@ -61,7 +63,7 @@ public final class NamedStream implements QueryCursor, Signal {
     if (count == 0 && backlog == null) {
       count = live.fill(array, batch, operation);
     }
-    hasSent |= count > 0;
+    hasMoved |= count > 0;
     if (live.isExhausted()) {
       // no request follows the event that ends the stream
       acknowledge();
@@ -74,13 +76,13 @@ public final class NamedStream implements QueryCursor, Signal {
     if (backlog.isExhausted()) {
       backlog.close();
       backlog = null;
-      hasSent = true;
+      hasMoved = true;
     }
     return count;
   }
 
   private void acknowledge() {
-    hasSent = false;
+    hasMoved = false;
     storedNanos = readers.nanos();
     readers.acknowledge(
         reader,

@@ -152,6 +152,16 @@ class NamedReaderTest {
   }
 
   @Test
+  void aReaderOfAQuietCollectionLosesNothingWithTheOplog() {
+    open("NEW");
+    writeElsewhere(900);
+    open("NEW");
+    node.fill("c", 1, 1, "");
+
+    assertThat(next(open("NEW"), 9)).containsExactly("1");
+  }
+
+  @Test
   void goesOnWithTheCollectionThatReplacesADroppedOne() {
     String cursor = open("NEW");
     node.ok("{drop: 'c'}");
