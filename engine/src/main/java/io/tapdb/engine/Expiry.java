@@ -62,6 +62,7 @@ public final class Expiry {
       List<Aging> aging =
           catalog.all().stream()
               .filter(each -> Retention.maxAge(each) >= 0 && isOn(each))
+              .filter(each -> !catalog.cluster().isReadOnly(each.namespace().database()))
               .map(each -> new Aging(each.namespace(), each.uuid(), Retention.maxAge(each)))
               .toList();
       last = new Known(catalog, aging);

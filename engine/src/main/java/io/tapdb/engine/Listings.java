@@ -285,11 +285,12 @@ public final class Listings {
     }
   }
 
-  /** The {@link #expiring(CollectionEntry) rules} of all collections whose expiry is on. */
+  /** The {@link #expiring(CollectionEntry) rules} of all collections that expire here. */
   public List<Expiring> expiring() {
     try (ReadView moment = replicated.readView()) {
       return moment.catalog().all().stream()
           .filter(collection -> !Retention.isExpiryOff(collection))
+          .filter(each -> !moment.catalog().cluster().isReadOnly(each.namespace().database()))
           .flatMap(collection -> expiring(collection).stream())
           .toList();
     }

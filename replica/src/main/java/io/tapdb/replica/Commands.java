@@ -2,6 +2,7 @@
 package io.tapdb.replica;
 
 import io.tapdb.replica.backup.BackupSource;
+import io.tapdb.replica.cluster.ClusterReplication;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
@@ -51,6 +52,7 @@ import io.tapdb.replica.command.admin.StoredSettings;
 import io.tapdb.replica.command.admin.TopCommand;
 import io.tapdb.replica.command.admin.TransactionStatus;
 import io.tapdb.replica.command.admin.WhatsMyUriCommand;
+import io.tapdb.replica.command.cluster.ClusterControl;
 import io.tapdb.replica.command.definition.CollModCommand;
 import io.tapdb.replica.command.definition.CollStatsCommand;
 import io.tapdb.replica.command.definition.ConvertToCappedCommand;
@@ -175,7 +177,11 @@ public final class Commands {
    * @param volatileStore whether the store is empty after a restart
    */
   public static CommandTable table(
-      NodeContext node, Checkpoints checkpoints, LinkServices links, boolean volatileStore) {
+      NodeContext node,
+      Checkpoints checkpoints,
+      LinkServices links,
+      ClusterReplication clusters,
+      boolean volatileStore) {
     Commands all = new Commands(node, links);
     List<Command> commands = new ArrayList<>();
     commands.addAll(all.documents());
@@ -194,7 +200,10 @@ public final class Commands {
     commands.addAll(ReaderCommand.all(node.feeds().readers(), all.acknowledgement));
     commands.addAll(SearchIndexCommand.all());
     commands.addAll(UserCommands.of(node, all.acknowledgement));
-    commands.addAll(LinkCommands.of(links, all.acknowledgement));
+    ClusterControl cluster =
+        new ClusterControl(node, clusters, links.control(), all.acknowledgement);
+    commands.addAll(cluster.commands());
+    commands.addAll(LinkCommands.of(links, cluster, all.acknowledgement));
     CommandTable table = new CommandTable(commands);
     table.add(new MirroredReadCommand(node.requestHooks().mirror(), node.clock(), table));
     table.add(new ListCommandsCommand(table));

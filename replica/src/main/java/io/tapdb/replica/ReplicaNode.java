@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.cluster.ClusterReplication;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
@@ -60,6 +61,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final SessionSweep sessions;
   private final Checkpoints checkpoints;
   private final LinkServices links;
+  private final ClusterReplication clusters;
   private final CommandTable commands;
   private final Dispatcher dispatcher;
   private volatile boolean closing;
@@ -72,7 +74,8 @@ public final class ReplicaNode implements AutoCloseable {
     this.checkpoints =
         new Checkpoints(data, ports.clock(), ports.random(), ports.workers(), ports.log());
     this.links = LinkServices.of(context, ports, rules.links(), settings.volatileStore());
-    this.commands = Commands.table(context, checkpoints, links, settings.volatileStore());
+    this.clusters = new ClusterReplication(context, ports, links.links());
+    this.commands = Commands.table(context, checkpoints, links, clusters, settings.volatileStore());
     this.dispatcher = DispatcherAssembly.of(context, commands);
     this.ttl = new TtlMonitor(context);
     this.refill = new MemoryRefill(context, ports.peers());
@@ -139,6 +142,7 @@ public final class ReplicaNode implements AutoCloseable {
     repeat(CURSOR_SWEEP_MILLIS, this::sweepCursors);
     repeat(IMAGE_SWEEP_MILLIS, this::expireImages);
     repeat(Feeds.TICK_MILLIS, context.feeds()::tick);
+    clusters.start();
     links.links().start();
     sealLater();
     new RequestedUsers(context, ports.stores().userRequests()).start();

@@ -152,7 +152,7 @@ public final class CarriedDefinitions {
     }
     catalog.refuseView(newName());
     CollectionEntry replaced = catalog.find(newName());
-    if (replaced != null && !replaced.uuidValue().equals(command.get("dropTarget"))) {
+    if (replaced != null && !replaced.uuidValue().sameBytes(command.get("dropTarget"))) {
       throw taken(newName());
     }
     if (present != null) {

@@ -4,19 +4,20 @@ package io.tapdb.replica.feed;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.oplog.OpTime;
 import java.util.Set;
 
 /** Lets the operations in some databases through as they are. */
 final class DatabaseSieve implements Sieve {
-  private static final String ROLES = "clusterReplication";
-
+  private final boolean ofReplica;
   private final Set<String> databases;
   private final FeedPosition position;
   private final Value copying;
 
   DatabaseSieve(FeedSubject.Databases subject, FeedPosition position) {
     this.databases = Set.copyOf(subject.names());
+    this.ofReplica = subject.ofReplica();
     this.position = position;
     this.copying = CollectionEntry.valueOf(position.collection());
   }
@@ -32,7 +33,7 @@ final class DatabaseSieve implements Sieve {
   private boolean wantsDefinition(Doc operation) {
     Doc command = operation.get("o").doc();
     return has(operation.get("ns"))
-        || ROLES.equals(command.firstName())
+        || (ofReplica && RoleChange.COMMAND.equals(command.firstName()))
         || (command.has("renameCollection") && has(command.get("to")));
   }
 

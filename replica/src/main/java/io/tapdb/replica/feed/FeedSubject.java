@@ -48,8 +48,13 @@ public sealed interface FeedSubject {
 
   /**
    * All operations in some databases as they were logged, DDL and expiry included. Of the
-   * collection that the position names, only those on records that are copied already. Changes of
-   * the databases that take part in cluster replication are sent whatever their database.
+   * collection that the position names, only those on records that are copied already.
+   *
+   * @param ofReplica whether a replica of this cluster reads, which also gets the changes of roles
    */
-  record Databases(List<String> names) implements FeedSubject {}
+  record Databases(List<String> names, boolean ofReplica) implements FeedSubject {
+    public Databases(List<String> names) {
+      this(names, false);
+    }
+  }
 }

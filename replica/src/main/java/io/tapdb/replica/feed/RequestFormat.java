@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 
 /** A {@link FeedRequest} as a command. Fields that this version does not know are ignored. */
@@ -19,7 +20,8 @@ final class RequestFormat {
     switch (request.subject()) {
       case FeedSubject.OneCollection one -> write(one, command.open("collection")).close();
       case FeedSubject.Databases databases ->
-          Fields.putTexts(command, "databases", databases.names());
+          Fields.putTexts(command, "databases", databases.names())
+              .put("ofReplica", databases.ofReplica() ? Value.of(true) : Value.MISSING);
     }
     write(request.position(), command);
     FeedReader reader = request.reader();
@@ -56,7 +58,8 @@ final class RequestFormat {
     Fields fields = new Fields(command);
     return new FeedRequest(
         fields.has("databases")
-            ? new FeedSubject.Databases(fields.texts("databases"))
+            ? new FeedSubject.Databases(
+                fields.texts("databases"), fields.has("ofReplica") && fields.flag("ofReplica"))
             : collection(fields.in("collection")),
         position(fields),
         fields.choice("copy", FeedRequest.Copy.values()),

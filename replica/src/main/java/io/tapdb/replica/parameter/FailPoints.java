@@ -23,6 +23,7 @@ public final class FailPoints {
   public static final String ON_RETRYABLE_WRITE = "onPrimaryTransactionalWrite";
   public static final String DROP_CONNECTIONS = "dropConnections";
   public static final String THROTTLE_APPLY = "throttleOplogApplication";
+  public static final String FAIL_TASK = "failReplicationTask";
   private static final String HOSTS = "hosts";
   private static final String OUTGOING_ONLY = "outgoingOnly";
   private static final String OPS_PER_SECOND = "opsPerSecond";
@@ -48,7 +49,9 @@ public final class FailPoints {
           DROP_CONNECTIONS,
           Set.of(HOSTS, OUTGOING_ONLY),
           THROTTLE_APPLY,
-          Set.of(OPS_PER_SECOND));
+          Set.of(OPS_PER_SECOND),
+          FAIL_TASK,
+          Set.of("task"));
 
   private final Map<String, Armed> armed = new ConcurrentHashMap<>();
   private final RandomGenerator random;
@@ -146,6 +149,9 @@ public final class FailPoints {
             && Numbers.toDouble(data.get(OPS_PER_SECOND)) > 0)) {
       throw bad("the fail point '" + name + "' needs a number 'opsPerSecond' above 0");
     }
+    if (name.equals(FAIL_TASK) && !data.get("task").isNumber()) {
+      throw bad("the fail point '" + name + "' needs a number 'task'");
+    }
     if (name.equals(FAIL_COMMAND) && !data.get("failCommands").isArray()) {
       throw bad("the fail point '" + name + "' needs an array 'failCommands'");
     }
@@ -239,6 +245,15 @@ public final class FailPoints {
     return point == null || !point.fires(random)
         ? Double.POSITIVE_INFINITY
         : Numbers.toDouble(point.data.get(OPS_PER_SECOND));
+  }
+
+  /** Fails a change in that task of the replication between clusters if its fail point is on. */
+  public void failTask(long task) {
+    Armed point = armed.isEmpty() ? null : armed.get(FAIL_TASK);
+    if (point != null && Numbers.toLong(point.data.get("task")) == task && point.fires(random)) {
+      throw new TapdbException(
+          ErrorCode.OPERATION_FAILED, "Hit the fail point '" + FAIL_TASK + "'");
+    }
   }
 
   /** Fails a {@code getMore} if its fail point is on. */

@@ -199,6 +199,13 @@ public final class Parameters {
       add(LogLevelParameter.of("logComponentVerbosity", logLevels));
   public final Parameter<Integer> logLevel = add(LogLevelParameter.general("logLevel", logLevels));
 
+  /** The parameters of the replication between clusters. */
+  public final ClusterReplicationSettings clusterReplication = new ClusterReplicationSettings();
+
+  public Parameters() {
+    clusterReplication.all().forEach(this::add);
+  }
+
   /** The iteration count with which a variant of SCRAM stores new passwords. */
   public int iterations(Mechanism scram) {
     boolean isSha1 = scram == Mechanism.SCRAM_SHA_1;

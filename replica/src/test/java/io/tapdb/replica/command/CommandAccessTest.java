@@ -46,6 +46,7 @@ class CommandAccessTest {
           Action.REVOKE_ROLE,
           Action.APPEND_OPLOG_NOTE,
           Action.SET_CLUSTER_PARAMETER,
+          Action.REPL_SET_CONFIGURE,
           Action.SET_DEFAULT_RW_CONCERN,
           Action.SET_FEATURE_COMPATIBILITY_VERSION);
 

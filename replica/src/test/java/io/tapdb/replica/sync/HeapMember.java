@@ -28,6 +28,7 @@ import io.tapdb.replica.Pending;
 import io.tapdb.replica.SteppedThreads;
 import io.tapdb.replica.TestProcess;
 import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.cluster.ClusterReplication;
 import io.tapdb.replica.command.CommandDispatcher;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
@@ -198,13 +199,15 @@ final class HeapMember implements DirectPeers.Party {
     } catch (IOException refused) {
       throw new UncheckedIOException(refused);
     }
+    LinkServices links = LinkServices.of(context, ports, LinkRules.SOUND, false);
     dispatcher =
         DispatcherAssembly.of(
             context,
             Commands.table(
                 context,
                 checkpoints,
-                LinkServices.of(context, ports, LinkRules.SOUND, false),
+                links,
+                new ClusterReplication(context, ports, links.links()),
                 volatileStore));
     up = true;
   }

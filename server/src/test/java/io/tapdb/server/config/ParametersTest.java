@@ -78,6 +78,9 @@ class ParametersTest {
       allowMultipleArbiters | START | false | true | 'maybe'
       changeSyncSourceThresholdMillis | ALWAYS | 5 | 7 | -1
       clockOffsetMillis | ALWAYS | 0 | 1000 | 99999999999999
+      clusterReplicationMode | ALWAYS | '' | 'master' | 'both'
+      clusterReplicationSlaveNum | ALWAYS | 0 | 2 | -1
+      clusterReplicationSyncPersistence | ALWAYS | true | false | 'maybe'
       createRollbackDataFiles | ALWAYS | true | false | 'maybe'
       cursorTimeoutMillis | ALWAYS | 600000 | 5000 | 0
       enableElectionHandoff | ALWAYS | true | false | 'maybe'
@@ -129,12 +132,14 @@ class ParametersTest {
       writePeriodicNoops | ALWAYS | true | false | 'maybe'
       """;
 
-  /** These belong to the port, and have an effect only with certificates or credentials. */
+  /** These belong to the port, and have an effect only with certificates or other sets. */
   private static final List<String> WITH_CERTIFICATES =
       List.of(
           "tlsMode",
           "clusterReplicationExecutionUsername",
           "clusterReplicationExecutionPassword",
+          "clusterReplicationMasterCtl",
+          "clusterReplicationWorkDir",
           "linkCredentialsFile",
           "tlsUseSystemCA",
           "tlsX509ExpirationWarningThresholdDays",

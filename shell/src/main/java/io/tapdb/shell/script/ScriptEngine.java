@@ -44,7 +44,8 @@ public final class ScriptEngine implements AutoCloseable {
           "help",
           "shell",
           "replication",
-          "report");
+          "report",
+          "clusters");
   private static final String MAKERS =
       """
       ({

@@ -184,6 +184,11 @@ public final class TestMember {
     return events.stream().map(NodeLog.Event::message).toList();
   }
 
+  /** The documents in its rollback files. */
+  public List<Doc> rolledBack() {
+    return host.rolledBack();
+  }
+
   public List<Throwable> faults() {
     return host.faults();
   }

@@ -61,7 +61,10 @@ public final class DbStatsCommand extends Command {
         reply
             .put("scaleFactor", scale)
             .put("fsUsedSize", scaled(disk.usedBytes(), scale))
-            .put("fsTotalSize", scaled(disk.totalBytes(), scale)));
+            .put("fsTotalSize", scaled(disk.totalBytes(), scale))
+            .put(
+                "clusterReplicationEnabled",
+                data.engine().databases().catalog().cluster().isEnabled(invocation.database())));
   }
 
   private static double average(Listings.DatabaseSize size) {

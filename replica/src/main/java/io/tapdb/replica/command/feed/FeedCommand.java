@@ -39,8 +39,13 @@ public final class FeedCommand extends Command {
   private static void check(AccessCheck request) {
     switch (FeedRequest.parse(request.command()).subject()) {
       case FeedSubject.OneCollection one -> need(request, resource(one.namespace()));
-      case FeedSubject.Databases databases ->
-          databases.names().forEach(name -> need(request, Resource.database(name)));
+      case FeedSubject.Databases databases -> {
+        databases.names().forEach(name -> need(request, Resource.database(name)));
+        if (databases.ofReplica()) {
+          // a replica learns of databases that it has not named
+          need(request, Resource.ALL_DATABASES);
+        }
+      }
     }
   }
 

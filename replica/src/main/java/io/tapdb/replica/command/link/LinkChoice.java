@@ -79,10 +79,9 @@ final class LinkChoice {
   /** The links into the collection, or only that from the origin in the field {@code from}. */
   List<LinkStatus> of(Arguments arguments) {
     Namespace target = collection(arguments);
-    if (target == null) {
+    if (arguments.has("role")) {
       throw new TapdbException(
-          ErrorCode.NO_REPLICATION_ENABLED,
-          "Replication is not enabled; set clusterReplicationMasterCtl");
+          ErrorCode.INVALID_OPTIONS, "'role' is for the replication between clusters");
     }
     String from = arguments.string("from", null);
     String origin = from == null ? null : OriginName.parse(from, target.database()).address();

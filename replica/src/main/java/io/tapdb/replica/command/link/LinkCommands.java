@@ -3,6 +3,7 @@ package io.tapdb.replica.command.link;
 
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.cluster.ClusterControl;
 import io.tapdb.replica.report.LinkServices;
 import java.util.List;
 
@@ -10,12 +11,13 @@ import java.util.List;
 public final class LinkCommands {
   private LinkCommands() {}
 
-  public static List<Command> of(LinkServices services, Acknowledgement acknowledgement) {
+  public static List<Command> of(
+      LinkServices services, ClusterControl cluster, Acknowledgement acknowledgement) {
     LinkChoice choice = new LinkChoice(services.links(), acknowledgement);
     return List.of(
         new ReplicationReportCommand(services.reports()),
-        new StartReplicationCommand(choice, services.control()),
-        new StopReplicationCommand(choice, services.control()),
-        new SkipReplicationTaskCommand(choice, services.control()));
+        new StartReplicationCommand(choice, services.control(), cluster),
+        new StopReplicationCommand(choice, services.control(), cluster),
+        new SkipReplicationTaskCommand(choice, services.control(), cluster));
   }
 }

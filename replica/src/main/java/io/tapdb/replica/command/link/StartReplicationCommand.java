@@ -5,6 +5,7 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.cluster.ClusterControl;
 import io.tapdb.replica.link.LinkControl;
 import java.util.Set;
 
@@ -12,22 +13,29 @@ import java.util.Set;
 final class StartReplicationCommand extends Command {
   private static final CommandSpec SPEC =
       LinkChoice.changing(CommandSpec.of("startReplication", "lets links go on, or compare"))
+          .aliases("startClusterReplication")
           .build();
 
-  private static final Set<String> FIELDS = Set.of("from", "compare");
+  private static final Set<String> FIELDS = Set.of("from", "compare", "role");
 
   private final LinkChoice choice;
   private final LinkControl control;
+  private final ClusterControl cluster;
 
-  StartReplicationCommand(LinkChoice choice, LinkControl control) {
+  StartReplicationCommand(LinkChoice choice, LinkControl control, ClusterControl cluster) {
     super(SPEC);
     this.choice = choice;
     this.control = control;
+    this.cluster = cluster;
   }
 
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    if (LinkChoice.collection(arguments) == null) {
+      cluster.start(invocation, arguments);
+      return;
+    }
     control.start(
         choice.of(arguments),
         arguments.flag("compare", false),

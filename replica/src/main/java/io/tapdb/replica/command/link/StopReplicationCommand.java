@@ -5,28 +5,37 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.cluster.ClusterControl;
 import io.tapdb.replica.link.LinkControl;
 import java.util.Set;
 
 /** Disables links, which keep their positions. */
 final class StopReplicationCommand extends Command {
   private static final CommandSpec SPEC =
-      LinkChoice.changing(CommandSpec.of("stopReplication", "pauses links")).build();
+      LinkChoice.changing(CommandSpec.of("stopReplication", "pauses links"))
+          .aliases("stopClusterReplication")
+          .build();
 
-  private static final Set<String> FIELDS = Set.of("from");
+  private static final Set<String> FIELDS = Set.of("from", "role");
 
   private final LinkChoice choice;
   private final LinkControl control;
+  private final ClusterControl cluster;
 
-  StopReplicationCommand(LinkChoice choice, LinkControl control) {
+  StopReplicationCommand(LinkChoice choice, LinkControl control, ClusterControl cluster) {
     super(SPEC);
     this.choice = choice;
     this.control = control;
+    this.cluster = cluster;
   }
 
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    if (LinkChoice.collection(arguments) == null) {
+      cluster.stop(invocation, arguments);
+      return;
+    }
     control.stop(choice.of(arguments), choice.reply(invocation));
   }
 }

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// For the origin: turns on the replication of testDB and fills it. Run it from the project's folder.
+db = db.getSiblingDB('testDB');
+db.dropDatabase();
+setDatabaseForClusterReplication(db, true);
+print(`clusterReplicationEnabled: ${db.stats().clusterReplicationEnabled}`);
+print(getDatabaseClusterReplicationStatus());
+
+db.createCollection('testTB');
+load('examples/cluster-replication/kline.js');
+
+print(getMasterReplicationStatus(5));
+print(getRecentSlaveReplicationInfo());

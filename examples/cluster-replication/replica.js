@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// For the replica: waits until all prices have arrived, and shows how they came.
+db = db.getSiblingDB('testDB');
+const expected = (globalThis.securities ?? 5000) * 242;
+
+while (db.testTB.estimatedDocumentCount() < expected) {
+  const { state, error } = db.adminCommand({ clusterReplicationStatus: 'replica', tasks: 0 });
+  if (state !== 'ENABLED') {
+    throw new Error(`the replication is ${state}: ${error ?? 'run startClusterReplication()'}`);
+  }
+  sleep(200);
+}
+print(`${db.testTB.countDocuments()} prices have arrived`);
+print(getSlaveReplicationStatus(5));
+printjson(getClusterReplicationMetrics(-1));

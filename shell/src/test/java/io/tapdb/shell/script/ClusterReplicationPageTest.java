@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.shell.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.driver.TapClient;
+import io.tapdb.shell.TestOutput;
+import io.tapdb.shell.demo.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The example and the page on the replication between clusters, typed into two real nodes. */
+@Timeout(900)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ClusterReplicationPageTest {
+  private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\| (.+?) \\| (origin|replica) \\| `(.+?)` \\|.*\\|$");
+
+  private static final String HELPERS =
+      """
+      var attempt = (call) => { try { return call() } catch (refused) { return refused.code } };
+      var until = (holds) => { for (let i = 0; i < 1200 && !holds(); i++) sleep(50); return holds() };
+      var status = () => db.adminCommand({clusterReplicationStatus: 1});
+      var explained = (name) => db.adminCommand({getLog: 'global'}).log
+          .some((line) => line.includes('not needed') && line.includes(name));
+      """;
+
+  /** For each row of the table, what holds when its example has returned `last`. */
+  private static final String EFFECTS =
+      """
+      `clusterReplicationSlaveNum` | status().role == 'origin'
+      `clusterReplicationMasterCtl` | last.clusterReplicationMasterCtl == status().origin
+      `clusterReplicationMode` | explained('clusterReplicationMode')
+      `clusterReplicationWorkDir` | explained('clusterReplicationWorkDir')
+      `clusterReplicationSyncPersistence` | explained('clusterReplicationSyncPersistence')
+      `clusterReplicationExecutionUsername`, `…Password` | last.clusterReplicationExecutionUsername == 'reader'
+      `setDatabaseForClusterReplication` | status().databases[0].role == 'carried'
+      `schema(db).clusterReplicationEnabled` | last === true
+      `getDatabaseClusterReplicationStatus` | String(last).includes('| testDB | true ')
+      `rpc(getControllerAlias(), f)` | last === true
+      `getMasterReplicationStatus` | last.rows[0].operationType == 'INSERT'
+      `getRecentSlaveReplicationInfo` | last.rows.length == 1 && last.rows[0].lastFinishedTaskId > 0
+      `getSlaveReplicationStatus` | last.rows.every((task) => task.state == 'FINISHED')
+      `getClusterReplicationMetrics` | last.finishedTasks > 2 && last.maxCostPerTask >= last.avgCostPerTask
+      groups and hash queues | last >= 0
+      `stopClusterReplication` | last.state == 'DISABLED'
+      DISABLED | last == 'DISABLED'
+      `startClusterReplication` | status().state == 'ENABLED'
+      ENABLED, STOPPED | last == 'ENABLED'
+      `skipClusterReplicationTask` | last == 20
+      "Replication is not enabled" | last == 76
+      `slaveReplicationDBScope` | status().databases.some((one) => one.dbName == 'other' && !one.enabled)
+      """;
+
+  @TempDir private static Path folder;
+  private static Side origin;
+  private static Side replica;
+
+  /** A node with a shell. */
+  private record Side(TestNode node, TapClient client, ScriptEngine engine, TestOutput output) {
+    static Side start(String name, String... options) throws Exception {
+      TestNode node = TestNode.start(Files.createDirectory(folder.resolve(name)), options);
+      TapClient client = node.client("testDB");
+      TestOutput output = new TestOutput();
+      ScriptEngine engine = new ScriptEngine(output);
+      engine.start(new ShellClient(client));
+      engine.eval(HELPERS, "test");
+      return new Side(node, client, engine, output);
+    }
+
+    String type(String script) {
+      return engine.eval(script, "test").toString();
+    }
+
+    /** Runs a file of the example, and returns what it has printed. */
+    String run(String file, int securities) throws IOException {
+      String script = Files.readString(ROOT.resolve("examples/cluster-replication").resolve(file));
+      type(
+          "securities = "
+              + securities
+              + "; {"
+              + script.replace("load('", "load('" + ROOT + "/")
+              + "}");
+      return String.join("\n", output.take());
+    }
+
+    void close() throws InterruptedException {
+      engine.close();
+      client.close();
+      node.close();
+    }
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    origin = Side.start("a", "--auth", "--setParameter", "clusterReplicationSlaveNum=1");
+    origin.type(
+        """
+        var admin = db.getSiblingDB('admin');
+        admin.createUser({user: 'boss', pwd: 'first', roles: ['root']});
+        admin.auth('boss', 'first');
+        admin.createUser({user: 'reader', pwd: 'not-for-logs', roles: [{role: 'read', db: 'testDB'}]});
+        """);
+    replica =
+        Side.start(
+            "b",
+            "--setParameter",
+            "clusterReplicationMasterCtl=" + origin.node().host(),
+            "--setParameter",
+            "clusterReplicationExecutionUsername=reader",
+            "--setParameter",
+            "clusterReplicationExecutionPassword=not-for-logs");
+  }
+
+  @AfterAll
+  static void stop() throws InterruptedException {
+    replica.close();
+    origin.close();
+  }
+
+  @Test
+  @Order(1)
+  void aMissingRightIsAFailedTaskThatSaysSo() {
+    assertThat(replica.type("until(() => attempt(status).tasks?.length > 0)")).isEqualTo("true");
+    assertThat(replica.type("String(getSlaveReplicationStatus())"))
+        .contains("FAILED", "not authorized");
+    origin.type("admin.grantRolesToUser('reader', ['readAnyDatabase'])");
+    replica.type("startClusterReplication()");
+    assertThat(replica.type("until(() => status().reached != null)")).isEqualTo("true");
+    assertThat(replica.type("tojson([status(), db.adminCommand({getLog: 'global'})])"))
+        .doesNotContain("not-for-logs");
+  }
+
+  private static void runExample(int securities) throws IOException {
+    assertThat(origin.run("origin.js", securities))
+        .contains("clusterReplicationEnabled: true", "inserted " + securities * 242 + " prices");
+    assertThat(replica.run("replica.js", securities))
+        .contains(
+            securities * 242 + " prices have arrived", "| INSERT ", "| FINISHED ", "finishedTasks");
+    String hash = "db.runCommand({dbHash: 1}).md5";
+    assertThat(replica.type(hash)).isEqualTo(origin.type(hash));
+    assertThat(replica.type("Object.keys(db.testTB.findOne()).length")).isEqualTo("10");
+  }
+
+  @Test
+  @Order(2)
+  void theExampleRuns() throws IOException {
+    runExample(10);
+  }
+
+  @Test
+  @Order(3)
+  @Tag("soak")
+  void theExampleRunsAtItsFullSize() throws IOException {
+    runExample(5000);
+  }
+
+  @Test
+  @Order(4)
+  void eachRowOfTheTableDoesWhatItSays() throws IOException {
+    Map<String, String> effects = new LinkedHashMap<>();
+    EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
+    String page = Files.readString(ROOT.resolve("docs/cluster-replication.md"));
+    List<MatchResult> rows =
+        ROW.matcher(page.substring(page.indexOf("## Coming"))).results().toList();
+    assertThat(rows).extracting(row -> row.group(1)).containsExactlyElementsOf(effects.keySet());
+    for (MatchResult row : rows) {
+      Side side = row.group(2).equals("origin") ? origin : replica;
+      String check =
+          "until(() => { const last = attempt(() => "
+              + row.group(3)
+              + "); return "
+              + effects.get(row.group(1))
+              + " })";
+      assertThat(side.type(check)).as(row.group(1)).isEqualTo("true");
+    }
+  }
+
+  @Test
+  @Order(5)
+  void theReplicaTakesOver() {
+    assertThat(replica.type("attempt(() => db.testTB.insertOne({}))")).isEqualTo("371");
+    assertThat(replica.type("Object.keys(takeOverClusterReplication()).join()"))
+        .isEqualTo("takenOver,outdated,incomplete,reached,originReached,moreKnown");
+    assertThat(replica.type("db.testTB.insertOne({}).acknowledged")).isEqualTo("true");
+  }
+}

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.scenario;
+
+import static io.tapdb.sim.scenario.Clusters.ORIGIN;
+import static io.tapdb.sim.scenario.Clusters.REPLICAS;
+import static io.tapdb.sim.scenario.Clusters.content;
+import static io.tapdb.sim.scenario.Clusters.count;
+import static io.tapdb.sim.scenario.Clusters.fails;
+import static io.tapdb.sim.scenario.Clusters.fill;
+import static io.tapdb.sim.scenario.Clusters.number;
+import static io.tapdb.sim.scenario.Clusters.role;
+import static io.tapdb.sim.scenario.Clusters.status;
+import static io.tapdb.sim.scenario.Clusters.turn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The origin is lost, a replica takes over, and the two change places. */
+class ClusterTakeoverTest {
+  private static final String TAKE_OVER = "{setClusterReplication: 1, enabled: false}";
+
+  private final Clusters clusters = new Clusters(1, 1);
+  private final TestSet a = clusters.origin;
+  private final TestSet b = clusters.replica;
+
+  @AfterEach
+  void close() {
+    clusters.close();
+  }
+
+  private void begin() {
+    fill(a, "db.c", 1, 2500);
+    fill(a, "db.left", 1, 2);
+    fill(a, "db.right", 1, 3);
+    fill(a, "two.c", 1, 3);
+    turn(a, "db", true);
+    turn(a, "two", true);
+    clusters.awaitEqual("db", "two");
+  }
+
+  private static void rename(TestSet set, String from, String to) {
+    set.ok("admin", "{renameCollection: 'db." + from + "', to: 'db." + to + "'}");
+  }
+
+  private static void offer(TestSet set) {
+    set.setParameter(REPLICAS, "2");
+    turn(set, "db", true);
+    turn(set, "two", true);
+  }
+
+  @Test
+  void theLostClusterReturnsAsAReplicaAndKeepsWhatItAloneHad() {
+    begin();
+    b.ok("admin", "{stopClusterReplication: 1}");
+    fill(a, "db.c", 3000, 3000, id -> "n: 'never sent'");
+    a.ok("db", "{update: 'c', updates: [{q: {_id: 7}, u: {n: 'changed late'}}]}");
+    fill(a, "db.late", 1, 1, id -> "n: 'in a late collection'");
+    clusters.advance(5000);
+    a.member(0).kill();
+    clusters.advance(10_000);
+
+    Doc taken = b.ok("admin", TAKE_OVER);
+    assertThat(taken.get("takenOver").toString()).contains("db", "two");
+    assertThat(taken.get("moreKnown").bool()).isTrue();
+    fill(b, "db.c", 4000, 4100);
+    fill(b, "db.late", 5, 5);
+    b.ok("db", "{createIndexes: 'c', indexes: [{key: {n: 1}, name: 'n', unique: true}]}");
+    rename(b, "left", "aside");
+    rename(b, "right", "left");
+    rename(b, "aside", "right");
+    offer(b);
+    List<String> kept = content(b, "db");
+
+    // both still name each other, and both offer the databases
+    a.member(0).restart();
+    b.ok("admin", "{startClusterReplication: 1}");
+    clusters.advance(15_000);
+    assertThat(content(b, "db")).isEqualTo(kept);
+    a.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.awaitEqual(b, a, "db", "two");
+    assertThat(content(a, "db")).isEqualTo(kept);
+    assertThat(a.primary().rolledBack().stream().map(lost -> lost.get("n").string()))
+        .containsExactlyInAnyOrder("never sent", "changed late", "in a late collection");
+    fails(a, "db", 371, "{insert: 'c', documents: [{}]}");
+
+    assertThat(a.ok("admin", TAKE_OVER).get("moreKnown").bool()).isFalse();
+    offer(a);
+    fill(a, "db.c", 5000, 5010);
+    clusters.awaitEqual("db", "two");
+    assertThat(b.primary().rolledBack()).isEmpty();
+  }
+
+  @Test
+  void aTakeoverSaysUpToWhichMomentTheDatabasesReach() {
+    begin();
+    fill(a, "db.c", 2501, 2501);
+    long written = a.primary().last().timestamp();
+    clusters.awaitEqual("db");
+    a.member(0).kill();
+    clusters.advance(10_000);
+    Doc taken = b.ok("admin", TAKE_OVER);
+    assertThat(taken.get("reached").doc().get("ts").int64()).isGreaterThanOrEqualTo(written);
+    assertThat(taken.get("moreKnown").bool()).isFalse();
+    assertThat(taken.get("incomplete").doc().isEmpty()).isTrue();
+    assertThat(b.ok("admin", TAKE_OVER).get("takenOver").doc().isEmpty()).isTrue();
+  }
+
+  @Test
+  void aTakeoverDuringTheCopyNamesWhatIsIncompleteAndEndsIt() {
+    fill(a, "db.c", 1, 5000);
+    b.ok("admin", "{configureFailPoint: 'failReplicationTask', mode: 'alwaysOn', data: {task: 4}}");
+    turn(a, "db", true);
+    clusters.awaitState(b, "ENABLED");
+    clusters.await(() -> status(b).has("error"));
+    assertThat(b.ok("admin", TAKE_OVER).get("incomplete").toString()).contains("db.c");
+    long copied = count(b, "db", "c");
+    b.ok("admin", "{configureFailPoint: 'failReplicationTask', mode: 'off'}");
+    clusters.advance(10_000);
+    assertThat(count(b, "db", "c")).isEqualTo(copied).isBetween(1L, 4999L);
+  }
+
+  @Test
+  void aTakeoverNeedsNoParameterAndCanBeTakenBack() {
+    begin();
+    b.setParameter(ORIGIN, "''");
+    turn(b, "db", false);
+    fill(b, "db.c", 9000, 9000, id -> "n: 'by mistake'");
+    fill(a, "db.c", 2501, 2600);
+    b.setParameter(ORIGIN, "'" + a.uri() + "'");
+    clusters.advance(5000);
+    assertThat(role(b, "db")).isEqualTo("own");
+    turn(b, "db", true);
+    clusters.awaitEqual("db", "two");
+    assertThat(b.primary().rolledBack()).singleElement().asString().contains("by mistake");
+  }
+
+  @Test
+  void aSecondReplicaFollowsTheSuccessorEvenIfItWasAhead() {
+    a.setParameter(REPLICAS, "2");
+    TestSet c = clusters.addReplica(1);
+    begin();
+    b.ok("admin", "{stopClusterReplication: 1}");
+    fill(a, "db.c", 3000, 3000, id -> "n: 'only at c'");
+    clusters.awaitEqual(a, c, "db");
+    a.member(0).kill();
+    b.ok("admin", TAKE_OVER);
+    offer(b);
+    fill(b, "db.c", 4000, 4002);
+    c.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.awaitEqual(b, c, "db", "two");
+    assertThat(c.primary().rolledBack()).singleElement().asString().contains("only at c");
+  }
+
+  @Test
+  void twoSetsReplicateDifferentDatabasesToEachOtherAndComeToRest() {
+    begin();
+    b.setParameter(REPLICAS, "1");
+    a.setParameter(ORIGIN, "'" + b.uri() + "'");
+    turn(b, "back", true);
+    fill(b, "back.c", 1, 10);
+    fill(a, "db.c", 2501, 2510);
+    clusters.awaitEqual(b, a, "back");
+    clusters.awaitEqual("db");
+    long tasks = number(status(a), "lastFinishedTaskId") + number(status(b), "lastFinishedTaskId");
+    clusters.advance(30_000);
+    assertThat(number(status(a), "lastFinishedTaskId") + number(status(b), "lastFinishedTaskId"))
+        .isEqualTo(tasks);
+
+    b.ok("admin", "{stopClusterReplication: 1, role: 'origin'}");
+    assertThat(status(b).get("state").string()).isEqualTo("ENABLED");
+    assertThat(status(b).get("originState").string()).isEqualTo("DISABLED");
+  }
+}
