@@ -14,6 +14,7 @@ public record Namespace(String database, String collection) {
   private static final String PROFILE = "system.profile";
   private static final String VIEWS = "system.views";
   private static final String UNFINISHED = "system.tmp.agg_out.";
+  private static final String UNFINISHED_CLONE = "system.tmp.clone.";
   private static final int MAX_BYTES = 255;
   private static final int MAX_DATABASE_BYTES = 63;
   private static final String BANNED_IN_DATABASE = "/\\. \"$*<>:|?";
@@ -87,6 +88,11 @@ public record Namespace(String database, String collection) {
     return new Namespace(database, UNFINISHED + uuid);
   }
 
+  /** The collection in which a clone grows before it gets its name. */
+  public static Namespace unfinishedClone(String database, UUID uuid) {
+    return new Namespace(database, UNFINISHED_CLONE + uuid);
+  }
+
   private static String problem(String database, String collection) {
     if (collection.isEmpty()) {
       return "the collection name is empty";
@@ -119,6 +125,11 @@ public record Namespace(String database, String collection) {
   /** Whether this collection has the results of an unfinished {@code $out}, which no user sees. */
   public boolean isUnfinishedOutput() {
     return collection.startsWith(UNFINISHED);
+  }
+
+  /** Whether this collection is an unfinished clone, which no user sees. */
+  public boolean isUnfinishedClone() {
+    return collection.startsWith(UNFINISHED_CLONE);
   }
 
   public boolean isSystem() {

@@ -74,6 +74,11 @@ public final class CatalogChanges {
     tryOut(namespace, creation(namespace, options));
   }
 
+  /** The options of a collection as {@link #create} would store them; throws if they are wrong. */
+  public Doc checkedOptions(Namespace namespace, Doc options) {
+    return new CreateCollection(namespace, options, null, parser).options();
+  }
+
   private WriteTask<Boolean> creation(Namespace namespace, Doc options) {
     return CreateView.isAsked(options)
         ? new CreateView(namespace, options, parser)

@@ -56,7 +56,8 @@ public final class Listings {
   }
 
   private static boolean isShown(CollectionEntry collection) {
-    return !collection.namespace().isUnfinishedOutput();
+    return !collection.namespace().isUnfinishedOutput()
+        && !collection.namespace().isUnfinishedClone();
   }
 
   /** The names of all databases that are not empty. */

@@ -10,10 +10,12 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.cluster.ClusterReplication;
 import io.tapdb.replica.command.CommandTable;
+import io.tapdb.replica.command.clone.CloneCommands;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.health.Exposure;
+import io.tapdb.replica.job.Jobs;
 import io.tapdb.replica.link.Links;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.FeatureLevels;
@@ -59,6 +61,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final TtlMonitor ttl;
   private final MemoryRefill refill;
   private final SessionSweep sessions;
+  private final Jobs jobs;
   private final Checkpoints checkpoints;
   private final LinkServices links;
   private final ClusterReplication clusters;
@@ -76,6 +79,9 @@ public final class ReplicaNode implements AutoCloseable {
     this.links = LinkServices.of(context, ports, rules.links(), settings.volatileStore());
     this.clusters = new ClusterReplication(context, ports, links.links());
     this.commands = Commands.table(context, checkpoints, links, clusters, settings.volatileStore());
+    this.jobs = new Jobs(context);
+    CloneCommands.of(context, jobs).forEach(commands::add);
+    links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);
     this.ttl = new TtlMonitor(context);
     this.refill = new MemoryRefill(context, ports.peers());
@@ -123,6 +129,7 @@ public final class ReplicaNode implements AutoCloseable {
     checkpoints.restore();
     ttl.start();
     sessions.start();
+    jobs.start();
     context.concerns().waiters().start();
     repeat(STOPPED_SWEEP_MILLIS, this::endStopped);
     repeat(USERS_MILLIS, context.access().directory()::refresh);
@@ -363,6 +370,7 @@ public final class ReplicaNode implements AutoCloseable {
     refill.stop();
     links.links().stop();
     sessions.stop();
+    jobs.stop();
     context.member().close();
     context.operations().killAll(ErrorCode.INTERRUPTED_AT_SHUTDOWN);
     context.requestHooks().flow().close();

@@ -11,6 +11,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.sort.HeapSpill;
 import io.tapdb.election.message.Position;
+import io.tapdb.engine.Engine;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
@@ -321,6 +322,11 @@ public final class TestNode implements AutoCloseable {
   /** The memory that its open cursors hold. */
   public long cursorBytes() {
     return node.context().cursors().heldBytes();
+  }
+
+  /** The engine that is open now. */
+  public Engine engine() {
+    return node.context().engine();
   }
 
   public CommandTable commands() {

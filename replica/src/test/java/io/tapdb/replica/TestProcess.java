@@ -3,10 +3,13 @@ package io.tapdb.replica;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.election.core.Event;
 import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ProcessFacts;
 import java.io.IOException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,6 +24,17 @@ public final class TestProcess implements ProcessFacts, NodeLog {
   private AuditTrail trail;
   private volatile boolean isAuditDiskFull;
   private String publicAddresses;
+  private volatile ZoneId zone = ZoneOffset.UTC;
+
+  /** Moves the machine to another time zone. */
+  public void zone(ZoneId other) {
+    zone = other;
+  }
+
+  @Override
+  public ZoneId zone() {
+    return zone;
+  }
 
   void listenOn(String addresses) {
     publicAddresses = addresses;

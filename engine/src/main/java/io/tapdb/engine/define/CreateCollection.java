@@ -45,6 +45,11 @@ public final class CreateCollection implements WriteTask<Boolean> {
     ValidationOptions.checkValidator(namespace, this.options, parser);
   }
 
+  /** The options as they are stored. */
+  public Doc options() {
+    return options;
+  }
+
   @Override
   public Planned<Boolean> plan(ReadView moment) {
     CollectionEntry present = moment.catalog().find(namespace);

@@ -109,6 +109,7 @@ public record WriteContext(
 
   /** The same for a collection that users know by another name. */
   public void validate(CollectionEntry collection, Namespace shown, Doc before, Doc after) {
+    validation.checkConfig(shown, after);
     if (Validator.isActive(collection.options()) && !validation.bypasses()) {
       validators.check(collection, shown, before, after, this);
     }

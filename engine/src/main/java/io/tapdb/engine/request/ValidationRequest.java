@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * How the writes of one request meet validators, and what they have to report. All reports of a
@@ -31,6 +32,7 @@ public final class ValidationRequest {
 
   private final boolean bypasses;
   private final boolean keepsEmptyTimestamps;
+  private BiConsumer<Namespace, Doc> ofConfig = (namespace, document) -> {};
   private int reported;
   private Map<Subject, Warning> warnings = Map.of();
 
@@ -51,6 +53,22 @@ public final class ValidationRequest {
   public ValidationRequest(boolean bypasses, boolean keepsEmptyTimestamps) {
     this.bypasses = bypasses;
     this.keepsEmptyTimestamps = keepsEmptyTimestamps;
+  }
+
+  /**
+   * Sets what checks the documents for the {@code config} database, before the first write. It
+   * cannot be bypassed.
+   */
+  public ValidationRequest checkingConfig(BiConsumer<Namespace, Doc> check) {
+    ofConfig = check;
+    return this;
+  }
+
+  /** Refuses a document that the node would act on, if it is wrong. */
+  public void checkConfig(Namespace namespace, Doc document) {
+    if (namespace.database().equals("config")) {
+      ofConfig.accept(namespace, document);
+    }
   }
 
   public boolean keepsEmptyTimestamps() {

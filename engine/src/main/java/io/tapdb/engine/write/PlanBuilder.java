@@ -112,6 +112,11 @@ public final class PlanBuilder {
     catalog = CatalogUpdate.apply(catalog, database, uuid, command, moment.timestamp()).catalog();
   }
 
+  /** Throws if the author of the plan may not replace documents of the collection. */
+  public void checkWritable(CollectionEntry collection) {
+    AuthorRules.checkDocument(author, catalog, collection, Doc.EMPTY, Doc.EMPTY);
+  }
+
   /** Makes the plan valid only while the collection is empty. */
   public void relyOnEmpty(CollectionEntry collection) {
     plan.relyOnEmpty(collection.recordTable());

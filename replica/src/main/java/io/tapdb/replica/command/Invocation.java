@@ -233,7 +233,7 @@ public final class Invocation {
   /** How the writes of the request meet validators; its statements ask one after another. */
   public ValidationRequest validation() {
     if (validation == null) {
-      validation = ValidationFields.of(command());
+      validation = ValidationFields.of(this);
     }
     return validation;
   }

@@ -12,6 +12,7 @@ import io.tapdb.engine.session.SessionTable;
 import io.tapdb.replica.account.Role;
 import io.tapdb.replica.account.User;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.job.Job;
 
 /** Parses the collections and hints that commands name. */
 public final class Targets {
@@ -50,7 +51,7 @@ public final class Targets {
   /** Checks that clients may write to a collection, and returns it. */
   public static Namespace writable(Namespace namespace) {
     boolean ofAccounts = namespace.equals(User.STORED) || namespace.equals(Role.STORED);
-    if (isReserved(namespace) && !ofAccounts) {
+    if (isReserved(namespace) && !ofAccounts && !namespace.equals(Job.STORED)) {
       throw new TapdbException(ErrorCode.INVALID_NAMESPACE, "cannot write to '" + namespace + "'");
     }
     return namespace;
@@ -59,6 +60,8 @@ public final class Targets {
   /** Whether the collection is the node's own, which clients cannot create, change or drop. */
   public static boolean isReserved(Namespace namespace) {
     return namespace.isSystem()
+        || namespace.equals(Job.STORED)
+        || namespace.equals(Job.RUNS)
         || namespace.equals(SessionTable.SHOWN)
         || namespace.equals(LinkRows.SHOWN)
         || (namespace.database().equals("local") && namespace.collection().startsWith("oplog."));

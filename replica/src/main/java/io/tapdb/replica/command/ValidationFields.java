@@ -14,10 +14,13 @@ final class ValidationFields {
 
   private ValidationFields() {}
 
-  static ValidationRequest of(Doc command) {
+  static ValidationRequest of(Invocation invocation) {
+    Doc command = invocation.command();
     return new ValidationRequest(
-        isSet(command.get("bypassDocumentValidation")),
-        isSet(command.get("bypassEmptyTsReplacement")));
+            isSet(command.get("bypassDocumentValidation")),
+            isSet(command.get("bypassEmptyTsReplacement")))
+        .checkingConfig(
+            (namespace, document) -> CloneRights.checkConfigWrite(invocation, namespace, document));
   }
 
   private static boolean isSet(Value flag) {

@@ -4,6 +4,8 @@ package io.tapdb.replica.port;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import java.io.IOException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +37,11 @@ public interface ProcessFacts {
   /** Where this node listens, if other machines can reach it there. */
   default Optional<String> publicAddresses() {
     return Optional.empty();
+  }
+
+  /** The time zone of the machine. */
+  default ZoneId zone() {
+    return ZoneOffset.UTC;
   }
 
   List<String> arguments();

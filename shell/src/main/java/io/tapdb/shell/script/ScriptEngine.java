@@ -45,7 +45,8 @@ public final class ScriptEngine implements AutoCloseable {
           "shell",
           "replication",
           "report",
-          "clusters");
+          "clusters",
+          "jobs");
   private static final String MAKERS =
       """
       ({

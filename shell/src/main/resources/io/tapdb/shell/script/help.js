@@ -12,6 +12,7 @@
         ['it', 'show the next documents of the last result'],
         ['db.help(), db.COLL.help(), rs.help()', 'help for databases, collections, the replica set'],
         ['db.getMongo().startSession()', 'a session for transactions; see its help()'],
+        ['scheduleJob(NAME, TEXT, COMMAND, "22:30")', 'a daily clone; also runJob, getRecentJobs, getScheduledJobs, deleteScheduledJob'],
         ['load("FILE.js")', 'run a file'],
         ['print(VALUE), sleep(MS)', 'print, wait'],
         ['config.set("displayBatchSize", N)', 'number of documents per page'],

@@ -96,6 +96,7 @@ public final class ServerStatusCommand extends Command {
         .put("uptime", (double) upSeconds)
         .put("uptimeMillis", upMillis)
         .put("uptimeEstimate", upSeconds)
-        .putDate("localTime", clock.millis());
+        .putDate("localTime", clock.millis())
+        .put("timezone", process.zone().getId());
   }
 }

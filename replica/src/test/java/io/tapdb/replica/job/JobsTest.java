@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.TestNode;
+import io.tapdb.replica.access.TestClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Jobs on one node, whose clock begins at 2025-06-15T15:06:40Z. */
+class JobsTest {
+  private static final String RUN =
+      "run: {cloneCollection: 'copy.c', from: 'test.c', upsert: true, query: {at: {$gte: '$$TODAY'}}}";
+
+  private final TestNode node = TestNode.start();
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private static String insert(String fields) {
+    return "{insert: 'jobs', documents: [{_id: 'syncDB', " + fields + "}]}";
+  }
+
+  private void schedule(String fields) {
+    node.ok("config", insert(fields));
+    node.threads().advance(1000);
+  }
+
+  private void moveTo(Instant time) {
+    node.clock().advance(time.toEpochMilli() - node.clock().millis());
+    node.threads().advance(2000);
+  }
+
+  private String job(String path) {
+    return TestNode.show(node.ok("config", "{find: 'jobs'}"), "cursor.firstBatch.0." + path);
+  }
+
+  private String copied() {
+    return TestNode.show(node.ok("copy", "{distinct: 'c', key: '_id'}"), "values");
+  }
+
+  private void add(int id, Instant at) {
+    node.ok("{insert: 'c', documents: [{_id: " + id + ", at: {$date: '" + at + "'}}]}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Asia/Shanghai, 2025-06-16T14:30:00Z, 2025-06-15T16:00:00Z",
+    "America/New_York, 2025-06-16T02:30:00Z, 2025-06-15T04:00:00Z"
+  })
+  void copiesTheDayEveryEveningByTheClockOfTheServer(
+      String zone, Instant evening, Instant midnight) {
+    node.process().zone(ZoneId.of(zone));
+    add(1, midnight.minusMillis(1));
+    add(2, midnight);
+    schedule("at: '22:30', from: ISODate('2019-01-01'), until: ISODate('2030-12-31'), " + RUN);
+    assertThat(job("nextRun")).contains(evening.toString());
+
+    moveTo(evening.minusSeconds(5));
+    assertThat(copied()).isEqualTo("[]");
+    moveTo(evening);
+
+    assertThat(copied()).isEqualTo("[2]");
+    assertThat(job("lastRun")).contains("\"ok\": 1", "\"documents\": 1");
+    assertThat(job("nextRun")).contains(evening.plus(Duration.ofDays(1)).toString());
+  }
+
+  @Test
+  void zoneOfTheJobComesBeforeThatOfTheServer() {
+    node.process().zone(ZoneId.of("America/New_York"));
+    add(1, Instant.parse("2025-06-14T16:00:00Z"));
+    schedule("at: '23:30', timezone: 'Asia/Shanghai', " + RUN);
+
+    moveTo(Instant.parse("2025-06-15T15:30:00Z"));
+
+    assertThat(copied()).isEqualTo("[1]");
+  }
+
+  @Test
+  void runThatWasBrokenOffIsRepeatedWithItsOwnDay() {
+    add(1, Instant.parse("2025-06-14T10:00:00Z"));
+
+    schedule("at: '23:59', lastRun: {begun: {$date: '2025-06-14T23:59:00Z'}}, " + RUN);
+
+    assertThat(copied()).isEqualTo("[1]");
+    assertThat(job("lastRun.ok")).isEqualTo("1");
+  }
+
+  @Test
+  void missedDayIsRecordedAndAChangedTimeIsPlanned() {
+    add(1, node.clock().instant());
+    schedule("at: '22:30', " + RUN);
+
+    moveTo(Instant.parse("2025-06-16T00:10:00Z"));
+    assertThat(job("lastRun.errmsg")).contains("missed");
+    assertThat(copied()).isEqualTo("[]");
+
+    node.ok("config", "{update: 'jobs', updates: [{q: {}, u: {$set: {at: '6:00'}}}]}");
+    node.threads().advance(1000);
+    assertThat(job("nextRun")).contains("2025-06-16T06:00:00Z");
+    node.ok("config", "{update: 'jobs', updates: [{q: {}, u: {$set: {enabled: false}}}]}");
+    node.threads().advance(1000);
+    assertThat(job("nextRun")).isEqualTo("missing");
+  }
+
+  @Test
+  void listOfCommandsEndsAtTheFirstFailureAndThirtyRunsAreKept() {
+    node.fill("c", 1, 2, "");
+    schedule(
+        "at: '22:30', run: [{cloneDatabase: 'copy', from: 'test', drop: true},"
+            + " {cloneCollection: 'copy.d', from: 'other.d', drop: true}]");
+
+    assertThat(node.fails("admin", 26, "{runJob: 'syncDB'}")).contains("other.d");
+    assertThat(job("lastRun")).contains("\"ok\": 0", "\"documents\": 2", "other.d");
+    node.ok("other", "{insert: 'd', documents: [{}]}");
+    for (int run = 0; run < 31; run++) {
+      assertThat(TestNode.show(node.ok("admin", "{runJob: 'syncDB'}"), "documents")).isEqualTo("3");
+    }
+    Value runs = TestNode.at(node.ok("config", "{find: 'jobRuns'}"), "cursor.firstBatch.0.runs");
+    assertThat(runs.doc().size()).isEqualTo(30);
+
+    node.ok("config", "{delete: 'jobs', deletes: [{q: {}, limit: 0}]}");
+    node.threads().advance(1000);
+    assertThat(node.ok("config", "{count: 'jobRuns'}").get("n").int32()).isZero();
+    node.fails("admin", 4, "{runJob: 'syncDB'}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          at: '25:00', RUN                                             | time of day
+          RUN                                                          | job.at
+          at: '22:30', every: 'week', RUN                              | weekly
+          at: '22:30', timezone: 'Nowhere', RUN                        | Nowhere
+          at: '22:30', from: '2019', RUN                               | date
+          at: '22:30', from: ISODate('2020-01-02'), until: ISODate('2020-01-01'), RUN | before
+          at: '22:30', nextRun: 5, RUN                                 | nextRun
+          at: '22:30', on: [1], RUN                                    | job.on
+          at: '22:30', run: []                                         | commands
+          at: '22:30', run: {delete: 'c'}                              | delete
+          at: '22:30', run: {cloneCollection: 'a.b', from: 'c'}        | second run
+          at: '22:30', run: {cloneCollection: 'a.b', from: 'c', drop: true, query: {$x: 1}} | $x
+          """)
+  void wrongJobIsRefusedWhenItIsWritten(String fields, String cause) {
+    Doc reply = node.run("config", insert(fields.replace("RUN", RUN)));
+
+    assertThat(TestNode.show(reply, "writeErrors.0.errmsg")).contains(cause);
+  }
+
+  @Test
+  void noKindOfWriteGetsPastTheCheck() {
+    schedule("at: '22:30', " + RUN);
+    node.ok("{insert: 'c', documents: [{_id: 'syncDB', at: 'never'}]}");
+
+    for (String write :
+        List.of(
+            "{update: 'jobs', updates: [{q: {}, u: {$set: {at: 1}}}], bypassDocumentValidation: true}",
+            "{findAndModify: 'jobs', update: {$unset: {run: 1}}}",
+            "{create: 'jobs', sources: ['test.c']}",
+            "{collMod: 'jobs', sources: ['test.c']}",
+            "{insert: 'jobRuns', documents: [{}]}")) {
+      assertThat(node.run("config", write).toString()).as(write).contains("errmsg");
+    }
+    for (String stage :
+        List.of(
+            "$out: {db: 'config', coll: 'jobs'}", "$merge: {into: {db: 'config', coll: 'jobs'}}")) {
+      assertThat(
+              node.run("test", "{aggregate: 'c', pipeline: [{" + stage + "}], cursor: {}}")
+                  .has("errmsg"))
+          .isTrue();
+    }
+    node.fails("admin", 20, "{renameCollection: 'test.c', to: 'config.jobs', dropTarget: true}");
+    assertThat(job("at")).isEqualTo("\"22:30\"");
+  }
+
+  @Test
+  void onlyAUserWhoCouldRunItsCommandsMayWriteOrRunAJob() {
+    try (TestNode secured = TestClient.secured().start()) {
+      TestClient admin = TestClient.member(secured);
+      String manager = "{role: 'clusterManager', db: 'admin'}";
+      admin.ok("shop", "{createUser: 'u', pwd: 'pw', roles: [" + manager + "]}");
+      admin.ok("test", "{create: 'c'}");
+      TestClient user = TestClient.of(secured, "u");
+      String job = insert("at: '22:30', " + RUN);
+
+      assertThat(TestNode.show(user.run("config", job), "writeErrors.0.code")).isEqualTo("13");
+      admin.ok("config", job);
+      assertThat(user.code("admin", "{runJob: 'syncDB'}")).isEqualTo(13);
+      admin.ok(
+          "shop",
+          "{grantRolesToUser: 'u', roles: [{role: 'readWrite', db: 'copy'}, {role: 'read', db: 'test'}]}");
+      user.ok("admin", "{runJob: 'syncDB'}");
+    }
+  }
+}

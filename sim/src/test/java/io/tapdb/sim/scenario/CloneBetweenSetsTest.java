@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Clones from the set a into the set b, while members die. */
+class CloneBetweenSetsTest {
+  private static final int DOCUMENTS = 3200;
+
+  private final TwoSets sets = TwoSets.of(3, 3);
+  private final TestSet a = sets.a();
+  private final TestSet b = sets.b();
+  private final String clone = "{cloneCollection: 'db1.mt', from: '" + a.uri() + "'";
+
+  @BeforeEach
+  void fill() {
+    for (int from = 0; from < DOCUMENTS; from += 200) {
+      List<String> documents =
+          IntStream.range(from, from + 200).mapToObj(id -> "{_id: " + id + "}").toList();
+      a.ok("db1", "{insert: 'mt', documents: " + documents + "}");
+    }
+    a.ok("db1", "{createIndexes: 'mt', indexes: [{key: {n: 1}, name: 'n'}]}");
+  }
+
+  @AfterEach
+  void stop() {
+    sets.close();
+  }
+
+  private TestMember midway() {
+    TestMember primary = b.primary();
+    b.stopWhen(() -> b.sent(primary, "_feed") >= 3, 120_000);
+    return primary;
+  }
+
+  @Test
+  void goesOnAfterThePrimaryOfTheTargetDied() {
+    b.primary().begin("admin", clone + "}");
+    midway().kill();
+    a.ok("db1", "{delete: 'mt', deletes: [{q: {_id: {$lt: 10}}, limit: 0}]}");
+    TestMember next = b.primary();
+    assertThat(next.documents("db1", "mt").size()).isIn(0, DOCUMENTS - 10);
+
+    assertThat(sets.awaitEqual("db1", "mt")).hasSize(DOCUMENTS - 10);
+    assertThat(b.ok("admin", clone + "}").toString())
+        .contains("\"documents\": 3190", "\"indexes\": 2");
+    assertThat(next.run("admin", clone + "}").get("code").int32()).isEqualTo(48);
+  }
+
+  @Test
+  void goesOnAfterThePrimaryOfTheOriginDiedAndKeepsOtherClonesOut() {
+    Pending first = b.primary().begin("admin", clone + "}");
+    TestMember primary = midway();
+    a.primary().kill();
+
+    assertThat(primary.run("admin", clone + ", query: {_id: 1}}").get("code").int32())
+        .isEqualTo(117);
+    b.stopWhen(first::isDone, 60_000);
+    assertThat(first.reply().toString()).contains("\"documents\": 3200");
+  }
+
+  @Test
+  void failsCleanlyWhileTheOriginCannotBeReached() {
+    sets.separate(true);
+    assertThat(b.primary().run("admin", clone + "}").get("code").int32()).isEqualTo(6);
+    sets.separate(false);
+
+    Pending limited = b.primary().begin("admin", clone + ", maxTimeMS: 50000}");
+    Pending joined = b.primary().begin("admin", clone + "}");
+    b.stopWhen(joined::isDone, 60_000);
+    assertThat(limited.reply().get("documents").int32()).isEqualTo(DOCUMENTS);
+    assertThat(joined.reply().get("documents").int32()).isEqualTo(DOCUMENTS);
+  }
+
+  @Test
+  void killedRequestTakesItsCloneWithIt() {
+    Pending request = b.primary().begin("admin", clone + ", maxTimeMS: 20000}");
+    midway();
+    sets.separate(true);
+    b.stopWhen(request::isDone, 60_000);
+    sets.separate(false);
+    sets.advance(5000);
+
+    assertThat(request.reply().get("code").int32()).isEqualTo(50);
+    assertThat(b.primary().documents("db1", "mt")).isEmpty();
+    assertThat(b.primary().documents("config", "links")).isEmpty();
+  }
+
+  @Test
+  void jobThatLostItsPrimaryIsFinishedByTheNext() {
+    b.ok(
+        "config",
+        "{insert: 'jobs', documents: [{_id: 'syncDB', at: '15:07:30', run: "
+            + clone
+            + ", upsert: true}}]}");
+    midway().kill();
+
+    assertThat(sets.awaitEqual("db1", "mt")).hasSize(DOCUMENTS);
+    sets.advance(5000);
+    assertThat(b.primary().documents("config", "jobs").getFirst())
+        .contains("\"ok\": 1", "2025-06-16T15:07:30Z");
+  }
+}
