@@ -44,6 +44,8 @@ final class BackupCommand implements Callable<Integer> {
   @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
   private boolean noProgress;
 
+  @Mixin private Parts parts;
+
   @Mixin private Remote remote;
 
   @Option(
@@ -59,6 +61,15 @@ final class BackupCommand implements Callable<Integer> {
     }
     Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
     Taking taking = new Taking(dir, terminal).keeping(keep == null ? 0 : keep);
+    if (parts.areGiven()) {
+      if (follow || (parts.areDefinitions() && (parts.filter() || keep != null))) {
+        throw new ParameterException(
+            spec.commandLine(),
+            follow ? "only a whole backup can --follow" : "--definitions takes no choice but --ns");
+      }
+      new PartialBackup(parts, dir, terminal).run(remote, taking);
+      return 0;
+    }
     try (Remote.Connection source = remote.connect()) {
       if (follow) {
         taking.follow(source.peers(), source.address());

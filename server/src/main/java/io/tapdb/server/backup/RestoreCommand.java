@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 @CommandLine.Command(
     name = "restore",
     description =
-        "Restores a backup into a data folder, or checks it. Without --until or --backup it"
+        "Restores a backup into a running set or a data folder, or checks it. Without --until or --backup it"
             + " restores the latest moment that the backup folder has.",
     sortOptions = false)
 final class RestoreCommand implements Callable<Integer> {
@@ -80,6 +80,8 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
   private boolean noProgress;
 
+  @Mixin private IntoSet intoSet;
+
   @Mixin private Remote remote;
 
   @Option(
@@ -116,7 +118,13 @@ final class RestoreCommand implements Callable<Integer> {
       allowOnly("--check", "--dir", "--no-progress");
       return new Checking(folder(), terminal).run() ? 0 : 1;
     }
-    refuseIf(dbpath == null, "give --dbpath or --check");
+    if (dbpath == null) {
+      intoSet
+          .problem(spec.commandLine().getParseResult()::hasMatchedOption)
+          .ifPresent(problem -> refuseIf(true, problem));
+      intoSet.run(new IntoSet.Common(remote, dir, this::plan, drop, noExpiry), terminal);
+      return 0;
+    }
     allowOnly(
         "--dbpath",
         "--dir",

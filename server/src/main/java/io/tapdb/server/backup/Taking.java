@@ -102,14 +102,16 @@ public final class Taking {
       begun = true;
       String host = backup.source().host();
       say(
-          "Starting backup of "
-              + Sizes.source(backup)
-              + " from "
-              + (host.isEmpty() ? address.seeds().getFirst() : host)
-              + " as of "
-              + Sizes.time(backup.end().millis())
-              + " with "
-              + Sizes.count(backup.files().size(), "data block"));
+          host.isEmpty() && address.seeds().contains(ToolNode.HOST)
+              ? "Storing the copy in " + Sizes.count(backup.files().size(), "data block")
+              : "Starting backup of "
+                  + Sizes.source(backup)
+                  + " from "
+                  + (host.isEmpty() ? address.seeds().getFirst() : host)
+                  + " as of "
+                  + Sizes.time(backup.end().millis())
+                  + " with "
+                  + Sizes.count(backup.files().size(), "data block"));
       bar = terminal.bar(backup.bytes());
     }
 

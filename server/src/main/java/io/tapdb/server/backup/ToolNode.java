@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 public final class ToolNode implements AutoCloseable {
   private static final String TEMPORARY = "tmp";
   private static final String PREFIX = "tapdb-node-";
-  private static final HostPort HOST = new HostPort("this-tool", HostPort.DEFAULT_PORT);
+  static final HostPort HOST = new HostPort("this-tool", HostPort.DEFAULT_PORT);
   private static final long OPLOG_MEGABYTES = 256;
   private static final long CACHE_MEGABYTES = 32;
   private static final long PATIENCE_MILLIS = 30_000;

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.copying;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** A launcher that runs the tools from the classes under test. */
+final class Tools {
+  static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
+
+  private final Path launcher;
+  private final Path output;
+
+  Tools(Path folder) throws IOException {
+    launcher = Files.createDirectories(folder).resolve("tapdb");
+    output = folder.resolve("output");
+    Files.writeString(
+        launcher,
+        String.format(
+            Locale.ROOT,
+            """
+            #!/bin/sh
+            case $1 in backup | restore) main=server.backup.Main ;; *) main=shell.Main ;; esac
+            JAVA_HOME='%s' exec '%s/tapdb' java -Xmx256m -XX:TieredStopAtLevel=1 -cp '%s' io.tapdb.$main "$@"
+            """,
+            System.getProperty("java.home"),
+            ROOT,
+            System.getProperty("java.class.path")));
+    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+  }
+
+  /** Starts a script that finds the launcher in {@code TAPDB}. */
+  Process script(Path file, String... arguments) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            Stream.concat(Stream.of(file.toString()), Stream.of(arguments)).toList());
+    builder.environment().put("TAPDB", launcher.toString());
+    return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+  }
+
+  Process tapdb(String... arguments) throws IOException {
+    return script(launcher, arguments);
+  }
+
+  /** Waits until the process that was started last has succeeded, and returns its output. */
+  String succeeded(Process process) throws IOException, InterruptedException {
+    try {
+      assertThat(process.waitFor(20, TimeUnit.MINUTES)).isTrue();
+      assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+      return Files.readString(output);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+}

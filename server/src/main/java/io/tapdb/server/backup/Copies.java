@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.backup;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.server.definitions.Endpoint;
+import io.tapdb.server.definitions.Listed;
+import java.util.Map;
+
+/** Copies collections and views from one endpoint to another, one after the other. */
+final class Copies {
+  private final Endpoint source;
+  private final Endpoint target;
+  private final Terminal terminal;
+  private final Doc options;
+  private Value begun;
+
+  /**
+   * Prepares the copies.
+   *
+   * @param options further fields of {@code cloneCollection}
+   * @param begun the time of {@code $$NOW}; missing for the target's when copying begins
+   */
+  Copies(Endpoint source, Endpoint target, Terminal terminal, Doc options, Value begun) {
+    this.source = source;
+    this.target = target;
+    this.terminal = terminal;
+    this.options = options;
+    this.begun = begun;
+  }
+
+  /** Copies a collection, and returns the reply of {@code cloneCollection}. */
+  Doc collection(Namespace from, Namespace to) {
+    RelayedClone clone = new RelayedClone(source, target, Map.entry(from, to), options, begun);
+    Doc result = clone.run(terminal);
+    begun = clone.begun();
+    return result;
+  }
+
+  /** Defines a view, in place of the one that may be there. */
+  void view(Listed view, Namespace to, boolean exists) {
+    if (exists) {
+      target.write(to.database(), new DocWriter().put("drop", to.collection()).build());
+    }
+    target.write(to.database(), view.create(to.collection()));
+  }
+
+  /** A number with its noun. */
+  static String count(Value number, String one, String many) {
+    long count = Numbers.toLong(number);
+    return count + " " + (count == 1 ? one : many);
+  }
+}

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.definitions;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides what makes a collection match its definition. No change removes the collection. */
+final class CollectionChanges {
+  /** What {@code collMod} takes to end an option. */
+  private static final Doc REMOVALS =
+      Json.parse(
+          """
+          {validator: {}, validationLevel: "strict", validationAction: "error", max: 0,
+           changeStreamPreAndPostImages: {enabled: false}, expireAfterSeconds: "off",
+           mirror: null, sources: [], discard: "old", maxDocumentBytes: "off",
+           expiry: true, pipeline: [], writable: true}
+          """);
+
+  private static final Set<String> FIXED =
+      Set.of("capped", "collation", "clusteredIndex", "storage");
+  private static final Map<String, String> IN_COLL_MOD =
+      Map.of("size", "cappedSize", "max", "cappedMax");
+  private static final Set<String> OFF_IF_MISSING = Set.of("capped", "unique", "sparse", "hidden");
+  private static final String EXPIRY = "expireAfterSeconds";
+
+  private final Definition wanted;
+  private final Namespace namespace;
+  private final boolean drops;
+  private final List<Change> changes = new ArrayList<>();
+
+  private CollectionChanges(Definition wanted, boolean drops) {
+    this.wanted = wanted;
+    this.namespace = wanted.namespace();
+    this.drops = drops;
+  }
+
+  /**
+   * The changes, in order.
+   *
+   * @param present null if there is no such collection
+   * @param drops whether indexes may be dropped
+   */
+  static List<Change> of(Definition wanted, Definition present, boolean drops) {
+    CollectionChanges plan = new CollectionChanges(wanted, drops);
+    Listed listed = wanted.listed();
+    if (present == null) {
+      plan.add(
+          listed.isView() ? "create the view" : "create the collection",
+          new DocWriter().copyAll(listed.create(plan.namespace.collection())));
+      plan.indexes(Map.of());
+    } else if (present.listed().isView() != listed.isView()) {
+      plan.impossible("a view and a collection cannot be turned into each other");
+    } else {
+      plan.options(present.listed().options(), listed.options());
+      plan.indexes(present.indexes());
+    }
+    return plan.changes;
+  }
+
+  private void options(Doc present, Doc options) {
+    DocWriter command = command("collMod");
+    List<String> texts = new ArrayList<>();
+    for (String name : Docs.differences(present, options)) {
+      Value value = options.has(name) ? options.get(name) : REMOVALS.get(name);
+      if (Docs.same(value, present.has(name) ? present.get(name) : REMOVALS.get(name))
+          || isImplied(name, present, options)) {
+        continue;
+      }
+      if (FIXED.contains(name) || value.isMissing()) {
+        impossible("cannot change " + Docs.change(name, present, options) + " in place");
+      } else {
+        command.put(IN_COLL_MOD.getOrDefault(name, name), value);
+        texts.add(Docs.change(name, present, options));
+      }
+    }
+    if (!texts.isEmpty()) {
+      add("change " + String.join(", ", texts), command);
+    }
+  }
+
+  private void indexes(Map<String, Doc> present) {
+    for (String name : present.keySet()) {
+      if (wanted.indexes().containsKey(name)) {
+        continue;
+      }
+      if (drops) {
+        add("drop the index " + name, dropIndex(name));
+      } else {
+        changes.add(
+            Change.left(
+                namespace + ": the index " + name + " is not in the file; --drop drops it"));
+      }
+    }
+    wanted
+        .indexes()
+        .forEach(
+            (name, index) -> {
+              if (present.containsKey(name)) {
+                index(name, present.get(name), index);
+              } else {
+                add("create the index " + name, createIndex(index));
+              }
+            });
+  }
+
+  private void index(String name, Doc present, Doc index) {
+    Set<String> differences = Docs.differences(present, index);
+    differences.removeIf(option -> isImplied(option, present, index));
+    if (differences.isEmpty()) {
+      return;
+    }
+    String text =
+        differences.stream()
+            .map(option -> Docs.change(option, present, index))
+            .collect(Collectors.joining(", "));
+    boolean inPlace =
+        differences.stream()
+            .allMatch(each -> each.equals("hidden") || (each.equals(EXPIRY) && index.has(EXPIRY)));
+    if (inPlace) {
+      DocWriter command = command("collMod").open("index").put("name", name);
+      for (String option : differences) {
+        command.put(option, index.has(option) ? index.get(option) : Value.FALSE);
+      }
+      add("change the index " + name + ": " + text, command.close());
+    } else if (drops) {
+      add("rebuild the index " + name + ": " + text, dropIndex(name), createIndex(index));
+    } else {
+      impossible("the index " + name + " must be rebuilt for " + text + "; give --drop");
+    }
+  }
+
+  /** Whether a difference is only one between what people write and what a node stores for it. */
+  private static boolean isImplied(String option, Doc present, Doc wanted) {
+    Value stored = present.get(option);
+    Value written = wanted.get(option);
+    if (option.equals("collation") && stored.isDocument() && written.isDocument()) {
+      return Docs.differences(stored.doc(), written.doc()).stream().noneMatch(written.doc()::has);
+    }
+    return option.equals("v")
+        || (option.endsWith("IndexVersion") && written.isMissing())
+        || (stored.isMissing()
+            && written.sameBytes(Value.FALSE)
+            && OFF_IF_MISSING.contains(option));
+  }
+
+  private DocWriter createIndex(Doc index) {
+    return command("createIndexes").openArray("indexes").add(index).close();
+  }
+
+  private DocWriter dropIndex(String name) {
+    return command("dropIndexes").put("index", name);
+  }
+
+  private DocWriter command(String name) {
+    return new DocWriter().put(name, namespace.collection());
+  }
+
+  private void add(String text, DocWriter... commands) {
+    changes.add(Change.of(namespace + ": " + text, namespace.database(), commands));
+  }
+
+  private void impossible(String text) {
+    changes.add(Change.impossible(namespace + ": " + text));
+  }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.definitions;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * All that defines a collection or view.
+ *
+ * @param indexes by name, without the one on {@code _id}
+ */
+record Definition(Listed listed, Map<String, Doc> indexes) {
+  private static final Set<String> FIELDS = Set.of("ns", "options", "indexes");
+
+  /** Asks for the indexes of a collection. */
+  static Definition of(Listed listed, Endpoint at) {
+    Map<String, Doc> indexes = new LinkedHashMap<>();
+    if (!listed.isView()) {
+      Doc list = new DocWriter().put("listIndexes", listed.namespace().collection()).build();
+      for (Doc index : at.all(listed.namespace().database(), list)) {
+        String name = index.get("name").string();
+        if (!name.equals("_id_") && !index.has("clustered")) {
+          indexes.put(name, Docs.without(index, "v"));
+        }
+      }
+    }
+    return new Definition(listed, indexes);
+  }
+
+  /** Reads the content of a file. */
+  static Definition parse(Doc file) {
+    if (!file.get("ns").isString() || !FIELDS.containsAll(Docs.names(file))) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE, "it must have \"ns\", and may have \"options\" and \"indexes\"");
+    }
+    return new Definition(
+        new Listed(Namespace.parse(file.get("ns").string()), Docs.part(file, "options")),
+        Docs.byName(file, "indexes", "name"));
+  }
+
+  Namespace namespace() {
+    return listed.namespace();
+  }
+
+  Doc toDoc() {
+    return new DocWriter()
+        .put("ns", namespace().toString())
+        .put("options", listed.options())
+        .put("indexes", listed.isView() ? Value.MISSING : Docs.array(indexes.values()))
+        .build();
+  }
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.definitions;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.job.Job;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Decides what makes the settings of a set match their files. What a file leaves out stays. */
+final class SettingChanges {
+  private static final String ADMIN = "admin";
+  private static final String JOURNAL = "writeConcernMajorityJournalDefault";
+
+  private SettingChanges() {}
+
+  /** The differences in the fields that are wanted. */
+  private static List<String> differences(Doc present, Doc wanted) {
+    return Docs.differences(present, wanted).stream().filter(wanted::has).toList();
+  }
+
+  private static Doc merged(Doc present, Doc wanted, String subject, List<String> texts) {
+    List<String> changed = differences(present, wanted);
+    DocWriter merged =
+        new DocWriter().copyAll(Docs.without(present, changed.toArray(String[]::new)));
+    for (String name : changed) {
+      merged.put(name, wanted.get(name));
+      texts.add(subject + Docs.change(name, present, wanted));
+    }
+    return merged.build();
+  }
+
+  /** Members are never added or removed: the files may be those of another cluster. */
+  static List<Change> ofSet(Doc wanted, Doc present) {
+    if (present.isEmpty()) {
+      return wanted.isEmpty() ? List.of() : List.of(Change.left("set: this node is in no set"));
+    }
+    List<String> texts = new ArrayList<>();
+    Map<String, Doc> members = Docs.byName(present, "members", "host");
+    List<Change> changes = new ArrayList<>();
+    Docs.byName(wanted, "members", "host")
+        .forEach(
+            (host, member) -> {
+              if (members.containsKey(host)) {
+                Doc attributes = Docs.without(member, "_id");
+                members.put(host, merged(members.get(host), attributes, host + " ", texts));
+              } else {
+                changes.add(Change.left("set: " + host + " is not a member; rs.add adds it"));
+              }
+            });
+    Doc settings = merged(Docs.part(present, "settings"), Docs.part(wanted, "settings"), "", texts);
+    Doc journal = new DocWriter().put(JOURNAL, wanted.get(JOURNAL)).build();
+    DocWriter config =
+        new DocWriter()
+            .copyAll(merged(Docs.without(present, "members", "settings"), journal, "", texts))
+            .put("members", Docs.array(members.values()))
+            .put("settings", settings);
+    if (!texts.isEmpty()) {
+      DocWriter command = new DocWriter().put("replSetReconfig", config.build());
+      changes.add(Change.of("set: change " + String.join(", ", texts), ADMIN, command));
+    }
+    return changes;
+  }
+
+  static List<Change> ofParameters(Doc wanted, Doc present) {
+    List<Change> changes = new ArrayList<>();
+    Doc members = Docs.part(wanted, "members");
+    Doc now = Docs.part(present, "members");
+    for (String name : differences(now, members)) {
+      Doc command = new DocWriter().put("setParameter", 1).put(name, members.get(name)).build();
+      String text = "parameters: change " + Docs.change(name, now, members) + ", until a restart";
+      changes.add(
+          now.has(name)
+              ? new Change(Change.Kind.ON_MEMBERS, text, ADMIN, List.of(command))
+              : Change.impossible("parameters: " + name + " is none that a running node can set"));
+    }
+    changes.addAll(
+        ofEach("cluster", wanted, present, one -> new DocWriter().put("setClusterParameter", one)));
+    changes.addAll(
+        ofEach(
+            "concerns",
+            wanted,
+            present,
+            one -> new DocWriter().put("setDefaultRWConcern", 1).copyAll(one)));
+    return changes;
+  }
+
+  private static List<Change> ofEach(
+      String part, Doc wanted, Doc present, Function<Doc, DocWriter> command) {
+    Doc values = Docs.part(wanted, part);
+    Doc now = Docs.part(present, part);
+    return differences(now, values).stream()
+        .map(
+            name ->
+                Change.of(
+                    "parameters: change " + Docs.change(name, now, values),
+                    ADMIN,
+                    command.apply(new DocWriter().put(name, values.get(name)).build())))
+        .toList();
+  }
+
+  static List<Change> ofReplication(Doc wanted, Doc present) {
+    Doc switches = Docs.part(wanted, "databases");
+    Doc now = Docs.part(present, "databases");
+    List<Change> changes = new ArrayList<>();
+    for (String database : differences(now, switches)) {
+      Value enabled = switches.get(database);
+      if (now.has(database) || !enabled.sameBytes(Value.FALSE)) {
+        changes.add(
+            Change.of(
+                "replication: change " + Docs.change(database, now, switches),
+                ADMIN,
+                new DocWriter().put("setClusterReplication", database).put("enabled", enabled)));
+      }
+    }
+    return changes;
+  }
+
+  static List<Change> ofJobs(Doc wanted, Doc present, boolean drops) {
+    Map<String, Doc> jobs = Docs.byName(wanted, "jobs", "_id");
+    Map<String, Doc> now = Docs.byName(present, "jobs", "_id");
+    List<Change> changes = new ArrayList<>();
+    jobs.forEach(
+        (name, job) -> {
+          var unused = new Job(job, ZoneOffset.UTC);
+          if (!now.containsKey(name) || !Docs.differences(now.get(name), job).isEmpty()) {
+            DocWriter command = onJob("update", name).put("u", job).put("upsert", true);
+            changes.add(ofJob(now.containsKey(name) ? "change" : "schedule", name, command));
+          }
+        });
+    now.keySet().removeAll(jobs.keySet());
+    for (String name : now.keySet()) {
+      changes.add(
+          drops
+              ? ofJob("delete", name, onJob("delete", name).put("limit", 1))
+              : Change.left("jobs: " + name + " is not in the file; --drop deletes it"));
+    }
+    return changes;
+  }
+
+  /** Begins a command with one statement. */
+  private static DocWriter onJob(String command, String name) {
+    DocWriter statement =
+        new DocWriter().put(command, Job.STORED.collection()).openArray(command + "s").addOpen();
+    return statement.open("q").put("_id", name).close();
+  }
+
+  private static Change ofJob(String verb, String name, DocWriter statement) {
+    return Change.of(
+        "jobs: " + verb + " " + name, Job.STORED.database(), statement.close().close());
+  }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.definitions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChangesTest {
+  private static Definition definition(String fields) {
+    return Definition.parse(Json.parse("{ns: 'd.c', " + fields + "}"));
+  }
+
+  private static String shown(List<Change> changes) {
+    return changes.stream()
+        .map(each -> each.commands().isEmpty() ? each.kind().name() : each.commands().toString())
+        .collect(Collectors.joining())
+        .replace("\"", "");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          options: {size: NumberLong(256)}        | options: {size: 256}      | false | ""
+          options: {size: 256}                    | options: {size: 512}      | false | [{collMod: c, cappedSize: 512}]
+          options: {expireAfterSeconds: 5}        | options: {}               | false | [{collMod: c, expireAfterSeconds: off}]
+          options: {validationLevel: 'strict'}    | options: {}               | false | ""
+          options: {allowDelete: false}           | options: {}               | true  | IMPOSSIBLE
+          options: {collation: {locale: 'fr', strength: 3}} | options: {collation: {locale: 'fr'}} | false | ""
+          options: {}                             | options: {viewOn: 'x'}    | true  | IMPOSSIBLE
+          indexes: [{name: 'i'}]                  | indexes: []               | false | LEFT
+          indexes: [{name: 'i'}]                  | indexes: []               | true  | [{dropIndexes: c, index: i}]
+          indexes: [{name: 'i', hidden: true}]    | indexes: [{name: 'i'}]    | false | [{collMod: c, index: {name: i, hidden: false}}]
+          indexes: [{name: 'i', unique: true}]    | indexes: [{name: 'i'}]    | false | IMPOSSIBLE
+          indexes: [{name: 'i', unique: true}]    | indexes: [{name: 'i'}]    | true  | [{dropIndexes: c, index: i}, {createIndexes: c, indexes: [{name: i}]}]
+          """)
+  void collection(String present, String wanted, boolean drops, String changes) {
+    assertThat(shown(CollectionChanges.of(definition(wanted), definition(present), drops)))
+        .isEqualTo(changes);
+  }
+
+  @Test
+  void configurationChangesOnlyMembersThatTheSetHas() {
+    Doc present =
+        Json.parse(
+            "{_id: 'b', members: [{_id: 4, host: 'h:1', priority: 1}], settings: {x: 1, y: 1}}");
+    Doc wanted =
+        Json.parse(
+            "{_id: 'a', members: [{_id: 0, host: 'h:1', priority: 2}, {host: 'h:2'}], settings: {y: 2}}");
+
+    assertThat(shown(SettingChanges.ofSet(wanted, present)))
+        .isEqualTo(
+            "LEFT[{replSetReconfig: {_id: b, members: [{_id: 4, host: h:1, priority: 2}],"
+                + " settings: {x: 1, y: 2}}}]");
+  }
+
+  @Test
+  void everyNameHasItsOwnFileInTheFolder(@TempDir Path dir) {
+    DefinitionFiles files = new DefinitionFiles(dir);
+
+    assertThat(Stream.of("a/../../b", "a_.._.._b", "订单", "退货", "x".repeat(250)))
+        .map(name -> files.fileOf(new Namespace("d", name)))
+        .doesNotHaveDuplicates()
+        .allMatch(file -> file.getParent().endsWith("collections"))
+        .allMatch(file -> file.getFileName().toString().length() < 250);
+  }
+}
