@@ -308,6 +308,11 @@ public final class ReplicaNode implements AutoCloseable {
     return context.member();
   }
 
+  /** The node's data, for a simulator that checks them between two events. */
+  public NodeData data() {
+    return data;
+  }
+
   /** The open cursors. */
   public int openCursors() {
     return context.cursors().size();

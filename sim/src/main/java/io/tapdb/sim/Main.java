@@ -52,6 +52,9 @@ public final class Main implements Callable<Integer> {
       description = "simulates two sets, with mirrors, sources, cluster replication and clones")
   private boolean links;
 
+  @Option(names = "--backups", description = "takes backups of a set, and restores them")
+  private boolean backups;
+
   @Option(names = "--log", description = "shows what the members of a set write to their logs")
   private boolean log;
 
@@ -75,9 +78,9 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if ((auth || links) && members == ALONE) {
-      System.err.println(
-          "tapdb sim: " + (auth ? "--auth" : "--links") + " needs a set: add --members N");
+    if ((auth || links || backups) && members == ALONE) {
+      String option = auth ? "--auth" : links ? "--links" : "--backups";
+      System.err.println("tapdb sim: " + option + " needs a set: add --members N");
       return 2;
     }
     int failed = 0;
@@ -117,6 +120,9 @@ public final class Main implements Callable<Integer> {
     }
     if (links) {
       settings = settings.with(SetSimulation.Feature.LINKS);
+    }
+    if (backups) {
+      settings = settings.with(SetSimulation.Feature.BACKUPS);
     }
     if (log) {
       settings = settings.withListener(Main::show);

@@ -10,6 +10,7 @@
  * <p>{@code io.tapdb.sim.set} runs a replica set on one timeline ({@code io.tapdb.sim.time}):
  * members on their hosts ({@code io.tapdb.sim.member}), a faulty network ({@code
  * io.tapdb.sim.net}), clients ({@code io.tapdb.sim.client}) and the set's invariants ({@code
- * io.tapdb.sim.invariant}). {@link io.tapdb.sim.report.Coverage} counts what was exercised.
+ * io.tapdb.sim.invariant}). {@link io.tapdb.sim.report.Coverage} counts what was exercised. {@code
+ * io.tapdb.sim.link} adds links to a second set, and {@code io.tapdb.sim.backup} backups.
  */
 package io.tapdb.sim;

@@ -12,16 +12,18 @@ import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.time.ProcessRun;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Logs members in with their key, the operator as {@code root} and all other clients as {@code
- * app}, on each connection between two processes. A login that fails is tried again with the next
- * request.
+ * Logs members in with their key, the operator and other sets as {@code root}, and all other
+ * clients as {@code app}, on each connection between two processes. A login that fails is tried
+ * again with the next request.
  */
 public final class Logins implements Connections {
   /** How members are started. */
@@ -34,6 +36,7 @@ public final class Logins implements Connections {
   private final Conversations conversations;
   private final int operator;
   private final Map<List<Integer>, Link> links = new HashMap<>();
+  private final Set<Integer> tools = new HashSet<>();
   private boolean hasUsers;
 
   /** A connection between two processes, and the requests that wait for its login. */
@@ -49,6 +52,7 @@ public final class Logins implements Connections {
     this.network = network;
     this.hosts = hosts;
     this.operator = operator;
+    tools.add(operator);
     this.conversations = new Conversations(random);
   }
 
@@ -74,6 +78,11 @@ public final class Logins implements Connections {
     hasUsers = true;
   }
 
+  /** Lets a tool at that place log in as the operator does. */
+  public void addTool(int place) {
+    tools.add(place);
+  }
+
   static boolean isRefused(Doc reply) {
     return reply.get("code").isNumber() && reply.get("code").int32() == UNAUTHORIZED;
   }
@@ -83,7 +92,7 @@ public final class Logins implements Connections {
       ProcessRun caller, int to, Doc request, Consumer<Connection> ready, Runnable refused) {
     Link link = link(caller, to);
     Connection connection = link.connection();
-    boolean isMember = network.isMember(caller);
+    boolean isMember = hosts.stream().anyMatch(host -> host.place() == caller.owner());
     boolean needsNone = !isMember && (!hasUsers || "hello".equals(request.firstName()));
     if (needsNone || (link.waiting().isEmpty() && connection.identity().isLoggedIn())) {
       ready.accept(connection);
@@ -114,7 +123,8 @@ public final class Logins implements Connections {
     if (isMember) {
       conversations.asMember(node, link.connection(), ended);
     } else {
-      String user = link.from().owner() == operator ? "root" : "app";
+      String user =
+          tools.contains(link.from().owner()) || network.isMember(link.from()) ? "root" : "app";
       conversations.asUser(user, node, link.connection(), ended);
     }
   }

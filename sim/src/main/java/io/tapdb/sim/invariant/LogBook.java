@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.invariant;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -10,11 +11,12 @@ import io.tapdb.sim.report.Coverage;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * All oplogs as seen from outside: every entry that was ever durable on some member, which members
@@ -29,7 +31,7 @@ public final class LogBook implements Invariant {
    *
    * @param before the entry it follows, or null if that is not known
    */
-  private record Entry(OpTime before, int hash, LoggedEntry logged) {}
+  private record Entry(OpTime before, Doc bytes, LoggedEntry logged) {}
 
   private final Coverage coverage;
   private final Map<OpTime, Entry> known = new HashMap<>();
@@ -38,6 +40,7 @@ public final class LogBook implements Invariant {
   private final Map<OpTime, Integer> commitOrder = new HashMap<>();
   private final Map<Long, Integer> committedValues = new HashMap<>();
   private final DocumentHistory documents = new DocumentHistory();
+  private final List<BiConsumer<OpTime, Doc>> onCommit = new ArrayList<>();
 
   /** Counts rollbacks in this coverage. */
   public LogBook(Coverage coverage) {
@@ -66,7 +69,7 @@ public final class LogBook implements Invariant {
     }
 
     boolean holds(OpTime entry) {
-      return java.util.Collections.binarySearch(entries, entry) >= 0;
+      return Collections.binarySearch(entries, entry) >= 0;
     }
 
     /**
@@ -152,17 +155,17 @@ public final class LogBook implements Invariant {
 
   private void note(
       SimMember member, OpTime at, OpTime before, byte[] bytes, List<String> problems) {
-    int hash = Arrays.hashCode(bytes);
+    Doc document = new Doc(bytes);
     Entry entry = known.get(at);
     if (entry == null) {
-      known.put(at, new Entry(before, hash, LoggedEntry.in(bytes)));
+      known.put(at, new Entry(before, document, LoggedEntry.in(bytes)));
       return;
     }
-    if (entry.hash() != hash) {
+    if (!entry.bytes().sameBytes(document)) {
       problems.add(member + " holds another entry " + at + " than others do");
     }
     if (entry.before() == null) {
-      known.put(at, new Entry(before, hash, entry.logged()));
+      known.put(at, new Entry(before, document, entry.logged()));
     } else if (before != null && !entry.before().equals(before)) {
       problems.add(
           "entry "
@@ -176,9 +179,26 @@ public final class LogBook implements Invariant {
     }
   }
 
+  /** Gives the listener every entry that is committed from now on, in order. */
+  public void onCommit(BiConsumer<OpTime, Doc> listener) {
+    onCommit.add(listener);
+  }
+
   /** The newest committed entry. */
   public OpTime lastCommitted() {
     return committed.isEmpty() ? OpTime.NULL : committed.getLast();
+  }
+
+  /** The newest committed entry before that one, or {@link OpTime#NULL}. */
+  public OpTime committedBefore(OpTime entry) {
+    int found = Collections.binarySearch(committed, entry);
+    int next = found < 0 ? -found - 1 : found;
+    return next == 0 ? OpTime.NULL : committed.get(next - 1);
+  }
+
+  /** The committed entries, oldest first. */
+  public List<Doc> committedEntries() {
+    return committed.stream().map(entry -> known.get(entry).bytes()).toList();
   }
 
   /** Whether the log of the member at that place holds every committed entry. */
@@ -235,6 +255,7 @@ public final class LogBook implements Invariant {
       documents.add(each, logged);
       commitOrder.put(each, committed.size());
       committed.add(each);
+      onCommit.forEach(listener -> listener.accept(each, known.get(each).bytes()));
     }
     return null;
   }

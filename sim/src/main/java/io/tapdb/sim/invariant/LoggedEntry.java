@@ -25,7 +25,11 @@ public record LoggedEntry(String transaction, List<LoggedChange> changes) {
     while (operation.next()) {
       changes.add(LoggedChange.in(operation.value().doc()));
     }
-    String name = transaction(entry.get("lsid").doc(), entry.get("txnNumber").int64());
+    // the task of a link has no session
+    String name =
+        entry.has("lsid")
+            ? transaction(entry.get("lsid").doc(), entry.get("txnNumber").int64())
+            : "";
     return new LoggedEntry(name, List.copyOf(changes));
   }
 

@@ -186,7 +186,7 @@ public final class SimMember implements Endpoint {
                 threads,
                 threads,
                 isFirstVersion ? FirstVersion.connecting(peers) : peers,
-                route -> peers,
+                route -> network.otherSets(now),
                 process,
                 process,
                 fault -> fault(now, fault)),

@@ -4,6 +4,7 @@ package io.tapdb.sim.member;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.SafetyRules;
+import io.tapdb.replica.backup.BackupRules;
 import io.tapdb.replica.port.Dispatcher;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
@@ -17,13 +18,15 @@ import java.util.function.UnaryOperator;
  * @param transactions rules of transactions
  * @param beforeStart what happens to a disk while no node runs on it
  * @param receiving how a member receives requests
+ * @param backups rules of the tool that takes backups
  */
 public record Strategies(
     Durability durability,
     SafetyRules rules,
     TransactionStrategy transactions,
     BeforeStart beforeStart,
-    UnaryOperator<Dispatcher> receiving) {
+    UnaryOperator<Dispatcher> receiving,
+    BackupRules backups) {
   /** Correct behavior. */
   public static final Strategies HONEST =
       new Strategies(
@@ -31,7 +34,8 @@ public record Strategies(
           SafetyRules.SOUND,
           reader -> TransactionRules.SOUND,
           disk -> {},
-          UnaryOperator.identity());
+          UnaryOperator.identity(),
+          BackupRules.SOUND);
 
   /** The rules of transactions for one member. */
   public interface TransactionStrategy {
@@ -51,26 +55,31 @@ public record Strategies(
 
   /** Returns these strategies with another treatment of stopped disks. */
   public Strategies with(BeforeStart other) {
-    return new Strategies(durability, rules, transactions, other, receiving);
+    return new Strategies(durability, rules, transactions, other, receiving, backups);
   }
 
   /** Returns these strategies with another way to receive requests. */
   public Strategies receiving(UnaryOperator<Dispatcher> other) {
-    return new Strategies(durability, rules, transactions, beforeStart, other);
+    return new Strategies(durability, rules, transactions, beforeStart, other, backups);
   }
 
   /** Returns these strategies with another way to sync the log. */
   public Strategies with(Durability other) {
-    return new Strategies(other, rules, transactions, beforeStart, receiving);
+    return new Strategies(other, rules, transactions, beforeStart, receiving, backups);
   }
 
   /** Returns these strategies with other rules. */
   public Strategies with(SafetyRules other) {
-    return new Strategies(durability, other, transactions, beforeStart, receiving);
+    return new Strategies(durability, other, transactions, beforeStart, receiving, backups);
+  }
+
+  /** Returns these strategies with other rules of backups. */
+  public Strategies with(BackupRules other) {
+    return new Strategies(durability, rules, transactions, beforeStart, receiving, other);
   }
 
   /** Returns these strategies with other rules of transactions. */
   public Strategies transacting(TransactionStrategy other) {
-    return new Strategies(durability, rules, other, beforeStart, receiving);
+    return new Strategies(durability, rules, other, beforeStart, receiving, backups);
   }
 }

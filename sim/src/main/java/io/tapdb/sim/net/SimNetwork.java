@@ -30,7 +30,7 @@ public final class SimNetwork {
 
   private final Timeline timeline;
   private final Links links;
-  private final MessageObserver observer;
+  private final List<MessageObserver> observers = new ArrayList<>();
 
   /** By place; null for places that only send requests. */
   private final List<Endpoint> endpoints = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class SimNetwork {
   public SimNetwork(
       Timeline timeline, RandomGenerator random, Coverage coverage, MessageObserver observer) {
     this.timeline = timeline;
-    this.observer = observer;
+    observers.add(observer);
     this.links = new Links(random, coverage);
   }
 
@@ -142,8 +142,13 @@ public final class SimNetwork {
     }
   }
 
+  /** Adds an observer. */
+  public void observeBy(MessageObserver observer) {
+    observers.add(observer);
+  }
+
   void observe(int asker, int answerer, Doc command, Doc reply) {
-    observer.answered(asker, answerer, command, reply);
+    observers.forEach(observer -> observer.answered(asker, answerer, command, reply));
   }
 
   /** Records a connection between two processes. */
@@ -197,7 +202,7 @@ public final class SimNetwork {
   public void request(ProcessRun caller, int to, Request request, Peers.ReplyListener listener) {
     Call call = new Call(this, caller, to, request, listener);
     calls.add(call);
-    observer.asked(caller.owner(), to, request.command());
+    observers.forEach(observer -> observer.asked(caller.owner(), to, request.command()));
     call.begin();
   }
 

@@ -2,9 +2,11 @@
 package io.tapdb.sim.report;
 
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** How often each kind of event has happened in a run. */
@@ -67,7 +69,27 @@ public final class Coverage {
     WAITED(false),
     COMMIT_SENT_AGAIN(false),
     TRANSACTION_ROLLED_BACK(false),
-    COMMIT_LOST_AT_STEP_DOWN(false);
+    COMMIT_LOST_AT_STEP_DOWN(false),
+    SETS_SEPARATED(true),
+    PARTIAL_COPY(false),
+    LINK_FELL_OFF(false),
+    LOG_HELD(false),
+    RANGE_COMPARED(false),
+    CLONED(false),
+    BACKUP_KILLED(true),
+    BACKUP_RESTORED(false),
+    MOMENT_RESTORED(false);
+
+    /** What happens in runs of one set. */
+    public static final Set<Event> OF_SET =
+        Set.copyOf(EnumSet.range(MESSAGE_LOST, COMMIT_LOST_AT_STEP_DOWN));
+
+    /** What happens only with links. */
+    public static final Set<Event> OF_LINKS = Set.copyOf(EnumSet.range(SETS_SEPARATED, CLONED));
+
+    /** What happens only with backups. */
+    public static final Set<Event> OF_BACKUPS =
+        Set.copyOf(EnumSet.range(BACKUP_KILLED, MOMENT_RESTORED));
 
     private final boolean fault;
 
@@ -97,9 +119,9 @@ public final class Coverage {
     return counts.getOrDefault(event, 0L);
   }
 
-  /** The kinds that have not happened once. */
-  public List<Event> missing() {
-    return java.util.Arrays.stream(Event.values()).filter(event -> of(event) == 0).toList();
+  /** Those of these kinds that have not happened once. */
+  public List<Event> missing(Set<Event> kinds) {
+    return kinds.stream().filter(event -> of(event) == 0).sorted().toList();
   }
 
   /** All counts in one line. */

@@ -49,8 +49,8 @@ final class RecoveryCheck {
     this.set = set;
   }
 
-  void run() throws IOException {
-    healAll();
+  /** Checks a set that was healed. */
+  void run() {
     long bound = set.plan.recoveryMillis();
     if (!simulation.runUntil(bound, this::isQuiet)) {
       throw simulation.violation(
@@ -108,7 +108,8 @@ final class RecoveryCheck {
     }
   }
 
-  private void healAll() throws IOException {
+  /** Ends all faults. */
+  void healAll() throws IOException {
     set.network.faultRates(NetworkFaultRates.FAIR);
     set.network.healAll();
     set.network.quickenAll();

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
+import io.tapdb.sim.backup.BackupHost;
 import io.tapdb.sim.invariant.Invariant;
+import io.tapdb.sim.link.LinkRun;
 import io.tapdb.sim.member.MemberTable;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.member.Strategies;
@@ -12,9 +14,11 @@ import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One run of a set, or of two, from one seed: clients write and read while faults are injected, and
@@ -40,7 +44,9 @@ public final class SetSimulation {
     /** Members and clients log in, and privileges are enforced. */
     AUTH,
     /** A second set, with links and clones between the two. */
-    LINKS
+    LINKS,
+    /** A host that takes backups, which are restored. */
+    BACKUPS
   }
 
   /**
@@ -158,17 +164,46 @@ public final class SetSimulation {
       access.forEach(SetAccess::createUsers);
       access.forEach(SetAccess::begin);
     }
-    world.sets.forEach(SimSet::begin);
+    Optional<LinkRun> links = Optional.ofNullable(world.links);
+    Optional<BackupHost> backups = Optional.ofNullable(world.backups);
+    links.ifPresent(LinkRun::prepare);
+    links.ifPresent(run -> await(run::unfinished));
+    links.ifPresent(LinkRun::begin);
+    backups.ifPresent(BackupHost::begin);
+    // two sets are slow enough without them
+    boolean withWatchers = links.isEmpty() || settings.seed() % 4 == 0;
+    world.sets.forEach(set -> set.begin(withWatchers));
     runFor(settings.seconds() * 1000L);
     access.forEach(SetAccess::rest);
     world.sets.forEach(SimSet::rest);
-    for (SimSet set : world.sets) {
-      new RecoveryCheck(this, set).run();
-    }
+    links.ifPresent(LinkRun::rest);
+    backups.ifPresent(BackupHost::rest);
+    recover();
+    links.ifPresent(run -> await(run::behind));
+    backups.ifPresent(BackupHost::takeLast);
+    backups.ifPresent(host -> await(host::unfinished));
     if (settings.has(Feature.UPGRADE)) {
       upgrade.end();
     }
     return outcome();
+  }
+
+  private void recover() throws IOException {
+    List<RecoveryCheck> checks =
+        world.sets.stream().map(set -> new RecoveryCheck(this, set)).toList();
+    for (RecoveryCheck check : checks) {
+      check.healAll();
+    }
+    checks.forEach(RecoveryCheck::run);
+  }
+
+  /** Lets time pass until nothing is outstanding, for as long as a set may take to recover. */
+  private void await(Supplier<List<String>> outstanding) {
+    long bound =
+        world.sets.stream().mapToLong(set -> set.plan.recoveryMillis()).max().orElseThrow();
+    if (!runUntil(bound, () -> outstanding.get().isEmpty())) {
+      throw violation("Liveness", "after " + bound + " ms: " + outstanding.get(), null);
+    }
   }
 
   private Outcome outcome() {
@@ -224,6 +259,9 @@ public final class SetSimulation {
       check(set, SimMember.at(set.hosts, owner));
     } else {
       world.sets.forEach(this::checkClients);
+      if (world.backups != null) {
+        requireNone("BackupIsHistory", world.backups.problems());
+      }
     }
     return true;
   }
@@ -294,7 +332,7 @@ public final class SetSimulation {
         invariant,
         String.format(
             Locale.ROOT,
-            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s",
+            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s",
             settings.seed(),
             world.timeline.millis(),
             invariant,
@@ -303,7 +341,8 @@ public final class SetSimulation {
             settings.members(),
             settings.seconds() == SECONDS ? "" : " --steps " + settings.seconds(),
             settings.auth() ? " --auth" : "",
-            settings.has(Feature.LINKS) ? " --links" : ""),
+            settings.has(Feature.LINKS) ? " --links" : "",
+            settings.has(Feature.BACKUPS) ? " --backups" : ""),
         cause);
   }
 }

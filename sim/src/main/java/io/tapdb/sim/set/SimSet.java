@@ -39,6 +39,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** One set of a {@link World}: its hosts, clients, operator and invariants. */
@@ -82,7 +83,8 @@ final class SimSet {
   /** Null without access control. */
   final Logins logins;
 
-  SimSet(World world, String name, SetPlan plan) {
+  /** A set whose members are started with these further parameters. */
+  SimSet(World world, String name, SetPlan plan, Map<String, String> parameters) {
     this.name = name;
     this.plan = plan;
     this.random = world.random;
@@ -93,7 +95,7 @@ final class SimSet {
     this.committed = new CommittedLog(book);
     this.reads = new MajorityReads(book);
     this.snapshots = new SnapshotBook(book.documents());
-    MemberWorld memberWorld = world.members(nodeSettings(world.settings.auth()));
+    MemberWorld memberWorld = world.members(nodeSettings(parameters, world.settings.auth()));
     for (int host = 0; host < plan.hosts(); host++) {
       hosts.add(new SimMember(memberWorld));
     }
@@ -125,8 +127,10 @@ final class SimSet {
     this.injector = new FaultInjector(this);
   }
 
-  private NodeSettings nodeSettings(boolean auth) {
-    NodeSettings open = MemberWorld.settings(name, plan.log(), PARAMETERS);
+  private NodeSettings nodeSettings(Map<String, String> parameters, boolean auth) {
+    Map<String, String> all = new TreeMap<>(PARAMETERS);
+    all.putAll(parameters);
+    NodeSettings open = MemberWorld.settings(name, plan.log(), all);
     return auth ? open.withAccess(Logins.SETTINGS) : open;
   }
 
@@ -155,9 +159,11 @@ final class SimSet {
   }
 
   /** Starts clients and faults. */
-  void begin() {
+  void begin(boolean withWatchers) {
     clients.forEach(SimClient::begin);
-    watchers.begin();
+    if (withWatchers) {
+      watchers.begin();
+    }
     injector.begin();
   }
 

@@ -1,17 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
+import io.tapdb.replica.SafetyRules;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.sim.backup.BackupHost;
+import io.tapdb.sim.backup.BackupWorld;
 import io.tapdb.sim.invariant.OneVotePerTerm;
+import io.tapdb.sim.link.LinkRun;
+import io.tapdb.sim.link.LinkWorld;
+import io.tapdb.sim.link.LinkedSet;
+import io.tapdb.sim.link.SmallRounds;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.SimMember;
+import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.time.Timeline;
 import io.tapdb.sim.time.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
@@ -31,6 +40,12 @@ final class World {
   /** One set, or two if the run has links. */
   final List<SimSet> sets = new ArrayList<>();
 
+  /** Null if the run has one set. */
+  final LinkRun links;
+
+  /** Null if the run takes no backups. */
+  final BackupHost backups;
+
   private final RandomGenerator nodes;
 
   World(SetSimulation.Settings settings) {
@@ -40,15 +55,46 @@ final class World {
     this.timeline = new Timeline(random(random.nextLong()), trace);
     this.nodes = random(random.nextLong());
     this.network = new SimNetwork(timeline, random(random.nextLong()), coverage, votes);
-    sets.add(new SimSet(this, "rs0", plan));
-    if (settings.has(SetSimulation.Feature.LINKS)) {
-      sets.add(new SimSet(this, "rs1", SetPlan.draw(random, settings.members())));
-    }
+    boolean hasLinks = settings.has(SetSimulation.Feature.LINKS);
+    sets.add(new SimSet(this, "rs0", plan, hasLinks ? LinkRun.OF_ORIGIN : Map.of()));
+    this.links = hasLinks ? linkToSecondSet() : null;
+    this.backups = settings.has(SetSimulation.Feature.BACKUPS) ? backUp(sets.getLast()) : null;
     if (settings.auth()) {
       network.logInBy(
           (caller, to, request, ready, refused) ->
               setAt(to).logins.use(caller, to, request, ready, refused));
     }
+  }
+
+  private LinkRun linkToSecondSet() {
+    SetPlan plan = SetPlan.draw(random, settings.members());
+    sets.add(new SimSet(this, "rs1", plan, LinkRun.ofReplica(sets.getFirst().hosts)));
+    List<LinkedSet> linked =
+        sets.stream()
+            .map(set -> LinkedSet.of(set.hosts, set.book, set.operator.run(), set::primary))
+            .toList();
+    LinkWorld world = new LinkWorld(timeline, network, random(random.nextLong()), coverage);
+    LinkRun run = new LinkRun(world, linked.getFirst(), linked.getLast());
+    sets.getFirst().invariants.addAll(run.invariantsOf(0));
+    sets.getLast().invariants.addAll(run.invariantsOf(1));
+    return run;
+  }
+
+  private BackupHost backUp(SimSet set) {
+    BackupHost host =
+        new BackupHost(
+            new BackupWorld(
+                timeline,
+                network,
+                random(random.nextLong()),
+                coverage,
+                set.hosts,
+                set.book,
+                settings.strategies().backups()));
+    if (settings.auth()) {
+      set.logins.addTool(host.place());
+    }
+    return host;
   }
 
   static RandomGenerator random(long seed) {
@@ -57,16 +103,10 @@ final class World {
 
   /** The surroundings of members that are started with these settings. */
   MemberWorld members(NodeSettings node) {
+    SafetyRules rules = settings.strategies().rules();
+    Strategies strategies = settings.strategies().with(rules.with(new SmallRounds(rules.feeds())));
     return new MemberWorld(
-        timeline,
-        network,
-        nodes,
-        nodes,
-        trace,
-        coverage,
-        node,
-        settings.strategies(),
-        this::logged);
+        timeline, network, nodes, nodes, trace, coverage, node, strategies, this::logged);
   }
 
   private void logged(SimMember member, NodeLog.Event event) {

@@ -197,9 +197,13 @@ class PlantedBugsTest {
 
   /** Runs seeds until one of these invariants does not hold. */
   static void assertFound(Strategies strategies, String... invariants) {
+    assertFound(settings -> settings.withSeconds(SECONDS).withStrategies(strategies), invariants);
+  }
+
+  /** The same for runs with these changes of the usual settings. */
+  static void assertFound(UnaryOperator<SetSimulation.Settings> change, String... invariants) {
     for (long seed = 1; seed <= SEEDS; seed++) {
-      SetSimulation.Settings settings =
-          SetSimulation.Settings.of(seed).withSeconds(SECONDS).withStrategies(strategies);
+      SetSimulation.Settings settings = change.apply(SetSimulation.Settings.of(seed));
       Violation violation =
           catchThrowableOfType(Violation.class, () -> SetSimulation.run(settings));
       if (violation != null) {

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,7 @@ class SetSimulationTest {
       seeds.add(seed);
     }
     Coverage total = new Coverage();
-    for (SetSimulation.Outcome outcome : run(seeds)) {
+    for (SetSimulation.Outcome outcome : run(seeds, SetSimulationTest::settings)) {
       assertThat(outcome.millis()).isGreaterThanOrEqualTo(60_000);
       assertThat(outcome.faults()).as(outcome.summary()).isGreaterThanOrEqualTo(LEAST_FAULTS);
       assertThat(outcome.coverage().of(Coverage.Event.OPERATION))
@@ -44,12 +45,17 @@ class SetSimulationTest {
       total.add(outcome.coverage());
     }
     System.out.printf("sim: %d seeds of a set: %s%n", seeds.size(), total);
-    assertThat(total.missing()).as("what never happened").isEmpty();
+    assertThat(total.missing(Coverage.Event.OF_SET)).as("what never happened").isEmpty();
   }
 
   @Test
   @Tag("soak")
   void aSetKeepsItsPromisesForAnHour() throws Exception {
+    runForAnHour(SetSimulationTest::settings);
+  }
+
+  static void runForAnHour(LongFunction<SetSimulation.Settings> settings)
+      throws InterruptedException {
     long end = System.nanoTime() + SOAK_NANOS;
     Coverage total = new Coverage();
     long seed = 1_000_000;
@@ -58,18 +64,19 @@ class SetSimulationTest {
       for (int i = 0; i < 50; i++) {
         next.add(++seed);
       }
-      run(next).forEach(outcome -> total.add(outcome.coverage()));
+      run(next, settings).forEach(outcome -> total.add(outcome.coverage()));
     }
     System.out.printf("sim: %d seeds of a set in an hour: %s%n", seed - 1_000_000, total);
   }
 
-  private static List<SetSimulation.Outcome> run(List<Long> seeds) throws InterruptedException {
+  static List<SetSimulation.Outcome> run(
+      List<Long> seeds, LongFunction<SetSimulation.Settings> settings) throws InterruptedException {
     List<SetSimulation.Outcome> outcomes = new ArrayList<>();
     List<Violation> violations = new ArrayList<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
       List<Future<SetSimulation.Outcome>> running =
           seeds.stream()
-              .map(seed -> threads.submit(() -> SetSimulation.run(settings(seed))))
+              .map(seed -> threads.submit(() -> SetSimulation.run(settings.apply(seed))))
               .toList();
       for (Future<SetSimulation.Outcome> each : running) {
         try {
@@ -87,7 +94,7 @@ class SetSimulationTest {
   }
 
   /** Every fifth seed has access control. */
-  private static SetSimulation.Settings settings(long seed) {
+  static SetSimulation.Settings settings(long seed) {
     SetSimulation.Settings open = SetSimulation.Settings.of(seed);
     return seed % 5 == 0 ? open.withAuth() : open;
   }

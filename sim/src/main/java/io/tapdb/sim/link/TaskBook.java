@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.link;
+
+import io.tapdb.engine.link.LinkMark;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.sim.invariant.Invariant;
+import io.tapdb.sim.invariant.LogBook;
+import io.tapdb.sim.member.SimMember;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The marks of links in the committed log of their target. As an invariant: every entry that
+ * changes a copy has a mark, since a log may be cut after any entry; and the numbers of a link's
+ * tasks neither repeat nor jump.
+ */
+public final class TaskBook implements Invariant {
+  private final Map<String, Long> tasks = new HashMap<>();
+  private final Map<String, Long> positions = new TreeMap<>();
+  private final List<String> problems = new ArrayList<>();
+
+  TaskBook(LogBook book) {
+    book.onCommit(
+        (opTime, entry) -> {
+          if (entry.has(LinkMark.FIELD)) {
+            add(opTime, LinkMark.decode(entry.get(LinkMark.FIELD).doc()));
+          } else if (entry.get("ns").string().startsWith(LinkOperator.COPIES + ".")
+              && !entry.get("op").string().equals("c")) {
+            problems.add(opTime + " changes a copy and has no mark: " + entry);
+          }
+        });
+  }
+
+  private void add(OpTime opTime, LinkMark mark) {
+    if (mark.set() == null) {
+      tasks.remove(mark.link());
+      positions.remove(mark.link());
+      return;
+    }
+    if (mark.set().has("ts")) {
+      positions.merge(mark.link(), mark.set().get("ts").int64(), Math::max);
+    }
+    if (mark.set().has("task")) {
+      long task = mark.set().get("task").int64();
+      Long before = tasks.put(mark.link(), task);
+      if (before != null && task != before + 1) {
+        problems.add(mark.link() + " has task " + task + " after " + before + ", in " + opTime);
+      }
+    }
+  }
+
+  /** The furthest committed position of the link that a reader's name ends with; 0 for none. */
+  long positionOf(String reader) {
+    return positions.entrySet().stream()
+        .filter(link -> reader.endsWith(link.getKey()))
+        .mapToLong(Map.Entry::getValue)
+        .max()
+        .orElse(0);
+  }
+
+  @Override
+  public List<String> after(SimMember member) {
+    return problems;
+  }
+}

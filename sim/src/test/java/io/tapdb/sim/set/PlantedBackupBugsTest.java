@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.set;
+
+import io.tapdb.replica.backup.BackupRules;
+import io.tapdb.sim.member.Strategies;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Goal: the simulator finds bugs of backups. Method: that of {@link PlantedBugsTest}, with one rule
+ * of the tool broken.
+ */
+class PlantedBackupBugsTest {
+  private static void assertFound(BackupRules rules) {
+    PlantedBugsTest.assertFound(
+        settings ->
+            settings
+                .with(SetSimulation.Feature.BACKUPS)
+                .withStrategies(Strategies.HONEST.with(rules)),
+        "BackupIsHistory");
+  }
+
+  @Test
+  void keepingTheEndOfAnEarlierAttemptIsFound() {
+    assertFound(
+        new BackupRules() {
+          @Override
+          public boolean takesEndAgain() {
+            return false;
+          }
+        });
+  }
+
+  @Test
+  void beginningTheOplogBehindTheFilesIsFound() {
+    assertFound(
+        new BackupRules() {
+          @Override
+          public boolean beginsWithBase() {
+            return false;
+          }
+        });
+  }
+
+  @Test
+  void describingABackupBeforeItsFilesAreDurableIsFound() {
+    assertFound(
+        new BackupRules() {
+          @Override
+          public boolean describesLast() {
+            return false;
+          }
+        });
+  }
+}
