@@ -60,7 +60,7 @@ final class BackupTool implements Following.Listener {
 
   private final TestSet set;
   private final Random random = new Random(1);
-  private Process process = new Process();
+  private Run process = new Run();
 
   BackupTool(TestSet set) {
     this.set = set;
@@ -106,7 +106,7 @@ final class BackupTool implements Following.Listener {
 
   /** Cuts its power. */
   void kill() {
-    process = new Process();
+    process = new Run();
     disk.crash(random);
   }
 
@@ -167,7 +167,7 @@ final class BackupTool implements Following.Listener {
   }
 
   /** The thread and the network of one run of the tool. */
-  private final class Process implements Workers, Peers {
+  private final class Run implements Workers, Peers {
     private final PriorityQueue<Task> tasks =
         new PriorityQueue<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::number));
     private long now;
