@@ -14,8 +14,8 @@ import org.bson.Document;
 import org.bson.types.Binary;
 
 /** Documents of 4,096 bytes, which either hardly compress or are all the same. */
-final class Orders {
-  static final String DATABASE = "shop";
+public final class Orders {
+  public static final String DATABASE = "shop";
   static final String COLLECTION = "ORDERS";
 
   /** What is left next to an {@code _id} of four bytes, the field names and the lengths. */
@@ -27,7 +27,7 @@ final class Orders {
   private final SplittableRandom random = new SplittableRandom(1);
   private int inserted;
 
-  Orders(boolean repetitive) {
+  public Orders(boolean repetitive) {
     this.repetitive = repetitive;
   }
 
@@ -42,7 +42,7 @@ final class Orders {
   }
 
   /** Inserts that many more. */
-  void insert(TapClient client, int count) {
+  public void insert(TapClient client, int count) {
     List<Document> batch = new ArrayList<>();
     for (int left = count; left > 0; left--) {
       batch.add(new Document("_id", inserted++).append("body", new Binary(payload())));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
@@ -71,12 +72,19 @@ public final class Taking {
     } catch (CompletionException failed) {
       if (failed.getCause() instanceof TapdbException why) {
         throw new TapdbException(
-            why.code(), (report.begun ? "the backup is not complete: " : "") + why.getMessage());
+            why.code(),
+            (report.begun ? "the backup is not complete: " : "") + why.getMessage() + advice(why));
       }
       throw failed;
     } finally {
       var unused = loop.stop();
     }
+  }
+
+  private static String advice(TapdbException why) {
+    boolean silent =
+        why.code() == ErrorCode.HOST_UNREACHABLE && !why.getMessage().contains(": it is ");
+    return silent ? ". Is a node running there, and does it need --tls?" : "";
   }
 
   private final class Report implements Following.Listener {

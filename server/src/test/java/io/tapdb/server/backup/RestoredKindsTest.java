@@ -3,6 +3,7 @@ package io.tapdb.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
 import java.io.IOException;
@@ -10,11 +11,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a restore makes of collections in memory, and of documents that are past their age. */
+/**
+ * What a restore makes of collections in memory, of a mirror in local, and of documents that are
+ * past their age.
+ */
 class RestoredKindsTest {
   private static final String OLD = "{$date: '2001-01-01T00:00:00Z'}";
 
@@ -35,6 +40,8 @@ class RestoredKindsTest {
       client.ok(
           "{createIndexes: 'ttl', indexes: [{key: {at: 1}, name: 'at', expireAfterSeconds: 1}]}");
       client.ok("{insert: 'ttl', documents: [{at: " + OLD + "}, {at: " + OLD + "}, {}]}");
+      client.run("local", Json.parse("{create: 'report', mirror: 'test.ttl'}"));
+      awaitReport(client, 3);
       hashes = client.ok("{dbHash: 1}").get("collections").toString();
       Tool.ok("backup", "tapdb://127.0.0.1:" + source.port(), "--dir", backup);
     }
@@ -45,6 +52,14 @@ class RestoredKindsTest {
         .ok("{count: '" + collection + "', query: {_id: {$exists: true}}}")
         .get("n")
         .int32();
+  }
+
+  private static void awaitReport(RawClient client, int documents) {
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    while (client.run("local", Json.parse("{count: 'report'}")).get("n").int32() != documents) {
+      assertThat(end - System.nanoTime()).as("time for the mirror").isPositive();
+      java.util.concurrent.locks.LockSupport.parkNanos(10_000_000);
+    }
   }
 
   private List<String> restore(String... options) {
@@ -70,6 +85,10 @@ class RestoredKindsTest {
           .allMatch(each -> each.toString().contains("\"expiry\": false"));
       client.ok("{insert: 'fast', documents: [{_id: 'new'}]}");
       assertThat(count(client, "fast")).isEqualTo(901);
+
+      client.ok("{insert: 'ttl', documents: [{}]}");
+      client.run("admin", Json.parse("{startReplication: 'local.report'}"));
+      awaitReport(client, 4);
     }
     assertThat(folder.resolve("data/oplog").toFile().list())
         .noneMatch(name -> name.startsWith("MEMORY"));
@@ -88,6 +107,8 @@ class RestoredKindsTest {
       try (RunningServer node = RunningServer.start(folder, Map.of());
           RawClient client = node.client()) {
         assertThat(client.ok("{dbHash: 1}").get("collections").toString()).isEqualTo(hashes);
+        assertThat(client.run("local", Json.parse("{count: 'report'}")).get("n").int32())
+            .isEqualTo(3);
         assertThat(client.fails(20, "{insert: 'ttl', documents: [{}]}")).contains("--read-only");
       }
     }

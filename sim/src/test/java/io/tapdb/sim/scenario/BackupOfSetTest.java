@@ -11,7 +11,9 @@ import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.backup.BackupCheck;
 import io.tapdb.replica.backup.Description;
 import io.tapdb.replica.backup.Following;
+import io.tapdb.replica.backup.Restoration;
 import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.replica.backup.RestoredData;
 import io.tapdb.replica.backup.SourceAddress.Preference;
 import io.tapdb.replica.backup.StoredFile;
 import java.io.IOException;
@@ -347,6 +349,27 @@ class BackupOfSetTest {
 
     assertThat(tool.backup().omitted()).anyMatch(each -> each.contains("documents of test.c"));
     assertThat(newest()).isEmpty();
+  }
+
+  @Test
+  void documentsKeepTheirAges() throws IOException {
+    set.primary().ok("{create: 'c', expireAfterSeconds: 20}");
+    insert(3, 10);
+    set.advance(10_000);
+    insert(2, 10);
+    tool.backup();
+    set.advance(15_000);
+    List<Long> expired = new ArrayList<>();
+    Restoration.Listener counting =
+        new Restoration.Listener() {
+          @Override
+          public void replayed(RestoredData data) {
+            expired.add(data.countExpired());
+          }
+        };
+
+    assertThat(tool.restore(RestorePlan.newest(tool.folder), counting)).isEqualTo(upTo(5));
+    assertThat(expired).containsExactly(3L);
   }
 
   @Test

@@ -126,12 +126,15 @@ final class BackupTool implements Following.Listener {
 
   /** The values of {@code _id} in {@code test.c} after a restore. */
   List<Integer> restore(RestorePlan plan) throws IOException {
+    return restore(plan, Restoration.Listener.NONE);
+  }
+
+  List<Integer> restore(RestorePlan plan, Restoration.Listener listener) throws IOException {
     HeapStableStore base = new HeapStableStore();
     HeapStores stores = new HeapStores(base, new HeapStableStore(), new HeapRollbackFiles());
     MemoryDisk oplog = new MemoryDisk();
     RestoreTarget target = new RestoreTarget(stores, oplog, 64 << 20, set.clock(), random, false);
-    assertThat(new Restoration(plan, target, Restoration.Listener.NONE).run().upTo())
-        .isEqualTo(plan.upTo());
+    assertThat(new Restoration(plan, target, listener).run().upTo()).isEqualTo(plan.upTo());
     List<Integer> ids = new ArrayList<>();
     MemoryTables memory = new MemoryTables(Long.MAX_VALUE);
     RestoredMemory.load(memory, base.flushed(), oplog, true);
