@@ -87,7 +87,11 @@ public final class CatalogChanges {
   }
 
   private Doc fixStarts(Namespace namespace, Doc options) {
-    return LinkStarts.fixed(namespace, options, origin -> sets.apply(origin).lastRecordId(origin));
+    return LinkStarts.fixed(
+        namespace,
+        sets.apply(namespace).catalogs().newest(),
+        options,
+        origin -> sets.apply(origin).lastRecordId(origin));
   }
 
   /** Throws what {@link #modify} would fail with now; changes nothing. */

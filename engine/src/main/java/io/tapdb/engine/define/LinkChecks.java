@@ -167,15 +167,16 @@ final class LinkChecks {
     if (start.isMissing() || start.type() == BsonTypes.DATE || start.sameBytes(NOW)) {
       return start;
     }
-    Value after =
-        start.isDocument() && start.doc().size() == 1 ? start.doc().get("after") : Value.MISSING;
+    Doc fields = start.isDocument() ? start.doc() : Doc.EMPTY;
+    boolean wasNow = fields.get("now").sameBytes(Value.TRUE);
+    Value after = fields.size() == (wasNow ? 2 : 1) ? fields.get("after") : Value.MISSING;
     long recordId = after.isNumber() ? Numbers.toLong(after) : -1;
     if (recordId < 0
         || recordId >= PlanBuilder.FIRST_PROVISIONAL_ID
         || !BsonOrder.equal(after, Value.of(recordId))) {
       throw invalid("'start' must be a date, {after: RECORD_ID} or \"now\", not " + start);
     }
-    return Value.of(new DocWriter().put("after", recordId).build());
+    return Value.of(new DocWriter().put("after", recordId).put("now", fields.get("now")).build());
   }
 
   private static boolean flag(String name, Value value) {

@@ -108,9 +108,13 @@ class LinkOptionsTest {
   }
 
   @Test
-  void nowIsTheMomentOfTheCommand() {
+  void nowIsTheMomentOfTheFirstCommandThatSaysIt() {
     engine.insertInto(new Namespace("test", "a"), "{}", "{}");
-    engine.create("{sources: [{from: 'a', start: 'now'}, {from: 'b', start: 'now'}]}");
+    engine.create("{sources: [{from: 'a', start: 'now'}]}");
+    engine.insertInto(new Namespace("test", "a"), "{}");
+    engine.create("{sources: [{from: 'a', start: 'now'}]}");
+    engine.modify(
+        "{sources: [{from: 'a', start: 'now'}, {from: 'b', start: 'now'}]}", Operation.UNSTOPPABLE);
 
     assertThat(engine.engine().links().declared())
         .extracting(link -> link.start().doc().get("after").int64())

@@ -129,6 +129,41 @@ class MemoryStorageTest {
   }
 
   @Test
+  void rollbackKeepsWhatWasCommittedWithoutAskingAnybody() {
+    try (TestSet set = withDocuments(3)) {
+      TestMember former = set.primary();
+      former.ok("admin", "{fsync: 1}");
+      set.isolate(former, true);
+      insert(set, 100, 1);
+      set.until(() -> !former.isWritable(), 30_000);
+      insert(set, 5, 2);
+      insert(set, 6, 2);
+      set.isolate(former, false);
+      set.until(() -> former.applied().equals(set.primary().applied()), 30_000);
+
+      awaitCount(set, former, 7);
+      assertThat(set.sent(former, "_memoryDocuments")).isZero();
+    }
+  }
+
+  @Test
+  void largeDocumentsComeBackInSeveralParts() {
+    try (TestSet set = withDocuments(3)) {
+      TestMember primary = set.primary();
+      String text = "x".repeat(100_000);
+      for (int i = 0; i < 45; i++) {
+        primary.ok("{insert: 'm', documents: [{text: '" + text + "'}], writeConcern: {w: 3}}");
+      }
+      TestMember member =
+          set.members().stream().filter(each -> each != primary).findFirst().orElseThrow();
+      member.restart();
+
+      awaitCount(set, member, 50);
+      assertThat(set.sent(member, "_memoryDocuments")).isGreaterThan(1);
+    }
+  }
+
+  @Test
   void memberThatIsStartedAloneShowsItEmpty() {
     try (TestSet set = withDocuments(3)) {
       TestMember member = set.member(2);
