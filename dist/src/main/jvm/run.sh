@@ -56,6 +56,7 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
   export    writes a collection to a file
   backup    copies a running set into a folder, and can keep following its oplog
   restore   checks a backup, or restores any moment that it covers
+  rollback  lists, shows and puts back the writes that a rollback removed
   stat      prints the activity of a set's members, one line per second
   top       a full-screen view of a set: roles, lag, flow control, slow operations
   report    prints the collections of a set with their mirrors and sources
@@ -212,7 +213,7 @@ run_command() {
       with_archive node
       become_node -cp "$class_path" io.tapdb.server.Main "$@"
       ;;
-    shell | import | export | demo | cluster | stat | top | report)
+    shell | import | export | demo | cluster | stat | top | report | rollback)
       become_tool "$command" "$@"
       ;;
     backup | restore)

@@ -413,11 +413,15 @@ public final class Engine implements AutoCloseable {
   /**
    * Reads the documents that a rollback is about to remove or revert, in their current version, and
    * passes them to the sink.
+   *
+   * @param common the last entry that stays
    */
   public RolledBackWrites.Summary readRolledBack(
-      RolledBackWrites.Entries entries, RolledBackWrites.Sink sink) throws IOException {
-    try (ReadView moment = replicated.readView()) {
-      return new RolledBackWrites(moment, sink).read(entries);
+      OpTime common, RolledBackWrites.Entries entries, RolledBackWrites.Sink sink)
+      throws IOException {
+    try (ReadView moment = replicated.readView();
+        Snapshot before = replicated.store().openAt(common.timestamp())) {
+      return new RolledBackWrites(moment, before, sink).read(entries);
     }
   }
 

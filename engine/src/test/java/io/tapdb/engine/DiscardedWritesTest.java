@@ -23,6 +23,7 @@ class DiscardedWritesTest {
     return engine
         .engine()
         .readRolledBack(
+            entry == 0 ? OpTime.NULL : engine.log.get(entry - 1).opTime(),
             new RolledBackWrites.Entries() {
               private TestEngine.Logged at;
 

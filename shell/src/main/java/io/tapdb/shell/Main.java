@@ -9,6 +9,7 @@ import io.tapdb.shell.cluster.ClusterCommand;
 import io.tapdb.shell.console.ShellCommand;
 import io.tapdb.shell.demo.DemoCommand;
 import io.tapdb.shell.report.ReportCommand;
+import io.tapdb.shell.rollback.RollbackCommand;
 import io.tapdb.shell.transfer.ExportCommand;
 import io.tapdb.shell.transfer.ImportCommand;
 import io.tapdb.shell.watch.StatCommand;
@@ -41,7 +42,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       ClusterCommand.class,
       StatCommand.class,
       TopCommand.class,
-      ReportCommand.class
+      ReportCommand.class,
+      RollbackCommand.class
     })
 public final class Main implements Runnable {
   /** A strong reference: loggers that are garbage-collected lose their level. */

@@ -4,6 +4,7 @@ package io.tapdb.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.tapdb.acceptance.released.ToolRun;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapReadConcern;
@@ -193,6 +194,7 @@ class LostPrimaryTest {
       SetChecks.conclude(set, client, writer, ALL);
       assertThat(ids(there)).containsExactlyInAnyOrder("before", "after");
       assertThat(rolledBack(old)).containsExactlyInAnyOrder("alone", "late");
+      checkPutBack(old);
     }
   }
 
@@ -275,6 +277,18 @@ class LostPrimaryTest {
 
   private static int rollbackId(int member) {
     return set.admin(member, new Document("replSetGetRBID", 1)).getInteger("rbid");
+  }
+
+  /** The tool puts back what the member has saved, but not over a later write. */
+  private static void checkPutBack(int member) {
+    TapCollection<Document> parted = majority(set.primary(), "parted");
+    parted.insertOne(new Document("_id", "late").append("since", true));
+    String dbpath = set.dataFolder(member).toString();
+    ToolRun run =
+        ToolRun.of("rollback", "restore", set.uri(""), "--dbpath", dbpath, "--ns", "test.parted");
+    assertThat(run.out()).contains("test.parted: 1 put back, 0 already there, 1 left");
+    assertThat(ids(parted)).containsExactlyInAnyOrder("before", "after", "alone", "late");
+    assertThat(parted.countDocuments(new Document("since", true))).isOne();
   }
 
   /** The documents in the rollback files of a member's collection, by file name. */

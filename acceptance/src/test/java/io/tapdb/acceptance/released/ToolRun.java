@@ -13,8 +13,8 @@ import picocli.CommandLine;
  * @param out its standard output
  * @param err its standard error output
  */
-record ToolRun(int code, String out, String err) {
-  static ToolRun of(String... arguments) {
+public record ToolRun(int code, String out, String err) {
+  public static ToolRun of(String... arguments) {
     PrintStream out = System.out;
     PrintStream err = System.err;
     ByteArrayOutputStream toOut = new ByteArrayOutputStream();

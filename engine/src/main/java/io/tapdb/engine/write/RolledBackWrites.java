@@ -5,8 +5,10 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.store.Snapshot;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +17,8 @@ import java.util.UUID;
 
 /**
  * Finds the documents lost in a rollback: those that the last log entries created or changed, in
- * their current version, each once, so that they can be saved. Read-only.
+ * their current version, each once, so that they can be saved; and what each of them was before
+ * those entries, so that it can be put back safely. Read-only.
  */
 public final class RolledBackWrites {
   private static final int BLOCK = 1024;
@@ -32,6 +35,15 @@ public final class RolledBackWrites {
   /** Receives the documents. */
   public interface Sink {
     void take(Namespace namespace, UUID collection, Doc document) throws IOException;
+
+    /**
+     * Receives what the entries did to one document in all.
+     *
+     * @param before null if they inserted it
+     * @param after null if they deleted it
+     */
+    default void changed(Namespace namespace, UUID collection, Doc before, Doc after)
+        throws IOException {}
   }
 
   /**
@@ -58,8 +70,10 @@ public final class RolledBackWrites {
   }
 
   private final ReadView moment;
+  private final Snapshot common;
   private final Sink sink;
   private final Map<UUID, Met> met = new HashMap<>();
+  private final Map<UUID, Met> compared = new HashMap<>();
   private final Map<String, Long> counts = new TreeMap<>();
   private long documents;
   private long firstWallMillis;
@@ -68,8 +82,10 @@ public final class RolledBackWrites {
    * Prepares to read.
    *
    * @param moment the data with those entries applied
+   * @param common the data without them; null if that state is not available
    */
-  public RolledBackWrites(ReadView moment, Sink sink) {
+  public RolledBackWrites(ReadView moment, Snapshot common, Sink sink) {
+    this.common = common;
     this.moment = moment;
     this.sink = sink;
   }
@@ -81,8 +97,13 @@ public final class RolledBackWrites {
       if (counts.isEmpty()) {
         firstWallMillis = entry.wallMillis();
       }
+      boolean linked = entry.linkMark() != null;
       for (ParsedLogEntry operation : entry.operations()) {
         add(operation);
+        // links and retention repeat their writes by themselves
+        if (common != null && !linked && operation.isDocument() && !operation.isExpiry()) {
+          compare(operation);
+        }
       }
     }
     return new Summary(Map.copyOf(counts), documents, firstWallMillis);
@@ -94,6 +115,24 @@ public final class RolledBackWrites {
         && met.computeIfAbsent(operation.collection(), any -> new Met())
             .add(operation.recordId())) {
       give(operation);
+    }
+  }
+
+  private void compare(ParsedLogEntry operation) throws IOException {
+    CollectionEntry collection = moment.catalog().find(operation.collection());
+    long recordId = operation.recordId();
+    if (collection == null
+        || !compared.computeIfAbsent(collection.uuid(), any -> new Met()).add(recordId)) {
+      return;
+    }
+    byte[] before = common.record(collection.recordTable(), recordId);
+    byte[] after = moment.snapshot().record(collection.recordTable(), recordId);
+    if (!Arrays.equals(before, after)) {
+      sink.changed(
+          collection.namespace(),
+          collection.uuid(),
+          before == null ? null : new Doc(before),
+          after == null ? null : new Doc(after));
     }
   }
 

@@ -4,6 +4,8 @@ package io.tapdb.replica.port;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import java.io.IOException;
+import java.util.Map;
+import java.util.UUID;
 
 /**
  * Files for documents that a rollback removes, so that somebody can inspect and restore them: one
@@ -14,6 +16,20 @@ public interface RollbackFiles {
   /** A file that is written sequentially. */
   interface Writing extends AutoCloseable {
     void add(Doc document) throws IOException;
+
+    /**
+     * Also keeps the changes that were lost, which is what {@code tapdb rollback restore} then puts
+     * back instead of the added documents. Called once, before {@link #change}.
+     */
+    void keepChanges(UUID collection) throws IOException;
+
+    /**
+     * Adds a lost change.
+     *
+     * @param before the document without the change; null if the change inserted it
+     * @param after the document with the change; null if the change deleted it
+     */
+    void change(Doc before, Doc after) throws IOException;
 
     /** Makes everything that was added durable. */
     @Override
@@ -29,6 +45,9 @@ public interface RollbackFiles {
    * @param wallMillis when the rollback began
    */
   Writing create(Namespace namespace, long wallMillis) throws IOException;
+
+  /** How many changes in these files have not been put back, by namespace. Reads the disk. */
+  Map<String, Long> lostDocuments();
 
   /** The folder of the files, for the log. */
   String folder();

@@ -9,10 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** In-memory rollback files, for simulations and tests. Thread-safe. */
 public final class HeapRollbackFiles implements RollbackFiles {
+  /** A lost change; either version may be null. */
+  public record Change(Doc before, Doc after) {}
+
   private final TreeMap<String, List<Doc>> files = new TreeMap<>();
+  private final TreeMap<String, List<Change>> changes = new TreeMap<>();
   private volatile boolean full;
 
   /** Sets whether documents are refused, as on a full disk. */
@@ -24,13 +29,28 @@ public final class HeapRollbackFiles implements RollbackFiles {
   public synchronized Writing create(Namespace namespace, long wallMillis) {
     String name = namespace + "/" + wallMillis + ".";
     int number = 0;
-    while (files.containsKey(name + number)) {
+    while (files.containsKey(name + number) || changes.containsKey(name + number)) {
       number++;
     }
     List<Doc> added = new ArrayList<>();
     String file = name + number;
     files.put(file, List.of());
     return new Writing() {
+      private List<Change> lost;
+
+      @Override
+      public void keepChanges(UUID collection) {
+        lost = new ArrayList<>();
+      }
+
+      @Override
+      public void change(Doc before, Doc after) {
+        lost.add(
+            new Change(
+                before == null ? null : before.detached(),
+                after == null ? null : after.detached()));
+      }
+
       @Override
       public void add(Doc document) throws DiskFullException {
         if (full) {
@@ -41,7 +61,7 @@ public final class HeapRollbackFiles implements RollbackFiles {
 
       @Override
       public void close() {
-        keep(file, added);
+        keep(file, added, lost);
       }
 
       @Override
@@ -53,11 +73,33 @@ public final class HeapRollbackFiles implements RollbackFiles {
 
   private synchronized void remove(String file) {
     files.remove(file);
+    changes.remove(file);
   }
 
   /** A file that has not been closed is lost with the process. */
-  private synchronized void keep(String file, List<Doc> documents) {
+  private synchronized void keep(String file, List<Doc> documents, List<Change> lost) {
     files.put(file, List.copyOf(documents));
+    if (lost != null) {
+      changes.put(file, List.copyOf(lost));
+      files.remove(file, List.of());
+    }
+  }
+
+  @Override
+  public synchronized Map<String, Long> lostDocuments() {
+    Map<String, Integer> sizes = new TreeMap<>();
+    files.forEach((file, documents) -> sizes.put(file, documents.size()));
+    changes.forEach((file, lost) -> sizes.put(file, lost.size()));
+    Map<String, Long> lost = new TreeMap<>();
+    sizes.forEach(
+        (file, size) ->
+            lost.merge(file.substring(0, file.lastIndexOf('/')), (long) size, Long::sum));
+    return lost;
+  }
+
+  /** The lost changes of each file, named as in {@link #files}. */
+  public synchronized Map<String, List<Change>> changes() {
+    return new TreeMap<>(changes);
   }
 
   @Override

@@ -11,9 +11,10 @@ import io.tapdb.replica.port.RollbackFiles;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** Writes the documents that a rollback removes to files. */
-final class RolledBackDocuments {
+final class RolledBackDocuments implements RolledBackWrites.Sink {
   private final RollbackFiles files;
   private final long wallMillis;
   private final Map<String, RollbackFiles.Writing> open = new TreeMap<>();
@@ -31,9 +32,7 @@ final class RolledBackDocuments {
     try {
       long documents =
           data.engine()
-              .readRolledBack(
-                  entries(data.oplog().after(common)),
-                  (namespace, collection, document) -> add(namespace, document))
+              .readRolledBack(common, entries(data.oplog().after(common)), this)
               .documents();
       for (RollbackFiles.Writing file : open.values()) {
         file.close();
@@ -47,13 +46,25 @@ final class RolledBackDocuments {
     }
   }
 
-  private void add(Namespace namespace, Doc document) throws IOException {
+  @Override
+  public void take(Namespace namespace, UUID collection, Doc document) throws IOException {
+    file(namespace, collection).add(document);
+  }
+
+  @Override
+  public void changed(Namespace namespace, UUID collection, Doc before, Doc after)
+      throws IOException {
+    file(namespace, collection).change(before, after);
+  }
+
+  private RollbackFiles.Writing file(Namespace namespace, UUID collection) throws IOException {
     RollbackFiles.Writing file = open.get(namespace.toString());
     if (file == null) {
       file = files.create(namespace, wallMillis);
       open.put(namespace.toString(), file);
+      file.keepChanges(collection);
     }
-    file.add(document);
+    return file;
   }
 
   private static RolledBackWrites.Entries entries(OplogCursor cursor) {

@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -339,6 +340,32 @@ class RollbackTest {
     assertThat(set.rollback.rollbacks()).isEqualTo(RollbackCounts.NONE);
     assertThat(set.rollback.readableFrom()).isEqualTo(OpTime.NULL);
     set.checkEqual();
+  }
+
+  @Test
+  void theSavedChangesLeadFromTheCommonPointToWhatWasLost() {
+    for (int seed = 0; seed < 12; seed++) {
+      Parted set = new Parted(Seeds.random(seed), 40, 40);
+      Map<Integer, String> lost = set.old.documents("c");
+      set.run();
+      Map<Integer, String> now = set.old.documents("c");
+      set.old
+          .rollbackFiles
+          .changes()
+          .forEach(
+              (file, changes) -> {
+                for (HeapRollbackFiles.Change change :
+                    file.startsWith("test.c/") ? changes : List.<HeapRollbackFiles.Change>of()) {
+                  int id =
+                      (change.after() == null ? change.before() : change.after())
+                          .get("_id")
+                          .int32();
+                  assertThat(now.remove(id)).isEqualTo(Objects.toString(change.before(), null));
+                  now.compute(id, (any, none) -> Objects.toString(change.after(), null));
+                }
+              });
+      assertThat(now).as("seed %d", seed).isEqualTo(lost);
+    }
   }
 
   @Test

@@ -37,6 +37,7 @@ final class FolderReader implements AutoCloseable {
           "local",
           "scratch",
           "rollback",
+          "rollback.changes",
           "base.import",
           "base.old",
           "base.checkpoint");

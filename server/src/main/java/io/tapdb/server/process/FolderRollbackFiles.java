@@ -3,6 +3,9 @@ package io.tapdb.server.process;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.replica.port.RollbackFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -18,33 +21,46 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
 
-/** The rollback files in a node's data folder. */
+/**
+ * The rollback files in a node's data folder. {@code rollback/NAMESPACE/removed.TIME.N.bson} has
+ * the removed documents and nothing else, as MongoDB's tools expect. {@code
+ * rollback.changes/NAMESPACE/TIME.N.bson} has {@code {format, ns, uuid}}, then {@code {before,
+ * after}} for each lost change, then {@code {end: count}}.
+ */
 final class FolderRollbackFiles implements RollbackFiles {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final int CHANGES_FORMAT = 1;
   private static final int LONGEST_NAME = 200;
   private static final int BUFFER_BYTES = 256 << 10;
 
   private final Path folder;
+  private final Path changes;
 
   FolderRollbackFiles(Path folder) {
     this.folder = folder;
+    this.changes = folder.resolveSibling(folder.getFileName() + ".changes");
   }
 
   @Override
   public Writing create(Namespace namespace, long wallMillis) throws IOException {
-    Path home = folder.resolve(safeName(namespace.toString()));
-    Files.createDirectories(home);
-    String name = "removed." + TIME.format(Instant.ofEpochMilli(wallMillis)) + ".";
+    String home = safeName(namespace.toString());
     for (int number = 0; true; number++) {
+      String name = TIME.format(Instant.ofEpochMilli(wallMillis)) + "." + number + ".bson";
+      Path removed = folder.resolve(home).resolve("removed." + name);
+      Path changed = changes.resolve(home).resolve(name);
       try {
-        Path file = home.resolve(name + number + ".bson");
-        FileChannel channel =
-            FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        return new Open(file, channel);
+        if (!Files.exists(changed)) {
+          return new Open(namespace, new BsonFile(removed), changed);
+        }
       } catch (FileAlreadyExistsException taken) {
-        // the file exists already after a second rollback in the same second, or a crash during one
+        // after a second rollback in the same second, or a crash during one
+        if (!Files.exists(removed)) {
+          throw taken;
+        }
       }
     }
   }
@@ -68,33 +84,101 @@ final class FolderRollbackFiles implements RollbackFiles {
     return folder.toString();
   }
 
-  private static final class Open implements Writing {
-    private final Path file;
-    private final FileChannel channel;
-    private final OutputStream out;
+  @Override
+  public Map<String, Long> lostDocuments() {
+    return LostDocuments.count(folder, changes);
+  }
 
-    Open(Path file, FileChannel channel) {
-      this.file = file;
-      this.channel = channel;
-      this.out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+  /** The file of documents, and that of changes if they are kept. */
+  private static final class Open implements Writing {
+    private final Namespace namespace;
+    private final BsonFile removed;
+    private final Path changesFile;
+    private BsonFile changes;
+
+    Open(Namespace namespace, BsonFile removed, Path changesFile) {
+      this.namespace = namespace;
+      this.removed = removed;
+      this.changesFile = changesFile;
     }
 
     @Override
     public void add(Doc document) throws IOException {
-      out.write(document.bytes(), document.offset(), document.length());
+      removed.add(document);
+    }
+
+    @Override
+    public void keepChanges(UUID collection) throws IOException {
+      changes = new BsonFile(changesFile);
+      changes.add(
+          new DocWriter()
+              .put("format", CHANGES_FORMAT)
+              .put("ns", namespace.toString())
+              .put("uuid", CollectionEntry.valueOf(collection))
+              .build());
+    }
+
+    @Override
+    public void change(Doc before, Doc after) throws IOException {
+      changes.add(
+          new DocWriter()
+              .put("before", before == null ? Value.MISSING : Value.of(before))
+              .put("after", after == null ? Value.MISSING : Value.of(after))
+              .build());
     }
 
     @Override
     public void close() throws IOException {
+      if (changes != null) {
+        changes.add(new DocWriter().put("end", changes.documents - 1).build());
+        changes.close();
+      }
+      if (changes != null && removed.documents == 0) {
+        removed.discard();
+      } else {
+        removed.close();
+      }
+    }
+
+    @Override
+    public void discard() throws IOException {
+      removed.discard();
+      if (changes != null) {
+        changes.discard();
+      }
+    }
+  }
+
+  /** A new file of consecutive documents. */
+  private static final class BsonFile {
+    private final Path file;
+    private final FileChannel channel;
+    private final OutputStream out;
+    private long documents;
+
+    BsonFile(Path file) throws IOException {
+      Files.createDirectories(file.getParent());
+      this.file = file;
+      this.channel =
+          FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+      this.out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+    }
+
+    void add(Doc document) throws IOException {
+      out.write(document.bytes(), document.offset(), document.length());
+      documents++;
+    }
+
+    void close() throws IOException {
       out.flush();
       channel.force(true);
       channel.close();
       force(file.getParent());
       force(file.getParent().getParent());
+      force(file.toAbsolutePath().getParent().getParent().getParent());
     }
 
-    @Override
-    public void discard() throws IOException {
+    void discard() throws IOException {
       channel.close();
       Files.deleteIfExists(file);
     }

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.RollbackFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +57,29 @@ class FolderRollbackFilesTest extends RollbackFilesContract {
         | (bytes[at + 1] & 0xff) << 8
         | (bytes[at + 2] & 0xff) << 16
         | (bytes[at + 3] & 0xff) << 24;
+  }
+
+  @Test
+  void lostChangesAreCountedUntilTheyArePutBack() throws IOException {
+    RollbackFiles files = new FolderRollbackFiles(folder.resolve("rollback"));
+    assertThat(files.lostDocuments()).isEmpty();
+    Namespace orders = Namespace.parse("shop.訂單 1+1");
+    Doc document = new DocWriter().put("_id", 1).build();
+    try (RollbackFiles.Writing onlyDeletes = files.create(orders, 0)) {
+      onlyDeletes.keepChanges(new UUID(1, 2));
+      onlyDeletes.change(document, null);
+      onlyDeletes.change(document, null);
+    }
+    String home = FolderRollbackFiles.safeName(orders.toString());
+    assertThat(folder.resolve("rollback").resolve(home)).isEmptyDirectory();
+    try (RollbackFiles.Writing onlyDocuments = files.create(orders, 0)) {
+      onlyDocuments.add(document);
+    }
+    assertThat(files.lostDocuments()).isEqualTo(Map.of(orders.toString(), 3L));
+    Path changes = folder.resolve("rollback.changes").resolve(home);
+    Files.writeString(changes.resolve("1970-01-01T00-00-00.0.left"), "0\n");
+    Files.write(changes.resolve("1970-01-01T00-00-09.0.bson"), new byte[7]);
+    assertThat(files.lostDocuments()).isEqualTo(Map.of(orders.toString(), 1L));
   }
 
   @Test

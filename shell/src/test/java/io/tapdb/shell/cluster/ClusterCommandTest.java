@@ -86,6 +86,20 @@ class ClusterCommandTest {
   }
 
   @Test
+  void sparesComeAfterTheMembersAndStay() throws IOException {
+    Layout made = new Layout(3, true, 27901, Map.of(), false, 1);
+    assertThat(made.configuration().getList("members", Document.class))
+        .extracting(row -> row.keySet().toString())
+        .containsExactly(
+            "[_id, host]", "[_id, host]", "[_id, host, arbiterOnly]", "[_id, host, spare]");
+    made.write(folder);
+    assertThat(Layout.read(folder)).contains(made);
+    assertThat(cluster("status").lines()).hasSize(4);
+    assertThat(cluster("start", "--spares", "2").err()).contains("3 members and 1 spare");
+    assertThat(cluster("start", "--spares", "-1").err()).contains("--spares must be from 0");
+  }
+
+  @Test
   void theLastMemberIsTheArbiter() {
     Layout layout = new Layout(3, true, 27017, Map.of());
     assertThat(layout.uri("mongodb", "demo"))

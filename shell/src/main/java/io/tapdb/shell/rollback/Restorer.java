@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.shell.rollback;
+
+import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapCursor;
+import io.tapdb.driver.TapReadPreference;
+import io.tapdb.shell.print.JsonText;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.bson.BsonArray;
+import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonString;
+import org.bson.BsonValue;
+import org.bson.RawBsonDocument;
+import org.bson.codecs.BsonDocumentCodec;
+
+/**
+ * Puts lost changes back into one collection, in batches: it reads the present documents, and
+ * writes where they are still as they were at the common point. Each write repeats that condition,
+ * so a client that comes in between wins.
+ */
+final class Restorer {
+  private static final int BATCH = 500;
+  private static final long BATCH_BYTES = 4 << 20;
+
+  /** Beyond this, both versions of a document do not fit into one command. */
+  private static final long MOST_GUARDED_BYTES = 15 << 20;
+
+  private static final BsonInt32 ZERO = new BsonInt32(0);
+  private static final String CHANGED = "it has changed since";
+
+  /**
+   * How to restore.
+   *
+   * @param force whether documents that have changed since are overwritten
+   * @param dryRun whether nothing is written
+   */
+  record Mode(boolean force, boolean dryRun) {}
+
+  /**
+   * What became of the changes.
+   *
+   * @param there those whose document already was as they left it
+   * @param left those that were not put back
+   */
+  record Outcome(long restored, long there, long left) {}
+
+  private final TapClient client;
+  private final String namespace;
+  private final Mode mode;
+  private final Consumer<String> complaints;
+  private final Map<BsonValue, LostChange> batch = new LinkedHashMap<>();
+  private long batchBytes;
+  private long restored;
+  private long there;
+  private long left;
+
+  /**
+   * Prepares a restore.
+   *
+   * @param complaints gets a line for each change that is not put back
+   */
+  Restorer(TapClient client, String namespace, Mode mode, Consumer<String> complaints) {
+    this.client = client;
+    this.namespace = namespace;
+    this.mode = mode;
+    this.complaints = complaints;
+  }
+
+  Outcome run(ChangeReader changes) throws IOException {
+    // a dry run has to remember the ids that its deletes would free
+    Set<BsonValue> freed = new HashSet<>();
+    for (LostChange change = changes.next(); change != null; change = changes.next()) {
+      if (batch.size() == BATCH
+          || batchBytes + change.bytes() > BATCH_BYTES
+          || batch.containsKey(change.id())) {
+        flush(freed);
+      }
+      batch.put(change.id(), change);
+      batchBytes += change.bytes();
+    }
+    flush(freed);
+    return new Outcome(restored, there, left);
+  }
+
+  private void flush(Set<BsonValue> freed) {
+    Map<BsonValue, LostChange.Standing> found = batch.isEmpty() ? Map.of() : look();
+    List<LostChange> wanted = new ArrayList<>();
+    for (LostChange change : batch.values()) {
+      LostChange.Standing standing = freed.remove(change.id()) ? null : found.get(change.id());
+      standing = standing == null ? change.standing(null) : standing;
+      if (standing == LostChange.Standing.THERE) {
+        there++;
+      } else if (standing == LostChange.Standing.CHANGED && !mode.force()) {
+        leave(change, change.before() == null ? "its _id is in use" : CHANGED);
+      } else {
+        wanted.add(change);
+      }
+    }
+    if (mode.dryRun()) {
+      restored += wanted.size();
+      wanted.stream().filter(each -> each.after() == null).forEach(each -> freed.add(each.id()));
+    } else if (!wanted.isEmpty()) {
+      write(wanted);
+    }
+    batch.clear();
+    batchBytes = 0;
+  }
+
+  /** The standing of those changes whose document exists. */
+  private Map<BsonValue, LostChange.Standing> look() {
+    Map<BsonValue, LostChange.Standing> found = new HashMap<>();
+    BsonDocument ids = new BsonDocument("$in", new BsonArray(List.copyOf(batch.keySet())));
+    int dot = namespace.indexOf('.');
+    try (TapCursor<RawBsonDocument> present =
+        client
+            .database(namespace.substring(0, dot))
+            .withReadPreference(TapReadPreference.PRIMARY)
+            .collection(namespace.substring(dot + 1))
+            .withRaw()
+            .find(new BsonDocument("_id", ids))
+            .cursor()) {
+      while (present.hasNext()) {
+        RawBsonDocument document = present.next();
+        LostChange change = batch.get(document.get("_id"));
+        if (change != null) {
+          found.put(change.id(), change.standing(document));
+        }
+      }
+    }
+    return found;
+  }
+
+  private void write(List<LostChange> changes) {
+    BsonDocument command =
+        new BsonDocument("bulkWrite", new BsonInt32(1))
+            .append("ops", new BsonArray(changes.stream().map(this::operation).toList()))
+            .append(
+                "nsInfo", new BsonArray(List.of(new BsonDocument("ns", new BsonString(namespace)))))
+            .append("ordered", BsonBoolean.FALSE)
+            .append("cursor", new BsonDocument("batchSize", new BsonInt32(BATCH + 1)))
+            .append("writeConcern", new BsonDocument("w", new BsonString("majority")));
+    BsonDocument reply = client.database("admin").runCommand(command, new BsonDocumentCodec());
+    BsonArray results = reply.getDocument("cursor").getArray("firstBatch");
+    if (reply.containsKey("writeConcernError") || results.size() < changes.size()) {
+      throw new IllegalArgumentException(
+          "not all writes to " + namespace + " were confirmed; run the restore again");
+    }
+    for (BsonValue each : results) {
+      BsonDocument result = each.asDocument();
+      LostChange change = changes.get(result.getNumber("idx").intValue());
+      if (result.containsKey("errmsg")) {
+        leave(change, result.getString("errmsg").getValue());
+      } else if (result.getNumber("n").intValue() == 0 && !mode.force()) {
+        leave(change, CHANGED);
+      } else {
+        restored++;
+      }
+    }
+  }
+
+  private BsonDocument operation(LostChange change) {
+    if (change.before() == null && !mode.force()) {
+      return new BsonDocument("insert", ZERO).append("document", change.after());
+    }
+    BsonDocument filter = new BsonDocument("_id", new BsonDocument("$eq", change.id()));
+    if (!mode.force()) {
+      filter.append("$expr", isStill(change));
+    }
+    return change.after() == null
+        ? new BsonDocument("delete", ZERO).append("filter", filter)
+        : new BsonDocument("update", ZERO)
+            .append("filter", filter)
+            .append("updateMods", change.after())
+            .append("upsert", BsonBoolean.valueOf(mode.force()));
+  }
+
+  /** Of a very large document only the size is compared again. */
+  private static BsonDocument isStill(LostChange change) {
+    BsonString root = new BsonString("$$ROOT");
+    List<BsonValue> sides =
+        change.bytes() <= MOST_GUARDED_BYTES
+            ? List.of(root, new BsonDocument("$literal", change.before()))
+            : List.of(
+                new BsonDocument("$bsonSize", root),
+                new BsonInt32(change.before().getByteBuffer().remaining()));
+    return new BsonDocument("$eq", new BsonArray(sides));
+  }
+
+  private void leave(LostChange change, String why) {
+    left++;
+    complaints.accept("_id " + JsonText.relaxed(change.id()) + " was not put back: " + why);
+  }
+}
