@@ -119,7 +119,7 @@ public final class Expiry {
   /** The same for one collection; 0 if it does not exist. */
   public long countExpiredIn(Namespace namespace, long nowMillis, Operation operation) {
     try (ReadView moment = (namespace.isLocal() ? local : replicated).readView()) {
-      CollectionEntry collection = moment.find(namespace);
+      CollectionEntry collection = moment.catalog().find(namespace);
       return collection == null ? 0 : count(collection, moment.snapshot(), nowMillis, operation);
     }
   }

@@ -67,7 +67,9 @@ public final class AgeSweep {
     int table = Tables.table(mark);
     CollectionTotals totals = snapshot.totals(table);
     kept++;
-    if (totals.records() == totals.lastRecordId()) {
+    // a member that lacks documents of a collection in memory needs their marks when they return
+    if (totals.records() == totals.lastRecordId()
+        || HeldRecords.upTo(snapshot, table) != HeldRecords.ALL) {
       return null;
     }
     try (EntryCursor records = snapshot.scan(table, KeyRange.ALL, false)) {

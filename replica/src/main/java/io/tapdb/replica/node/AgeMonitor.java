@@ -137,13 +137,17 @@ final class AgeMonitor {
     }
   }
 
-  /** Neither a step-down nor a database that follows another cluster is worth a log line. */
+  /**
+   * A step-down, a database that follows another cluster or a wait for documents in memory is not
+   * worth a log line.
+   */
   private void failed(Expiry.Aging collection, RuntimeException failure) {
     boolean expected =
         stopped
             || (!collection.namespace().isLocal() && !leads.getAsBoolean())
             || (failure instanceof TapdbException refused
-                && refused.code() == ErrorCode.USER_WRITES_BLOCKED);
+                && (refused.code() == ErrorCode.USER_WRITES_BLOCKED
+                    || refused.code() == ErrorCode.NOT_PRIMARY_OR_SECONDARY));
     if (!expected && failed.add(collection.uuid())) {
       node.log()
           .warn(

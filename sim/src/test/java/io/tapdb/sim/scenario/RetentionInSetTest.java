@@ -27,6 +27,7 @@ class RetentionInSetTest {
       TestMember old = set.primary();
       TestMember copied = set.member(old == set.member(0) ? 1 : 0);
       copied.wipe();
+      copied.restart();
       set.advance(15_000);
       old.ok("{collMod: 'c', expireAfterSeconds: 60, expiry: false}");
       set.advance(2000);
@@ -42,6 +43,24 @@ class RetentionInSetTest {
       assertThat(set.members()).allSatisfy(member -> assertThat(count(member, "c")).isEqualTo(70));
       set.advance(50_000);
       assertThat(set.members()).allSatisfy(member -> assertThat(count(member, "c")).isZero());
+    }
+  }
+
+  @Test
+  void aMemberThatGetsACollectionInMemoryBackKnowsItsAges() {
+    try (TestSet set = TestSet.of(3).initiate()) {
+      TestMember member = set.member(set.primary() == set.member(0) ? 1 : 0);
+      set.primary().ok("{create: 'm', storage: 'memory', expireAfterSeconds: 20, expiry: false}");
+      insert(set, "m", 3);
+      set.advance(30_000);
+      set.primary().ok("{update: 'm', updates: [{q: {}, u: {$set: {a: 1}}, multi: true}]}");
+      insert(set, "m", 4);
+      set.advance(1000);
+      member.kill();
+      member.restart();
+      set.advance(8000);
+      assertThat(count(member, "m")).isEqualTo(7);
+      assertThat(member.ok("{countExpired: 'm'}").get("n").int64()).isEqualTo(3);
     }
   }
 
