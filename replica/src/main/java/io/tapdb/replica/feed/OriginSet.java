@@ -165,7 +165,7 @@ public final class OriginSet implements FeedSource {
       if (tookMillis() >= timeoutMillis - timeoutMillis / 10) {
         checkSlow(host);
       }
-      listener.silent(host + " does not answer: " + reason);
+      listener.silent(host + ": " + reason);
       tryNext();
     }
 

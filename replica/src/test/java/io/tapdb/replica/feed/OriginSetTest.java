@@ -111,7 +111,7 @@ class OriginSetTest {
     ask(set);
 
     assertThat(outcome.message.origin().me()).isEqualTo("c:1");
-    assertThat(outcome.silences).containsExactly("b:1 does not answer: no answer");
+    assertThat(outcome.silences).containsExactly("b:1: no answer");
     assertThat(members.asked).containsExactly("a", "b", "b", "c", "c");
   }
 

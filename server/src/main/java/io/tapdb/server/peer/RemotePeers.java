@@ -95,7 +95,9 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
           }
 
           @Override
-          public void failed(String reason) {
+          public void failed(String details) {
+            // gRPC appends a line with its handlers
+            String reason = details.lines().findFirst().orElse("");
             Doc refusal = refusal(reason);
             if (refusal == null) {
               listener.failed(reason);

@@ -125,9 +125,13 @@ class LinkLoginsTest {
   }
 
   private static Doc call(String credential, Doc command) {
+    return call(new OtherSets.Route(credential, Optional.empty()), command);
+  }
+
+  private static Doc call(OtherSets.Route route, Doc command) {
     CompletableFuture<Doc> answer = new CompletableFuture<>();
     otherSets
-        .by(new OtherSets.Route(credential, Optional.empty()))
+        .by(route)
         .call(
             new HostPort("127.0.0.1", origin.port()),
             command,
@@ -187,6 +191,12 @@ class LinkLoginsTest {
     assertRefused(feed("wrong", "shop"), 18, "cannot log in with reader@shop");
     assertRefused(feed("unknown", "shop"), 18, "no credential 'unknown'");
     assertRefused(feed("nobody", "shop"), 13, "a login is required");
+  }
+
+  @Test
+  void aPlainConnectionToAnOriginWithTlsFailsInOneLine() {
+    Doc failure = call(new OtherSets.Route("reader", Optional.of(false)), LOG);
+    assertThat(failure.get("errmsg").string()).contains("it may require TLS").hasLineCount(1);
   }
 
   @Test
