@@ -3,39 +3,22 @@
 // 1,210,000 documents. Set `securities` before loading the file for fewer.
 (function () {
   const count = globalThis.securities ?? 5000;
-  const batchSize = 1000;
+  const ids = Array.from({ length: count }, (_, security) => ({ SecurityID: String(security).padStart(6, '0') }));
 
   const session = (opening) => Array.from({ length: 121 }, (_, minute) => new Date(Date.parse(opening) + minute * 60000));
   const minutes = [...session('2023-01-08T09:30:00Z'), ...session('2023-01-08T13:00:00Z')];
 
-  const cents = (amount) => Math.round(amount * 100) / 100;
-  const price = () => cents(10 + Math.random());
+  const price = { $round: [{ $add: [10, { $rand: {} }] }, 2] };
+  const volume = { $toInt: { $add: [100, { $multiply: [100, { $rand: {} }] }] } };
 
-  const bar = (SecurityID, DateTime) => {
-    const LastPx = price();
-    const Volume = 100 + Math.floor(Math.random() * 100);
-    return {
-      SecurityID, DateTime,
-      PreClosePx: price(), OpenPx: price(), HighPx: price(), LowPx: price(), LastPx,
-      Volume, Amount: cents(LastPx * Volume),
-    };
-  };
-
-  let batch = [];
-  const flush = () => {
-    if (batch.length > 0) {
-      db.testTB.insertMany(batch);
-      batch = [];
-    }
-  };
-  for (let security = 0; security < count; security++) {
-    for (const minute of minutes) {
-      batch.push(bar(String(security).padStart(6, '0'), minute));
-      if (batch.length === batchSize) {
-        flush();
-      }
-    }
-  }
-  flush();
+  // The server makes the documents, which is much faster than a loop in the shell.
+  db.aggregate([
+    { $documents: ids },
+    { $set: { DateTime: minutes } },
+    { $unwind: '$DateTime' },
+    { $set: { PreClosePx: price, OpenPx: price, HighPx: price, LowPx: price, LastPx: price, Volume: volume } },
+    { $set: { Amount: { $round: [{ $multiply: ['$LastPx', '$Volume'] }, 2] } } },
+    { $merge: { into: 'testTB' } },
+  ]).toArray();
   print(`inserted ${count * minutes.length} prices`);
 })();

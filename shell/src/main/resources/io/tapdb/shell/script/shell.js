@@ -4,7 +4,9 @@
   'use strict';
   const { host } = tap;
 
-  global.print = (...all) => void host.print(all);
+  /** Tables and reports print as they do at the prompt. */
+  const printable = (value) => (value !== null && typeof value === 'object' && Object.hasOwn(value, '_shown') ? value._shown() : value);
+  global.print = (...all) => void host.print(all.map(printable));
   global.printjson = (value) => void host.print([value]);
   global.console = { log: global.print, info: global.print, warn: global.print, error: global.print, debug: global.print };
   global.tojson = (value, indent, noLineBreaks) => host.pretty(value, noLineBreaks === true);

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Definitions reach a replica in order with the documents. */
@@ -155,6 +156,7 @@ class ClusterDefinitionsTest {
   }
 
   @Test
+  @Tag("soak")
   void manyCollectionsAreCreatedInParts() {
     for (int i = 0; i < 130; i++) {
       fill(a, "db.c" + i, 1, 1);

@@ -19,6 +19,7 @@ import io.tapdb.document.bson.Doc;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Parameters, commands, tasks and states of the replication between clusters. */
@@ -202,6 +203,7 @@ class ClusterReplicationTest {
   }
 
   @Test
+  @Tag("soak")
   void aFullDiskStopsTheReplicaAndLosesNothing() {
     follow("db");
     b.primary().diskIsFull(true);
@@ -235,6 +237,7 @@ class ClusterReplicationTest {
   }
 
   @Test
+  @Tag("soak")
   void aReplicaThatFellOffTheOplogComparesByItself() {
     follow("db");
     fill(a, "db.c", 1, 3000);
