@@ -22,7 +22,6 @@ import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.SetView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -84,7 +83,8 @@ final class MemberReport {
         .filter(row -> isWanted.test(row.get("ns").string()))
         .forEach(report::add);
     report.close().openArray("lost");
-    Map.<String, Long>of()
+    rollbackFiles
+        .lostDocuments()
         .forEach((name, lost) -> report.addOpen().put("ns", name).put("documents", lost).close());
     return report.close();
   }
