@@ -168,8 +168,10 @@ final class Link {
 
   private void attempt(FeedMessage round, OriginBatch batch) {
     if (id.local() || uncommitted.hasRoom(host.committed())) {
+      pulse.heldBack(false);
       decide(definition.beforeTask(row, batch), () -> follow(round, batch, false));
     } else {
+      pulse.heldBack(true);
       thread.after(ROOM_MILLIS, () -> attempt(round, batch));
     }
   }

@@ -21,6 +21,8 @@ final class LinkPulse {
   private long lastSeenMillis;
   private boolean isAsking;
   private long askedNanos;
+  private boolean isHeldBack;
+  private long heldBackNanos;
   private String silence = "";
   private String waitsFor = "";
   private LinkFailure failure;
@@ -85,6 +87,14 @@ final class LinkPulse {
     waitsFor = reason;
   }
 
+  /** Says whether the link waits for its own set to commit what it has written. */
+  synchronized void heldBack(boolean waits) {
+    if (waits && !isHeldBack) {
+      heldBackNanos = clock.nanos();
+    }
+    isHeldBack = waits;
+  }
+
   synchronized void failing(Attempts attempts) {
     failure = attempts.last();
     hasStopped = attempts.areExhausted();
@@ -98,13 +108,17 @@ final class LinkPulse {
     if (isSilent) {
       trouble = "the origin does not answer" + (silence.isEmpty() ? "" : ": " + silence);
     }
+    boolean isStuck = isEnabled && isHeldBack && clock.nanos() - heldBackNanos > SILENCE_NANOS;
+    if (isStuck) {
+      trouble = "a majority of this set has not committed what the link has written";
+    }
     return new LinkStatus(
         stored.definition(),
         stored.row(),
         isEnabled && hasStopped ? LinkState.STOPPED : stored.state(),
         isEnabled ? failure : stored.failure(),
         trouble,
-        isSilent ? null : lag,
+        isSilent || isStuck ? null : lag,
         lastSeenMillis,
         history);
   }

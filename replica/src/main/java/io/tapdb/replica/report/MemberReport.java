@@ -22,6 +22,8 @@ import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.SetView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -83,9 +85,9 @@ final class MemberReport {
         .filter(row -> isWanted.test(row.get("ns").string()))
         .forEach(report::add);
     report.close().openArray("lost");
-    rollbackFiles
-        .lostDocuments()
-        .forEach((name, lost) -> report.addOpen().put("ns", name).put("documents", lost).close());
+    Map<String, Long> lost = new TreeMap<>(rollbackFiles.lostDocuments());
+    lost.keySet().removeIf(isWanted.negate());
+    lost.forEach((name, count) -> report.addOpen().put("ns", name).put("documents", count).close());
     return report.close();
   }
 

@@ -3,6 +3,10 @@ package io.tapdb.replica.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.engine.link.LinkId;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
@@ -152,6 +156,40 @@ class LinkRepairTest {
       db.ok("{insert: 'OTHER', documents: [{a: '" + "x".repeat(250_000) + "'}]}");
       db.control("{fsync: 1}");
     }
+  }
+
+  @Test
+  void aLinkFromTheBackupOfAnotherSetWaitsUntilItIsStarted() {
+    db.ok("{create: 'FROM'}", "{create: 'TO', mirror: 'FROM'}");
+    Links links = node.node().links();
+    LinkId id = links.statuses().getFirst().row().id();
+    links
+        .host()
+        .node()
+        .engine()
+        .links()
+        .edit(
+            id,
+            row -> LinkNotes.ownedBy(row, "other"),
+            new WriteListener<>() {
+              @Override
+              public void committed(LinkRow row, OpTime at) {
+                // the restart reads it
+              }
+
+              @Override
+              public void failed(RuntimeException failure) {
+                throw failure;
+              }
+            });
+    node.restart();
+    node.fill("FROM", 1, 10, "");
+    db.pass(5000);
+    assertThat(db.documents("TO")).isEmpty();
+    assertThat(db.link("TO", "state")).isEqualTo("DISABLED");
+    assertThat(db.link("TO", "error")).contains("restored from another set");
+    db.control(START);
+    assertThat(db.documents("TO")).hasSize(10);
   }
 
   @Test

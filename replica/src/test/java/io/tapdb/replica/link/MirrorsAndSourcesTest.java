@@ -93,12 +93,10 @@ class MirrorsAndSourcesTest {
   @Test
   void aCycleThatARenameClosesStopsALink() {
     db.ok("{create: 'A', sources: ['B']}", "{create: 'C', sources: ['A']}");
-    int refused = db.code("{renameCollection: 'test.C', to: 'test.B'}");
+    db.control("{renameCollection: 'test.C', to: 'test.B'}");
     db.pass(3000);
-    if (refused != 5) {
-      assertThat(db.link("A", "failedTask.code")).isEqualTo("5");
-      assertThat(db.link("A", "state")).isEqualTo("STOPPED");
-    }
+    assertThat(db.link("A", "failedTask.code")).isEqualTo("5");
+    assertThat(db.link("A", "state")).isEqualTo("STOPPED");
   }
 
   @Test

@@ -6,9 +6,7 @@
 
   /** A value that prints as a text, and whose fields scripts can read. */
   const shownAs = (text, fields = {}) =>
-    Object.defineProperties({ ...fields }, {
-      _kind: { value: 'shown' }, _shown: { value: () => text }, toString: { value: () => text },
-    });
+    Object.assign(Object.create({ _kind: 'shown', _shown: () => text, toString: () => text }), fields);
 
   /** A table; each row is an array with a value for each column. */
   tap.table = (columns, rows, fields) =>

@@ -51,6 +51,14 @@ class LinksPageTest {
       other domain or account | db.FAR.countDocuments() == 100
       replicas 1 | db.getSiblingDB('local').ONE.countDocuments() == 100
       promoting a mirror | db.COPY.insertOne({}).acknowledged
+      storage memory | String(db.FAST.info()).includes('Storage: Memory')
+      maximum age | db.BRIEF.stats().sources[0].documents == 100 && db.BRIEF.countDocuments() == 0
+      maximum messages, discard old | db.LAST.findOne()?.m == 'ORDER 91'
+      maximum bytes, discard new | fails(() => db.FULL.insertOne({m: 'x'.repeat(3000)})) == 402
+      maximum message size | fails(() => db.SMALL.insertOne({m: 'x'.repeat(1024)})) == 10334
+      deny delete | fails(() => db.KEPT.deleteOne({})) == 371
+      deny purge | fails(() => db.SAFE.deleteMany({})) == 371
+      durable consumer | db.ORDERS.info().readers.some((reader) => reader.name == 'NEW')
       duplicate window | db.ALL.countDocuments({_id: 'm1', n: 1}) == 1
       roll-up | db.ALL.findOne({_id: 'm1'}).n == 2
       purge | db.ALL.countDocuments() == 0
@@ -68,6 +76,7 @@ class LinksPageTest {
 
   @BeforeAll
   static void start() throws Exception {
+    ToolRun.silence();
     node = TestNode.start(folder, "--replSet", "rs0");
     client = node.client("shop");
     engine = new ScriptEngine(OUTPUT);
@@ -102,6 +111,7 @@ class LinksPageTest {
         .replaceAll("(127\\.0\\.0\\.1:)?\\d{4,5}\\*(, (127\\.0\\.0\\.1:)?\\d{5})*", "MEMBERS")
         .replaceAll("-+", "-")
         .replaceAll("[ \\n]+", " ")
+        .replaceAll("\\{ ok: 1.*", "OK")
         .strip();
   }
 
@@ -141,13 +151,13 @@ class LinksPageTest {
   @Order(2)
   void theToolDescribesOneCollectionAndPrintsJson() {
     String uri = node.uri("shop");
-    assertThat(ToolRun.of("report", uri, "shop.REPORT").out())
+    assertThat(ToolRun.of("report", uri, "local.REPORT").out())
         .contains("Maximum Age: 30d0h", "Mirror Information:", "Collection Name: shop.ARCHIVE");
     assertThat(
             Document.parse(ToolRun.of("report", "--json", uri).out())
                 .getList("links", Document.class))
         .extracting(link -> link.getString("kind"))
-        .containsExactly("Source", "Source", "Mirror");
+        .containsExactly("Mirror", "Source", "Source");
     ToolRun missing = ToolRun.of("report", "shop.NONE", uri);
     assertThat(missing.code()).isEqualTo(1);
     assertThat(missing.err()).isEqualTo("tapdb: no report: there is no collection shop.NONE");
