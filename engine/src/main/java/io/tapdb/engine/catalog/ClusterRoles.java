@@ -98,7 +98,7 @@ public final class ClusterRoles {
     return Collections.unmodifiableNavigableSet(incomplete);
   }
 
-  /** Whether this cluster has been told to let its replicas wait. */
+  /** Whether a user has made the replicas of this cluster wait. */
   public boolean isPaused() {
     return paused;
   }

@@ -124,7 +124,7 @@ final class ClusterLink implements LinkDefinition {
       return new Next.Write(
           LinkSteps.replace(row, LinkNotes.with(isNew ? row : comparing(row), ORIGIN, origin)));
     }
-    progress.heard(round.origin().committed());
+    progress.originReached(round.origin().committed());
     return Next.PROCEED;
   }
 
@@ -170,7 +170,7 @@ final class ClusterLink implements LinkDefinition {
   @Override
   public Doc note(LinkStatus status) {
     if (status.lag() != null) {
-      progress.heard(status.lag().originCommitted());
+      progress.originReached(status.lag().originCommitted());
     }
     return ReplicaNote.of(status, node.feeds().origin().members());
   }

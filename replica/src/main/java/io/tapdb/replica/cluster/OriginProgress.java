@@ -13,7 +13,7 @@ final class OriginProgress {
   private OpTime read = OpTime.NULL;
 
   /** Notes the origin's commit point. */
-  synchronized void heard(OpTime committed) {
+  synchronized void originReached(OpTime committed) {
     known = committed;
   }
 
@@ -37,7 +37,7 @@ final class OriginProgress {
         "moreKnown", known.equals(OpTime.NULL) ? Value.NULL : Value.of(isLater(known, reached)));
   }
 
-  /** Whether the origin was further when it was last heard. */
+  /** Whether the origin was further when it last answered. */
   synchronized boolean isBehind(LinkRow row) {
     return isLater(known, reached(row));
   }

@@ -218,7 +218,7 @@ class ClusterReplicationTest {
   }
 
   @Test
-  void theOriginServesAsManyReplicasAsItIsTold() {
+  void theOriginServesAsManyReplicasAsConfigured() {
     follow("db");
     TestSet c = clusters.addReplica(1);
     fill(a, "db.c", 1, 10);
