@@ -57,7 +57,7 @@ class NightlySyncTest {
       String uriB = "tapdb://127.0.0.1:" + b.port();
       MongoCollection<Document> origin = atA.getDatabase("db1").getCollection("mt");
       MongoCollection<Document> copy = atB.getDatabase("db1").getCollection("mt");
-      tools.succeeded(tools.tapdb("shell", uriA, "--file", EXAMPLE + "/trades.js"));
+      tools.succeeded(tools.tapdb("shell", uriA, EXAMPLE + "/trades.js"));
       for (long midnight : midnights) {
         origin.insertOne(new Document("Timestamp", new BsonDateTime(midnight - 1)));
         origin.insertOne(new Document("Timestamp", new BsonDateTime(midnight)));
@@ -71,13 +71,7 @@ class NightlySyncTest {
       copy.drop();
       String online =
           tools.succeeded(
-              tools.tapdb(
-                  "shell",
-                  uriB,
-                  "--eval",
-                  "origin = '" + uriA + "'",
-                  "--file",
-                  EXAMPLE + "/job.js"));
+              tools.tapdb("shell", uriB, "--eval", "origin = '" + uriA + "'", EXAMPLE + "/job.js"));
 
       assumeTrue(midnights.equals(List.of(midnight(SHANGHAI), midnight(NEW_YORK))));
       assertThat(offline).contains("Restored collection \"db1.mt\"", "2 indexes");

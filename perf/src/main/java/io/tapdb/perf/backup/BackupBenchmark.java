@@ -237,6 +237,10 @@ public final class BackupBenchmark implements Callable<Integer> {
         report
             .targets()
             .atMost(data + "restore into a running set / NATS", 4, seconds / NATS_RESTORE, "");
+        begun = System.nanoTime();
+        BackupTool.run("restore", other.uri(""), "--from", set.uri(""), "--ns", ns, "--drop");
+        other.awaitEqual();
+        note(data + "online copy from the running set", (System.nanoTime() - begun) / 1e9);
       }
       NodeUnderTest.delete(folder.resolve("other"));
     }

@@ -4,7 +4,8 @@
   'use strict';
 
   const config = (name) => global.db.getSiblingDB('config').getCollection(name);
-  const day = (value) => (typeof value === 'string' ? global.ISODate(value.replaceAll('.', '-')) : value);
+  const date = (text) => (/^\d{4}-\d\d-\d\d$/.test(text) && Date.parse(text) >= 0 ? new Date(text) : text);
+  const day = (value) => (typeof value === 'string' ? date(value.replaceAll('.', '-')) : value);
   const cell = (value) => (value instanceof Date ? `${value.toISOString().slice(0, 19)}Z` : value);
   /** Prints as a table; scripts find the documents in `rows`. */
   const table = (columns, rows) => tap.table(columns, rows.map((row) => columns.map((name) => cell(row[name]))), { rows });

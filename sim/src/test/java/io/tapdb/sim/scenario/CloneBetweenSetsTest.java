@@ -3,6 +3,7 @@ package io.tapdb.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.bson.Doc;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +91,38 @@ class CloneBetweenSetsTest {
     assertThat(request.reply().get("code").int32()).isEqualTo(50);
     assertThat(b.primary().documents("db1", "mt")).isEmpty();
     assertThat(b.primary().documents("config", "links")).isEmpty();
+  }
+
+  @Test
+  void cloneAtTheOriginOfClusterReplicationIsCarriedAndTheReplicaTakesNone() {
+    a.setParameter("clusterReplicationSlaveNum", "1");
+    b.setParameter("clusterReplicationMasterCtl", "'" + a.uri() + "'");
+    a.ok("db2", "{insert: 'mt', documents: [{_id: 'old'}]}");
+    a.ok("admin", "{setClusterReplication: 'db2', enabled: true}");
+    sets.awaitEqual("db2", "mt");
+
+    a.ok(
+        "admin",
+        "{cloneCollection: 'db2.mt', from: 'db1.mt', drop: true, query: {_id: {$lt: 50}}}");
+
+    assertThat(sets.awaitEqual("db2", "mt")).hasSize(50);
+    for (String request : List.of("'db2.mt', upsert: true", "'db2.other'")) {
+      String command = "{cloneCollection: " + request + ", from: '" + a.uri() + "/db1.mt'}";
+      assertThat(b.primary().run("admin", command).get("code").int32()).isEqualTo(371);
+    }
+  }
+
+  @Test
+  void changeStreamShowsNoDocumentsOfTheHiddenCollection() {
+    b.ok("db1", "{create: 'other'}");
+    Doc opened = b.ok("db1", "{aggregate: 1, pipeline: [{$changeStream: {}}], cursor: {}}");
+    b.ok("admin", clone + ", query: {_id: 1}}");
+    b.ok("db1", "{insert: 'mt', documents: [{_id: 'later'}]}");
+
+    String cursor = "NumberLong('" + opened.get("cursor").doc().get("id").int64() + "')";
+    Doc events = b.ok("db1", "{getMore: " + cursor + ", collection: '$cmd.aggregate'}");
+
+    assertThat(events.toString()).contains("later").containsOnlyOnce("\"insert\"");
   }
 
   @Test
