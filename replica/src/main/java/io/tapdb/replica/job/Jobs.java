@@ -118,6 +118,10 @@ public final class Jobs {
 
   private void look(Job seen) {
     Instant now = node.clock().instant();
+    if (seen.due(now) == Schedule.Due.PLAN) {
+      plan(seen.name(), now);
+      return;
+    }
     boolean isIdle = seen.unfinished().isEmpty() && seen.due(now) == Schedule.Due.NOTHING;
     if (isIdle || !busy.add(seen.name())) {
       return;
@@ -140,19 +144,29 @@ public final class Jobs {
         failure -> busy.remove(seen.name()));
   }
 
+  /** Does not make the job busy, since a client may want to run it as soon as it is written. */
+  private void plan(String name, Instant now) {
+    writes.edit(
+        edit ->
+            parse(edit.stored().find(Job.STORED, name))
+                .filter(job -> job.due(now) == Schedule.Due.PLAN)
+                .ifPresent(job -> edit.put(Job.STORED, job.planned(now))),
+        at -> {},
+        failure -> {});
+  }
+
   /** Stores what the time asks for, and returns the run to carry out, or null. */
   private Run advance(DocumentEdit edit, Job job, Instant now) {
     if (job.unfinished().isPresent()) {
       return scheduled(job, job.unfinished().get());
     }
     switch (job.due(now)) {
-      case PLAN -> edit.put(Job.STORED, job.planned(now));
       case MISSED -> JobRecords.miss(edit, job, now);
       case RUN -> {
         JobRecords.begin(edit, job.planned(now), now);
         return scheduled(job, now);
       }
-      case NOTHING -> {}
+      case NOTHING, PLAN -> {}
     }
     return null;
   }

@@ -92,6 +92,7 @@ class JobsTest {
     add(1, Instant.parse("2025-06-14T10:00:00Z"));
 
     schedule("at: '23:59', lastRun: {begun: {$date: '2025-06-14T23:59:00Z'}}, " + RUN);
+    node.threads().advance(1000);
 
     assertThat(copied()).isEqualTo("[1]");
     assertThat(job("lastRun.ok")).isEqualTo("1");
