@@ -193,6 +193,10 @@ final class HeapMember implements DirectPeers.Party {
             process,
             process,
             faults::add);
+    serve(ports);
+  }
+
+  private void serve(NodePorts ports) {
     checkpoints = new Checkpoints(data, clock, random, threads, process);
     try {
       checkpoints.restore();
