@@ -26,6 +26,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -151,7 +152,11 @@ class KilledBackupTest {
   }
 
   private void pauseAfter(BackupTool tool, String line, int mostMillis) {
-    TestCluster.await(line, () -> tool.hasSaid(line) || !tool.isAlive());
+    try {
+      TestCluster.await(line, Duration.ofMinutes(5), () -> tool.hasSaid(line) || !tool.isAlive());
+    } catch (IllegalStateException late) {
+      throw new AssertionError("the tool has said only " + tool.lines(), late);
+    }
     // short pauses are more likely, since small backups are over soon
     LockSupport.parkNanos(random.nextLong(1 + random.nextLong(mostMillis * 1_000_000L)));
   }
