@@ -37,6 +37,7 @@ public final class Coverage {
     PRIORITY_CHANGED(true),
     VOTES_CHANGED(true),
     DELAY_CHANGED(true),
+    SPARE_MADE(true),
     MEMBER_ADDED(true),
     MEMBER_REMOVED(true),
     MEMBER_REPLACED(true),

@@ -4,6 +4,7 @@ package io.tapdb.sim.set;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.SetConfig;
+import io.tapdb.election.config.Spares;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class ConfigFaults {
         this::changePriority,
         this::changeVotes,
         this::changeDelay,
+        this::makeSpare,
         this::addMember,
         this::addMember,
         this::removeMember,
@@ -72,6 +74,28 @@ final class ConfigFaults {
                 ? member
                 : member.withOptions(
                     member.options().secondaryDelaySecs() > 0 ? MemberOptions.ORDINARY : delayed));
+  }
+
+  /**
+   * Makes a member a spare and asks for as many replicas as there were, or one more or less, so
+   * that primaries promote spares now or after a later removal.
+   */
+  private boolean makeSpare() {
+    SimMember primary = set.primary();
+    if (primary == null) {
+      return false;
+    }
+    SetConfig config = primary.view().config().orElseThrow();
+    List<Member> members = new ArrayList<>(config.members());
+    int chosen = random.nextInt(members.size());
+    if (members.get(chosen).isArbiter() || members.get(chosen).host().equals(primary.address())) {
+      return false;
+    }
+    members.set(chosen, members.get(chosen).withOptions(MemberOptions.SPARE));
+    int replicas = Math.max(2, Spares.replicas(config) + random.nextInt(-1, 2));
+    SetConfig next =
+        config.withMembers(members).withSettings(config.settings().withReplicas(replicas));
+    return propose(Coverage.Event.SPARE_MADE, primary, next);
   }
 
   private interface Change {

@@ -3,6 +3,7 @@ package io.tapdb.sim.set;
 
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.SetConfig;
+import io.tapdb.election.config.Spares;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
 import java.util.ArrayList;
@@ -102,6 +103,7 @@ final class MajorityLoss {
     return config != null
         && config.byHost(host.address()).filter(Member::isElectable).isPresent()
         && config.members().stream().noneMatch(Member::newlyAdded)
+        && (Spares.missing(config) == 0 || Spares.of(config).isEmpty())
         && host.log().durable().term() >= newestTerm
         && set.book.holdsAllCommitted(host.place())
         && canContinueWithout(config, List.copyOf(set.lost))
