@@ -47,7 +47,7 @@ record LostChange(RawBsonDocument before, RawBsonDocument after) {
   }
 
   private static boolean isSame(RawBsonDocument one, RawBsonDocument other) {
-    return one == null || other == null
+    return (one == null || other == null)
         ? one == null && other == null
         : one.getByteBuffer().asNIO().equals(other.getByteBuffer().asNIO());
   }
