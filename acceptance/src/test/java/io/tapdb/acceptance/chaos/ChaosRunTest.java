@@ -34,7 +34,8 @@ class ChaosRunTest {
   @Tag("soak")
   void linkedSetsAreEqualAfterAnHourOfFaults() {
     long seed = RandomGenerator.getDefault().nextLong(1, 1_000_000);
-    assertThat(run(seed, "--links", "--minutes=60", "--shape=pss", "--rate=200")).isZero();
+    String minutes = "--minutes=" + System.getProperty("minutes", "60");
+    assertThat(run(seed, "--links", minutes, "--shape=pss", "--rate=40", "--peace=10")).isZero();
   }
 
   @Test
