@@ -165,6 +165,7 @@ public final class TestCluster implements AutoCloseable {
         new Document("_id", SET_NAME)
             .append("members", members)
             .append("settings", shape.settings());
+    await("the first member to answer", () -> !hello(0).isEmpty());
     admin(0, new Document("replSetInitiate", config));
     await("a primary that takes writes", () -> primary() >= 0);
     if (access.needsLogin()) {
