@@ -73,7 +73,7 @@ public final class HoldReaches implements Invariant, MessageObserver {
         && origin.hasHostAt(answerer)
         && command.firstName().equals(FeedRequest.COMMAND)) {
       FeedReader reader = FeedRequest.parse(command).reader();
-      long committed = target.links().positionOf(reader.name());
+      long committed = target.links().furthestOf(reader.name());
       if (committed != 0 && reader.held().timestamp() > committed) {
         problems.add(
             "m"

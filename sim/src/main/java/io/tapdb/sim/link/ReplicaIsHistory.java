@@ -9,6 +9,7 @@ import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.link.LinkPosition;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkRows;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.sim.invariant.Invariant;
 import io.tapdb.sim.invariant.RecordHistory;
 import io.tapdb.sim.member.SimMember;
@@ -56,6 +57,9 @@ public final class ReplicaIsHistory implements Invariant {
       return;
     }
     LinkRow row = LinkRows.read(view.snapshot(), CLUSTER);
+    if (row.position().at().equals(OpTime.NULL)) {
+      return; // it is about to compare everything
+    }
     LinkRow copied = row.withPosition(row.position().withCopiedTo(LinkPosition.ALL));
     for (CollectionEntry collection : view.catalog().inDatabase(OriginWrites.CARRIED)) {
       boolean isComplete = !roles.incomplete().contains(collection.uuid());

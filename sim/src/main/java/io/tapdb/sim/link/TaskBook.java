@@ -20,6 +20,7 @@ import java.util.TreeMap;
 public final class TaskBook implements Invariant {
   private final Map<String, Long> tasks = new HashMap<>();
   private final Map<String, Long> positions = new TreeMap<>();
+  private final Map<String, Long> furthest = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
 
   TaskBook(LogBook book) {
@@ -38,10 +39,12 @@ public final class TaskBook implements Invariant {
     if (mark.set() == null) {
       tasks.remove(mark.link());
       positions.remove(mark.link());
+      furthest.remove(mark.link());
       return;
     }
     if (mark.set().has("ts")) {
-      positions.merge(mark.link(), mark.set().get("ts").int64(), Math::max);
+      positions.put(mark.link(), mark.set().get("ts").int64());
+      furthest.merge(mark.link(), mark.set().get("ts").int64(), Math::max);
     }
     if (mark.set().has("task")) {
       long task = mark.set().get("task").int64();
@@ -52,8 +55,17 @@ public final class TaskBook implements Invariant {
     }
   }
 
-  /** The furthest committed position of the link that a reader's name ends with; 0 for none. */
+  /** The committed position of the link that a reader's name ends with; 0 if it begins again. */
   long positionOf(String reader) {
+    return of(reader, positions);
+  }
+
+  /** The furthest position that this link has ever committed; 0 for none. */
+  long furthestOf(String reader) {
+    return of(reader, furthest);
+  }
+
+  private static long of(String reader, Map<String, Long> positions) {
     return positions.entrySet().stream()
         .filter(link -> reader.endsWith(link.getKey()))
         .mapToLong(Map.Entry::getValue)
