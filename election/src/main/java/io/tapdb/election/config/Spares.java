@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Spare members. A spare replicates like any secondary, without a vote. While a set has fewer
- * voting members with data than {@code settings.replicas}, its primary turns a spare into an
- * ordinary member, one at a time, so that a lost member is replaced without an initial sync.
+ * The rules for spare members. A spare replicates like any secondary, without a vote. While a set
+ * has fewer voting members with data than {@code settings.replicas}, its primary turns a spare into
+ * an ordinary member, one at a time, so that a lost member is replaced without an initial sync.
  *
  * <p>A voter that is down still counts: only an operator knows that it will not return, and says so
  * by removing it.
