@@ -38,6 +38,10 @@ public final class LogBook implements Invariant {
   private final List<Copy> copies = new ArrayList<>();
   private final List<OpTime> committed = new ArrayList<>();
   private final Map<OpTime, Integer> commitOrder = new HashMap<>();
+
+  /** For each committed entry, the term of the commit point that first covered it. */
+  private final Map<OpTime, Long> commitTerms = new HashMap<>();
+
   private final Map<Long, Integer> committedValues = new HashMap<>();
   private final DocumentHistory documents = new DocumentHistory();
   private final List<BiConsumer<OpTime, Doc>> onCommit = new ArrayList<>();
@@ -123,7 +127,7 @@ public final class LogBook implements Invariant {
     for (OpTime entry : before) {
       if (!copy.covers(entry)) {
         cut(copy, known.get(entry).logged());
-        if (commitOrder.containsKey(entry)) {
+        if (hadToKeep(entry, before.getLast())) {
           problems.add(member + " has truncated " + entry + ", which is committed");
         }
       }
@@ -131,6 +135,16 @@ public final class LogBook implements Invariant {
     if (!copy.cut.isEmpty()) {
       coverage.count(Coverage.Event.ROLLBACK);
     }
+  }
+
+  /**
+   * Whether a member whose log ended there must never lose the entry. As in Raft, an entry of an
+   * earlier term is committed by the members that have one of the committing term. Any other member
+   * may still give it up for the log of a former primary, and gets it back later.
+   */
+  private boolean hadToKeep(OpTime entry, OpTime last) {
+    Long term = commitTerms.get(entry);
+    return term != null && last.term() >= term;
   }
 
   private void cut(Copy copy, LoggedEntry entry) {
@@ -254,6 +268,7 @@ public final class LogBook implements Invariant {
       }
       documents.add(each, logged);
       commitOrder.put(each, committed.size());
+      commitTerms.put(each, upTo.term());
       committed.add(each);
       onCommit.forEach(listener -> listener.accept(each, known.get(each).bytes()));
     }
