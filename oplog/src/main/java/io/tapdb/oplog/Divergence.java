@@ -68,4 +68,15 @@ public final class Divergence {
     boolean forgotten = common.equals(OpTime.NULL) && source.first().isAfter(own.kept());
     return forgotten ? Verdict.TOO_STALE : Verdict.REFUSE;
   }
+
+  /**
+   * Whether a source that lacks committed entries may merely be out of date. A former primary can
+   * end with a later term than the follower, although a still later primary has committed what the
+   * follower has. Only a source with an entry of the follower's term shows where the set went.
+   *
+   * @param term the term that the follower is in
+   */
+  public static boolean mayBeAbandoned(OpTime sourceLast, long term) {
+    return sourceLast.term() < term;
+  }
 }

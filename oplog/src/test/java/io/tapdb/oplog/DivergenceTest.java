@@ -173,4 +173,15 @@ class DivergenceTest {
     assertThat(search.isFound()).isTrue();
     assertThat(search.common()).isEqualTo(own.get(2));
   }
+
+  @Test
+  void formerPrimaryWithoutCommittedEntriesIsNoReasonToStop() {
+    // term 14 has committed what term 12 wrote; the primary of term 13 never had it
+    Divergence.Own own = new Divergence.Own(at(7, 12), at(7, 12));
+    Divergence.Source former = new Divergence.Source(false, at(1, 1), at(4, 13));
+
+    assertThat(Divergence.afterSearch(own, former, at(1, 12))).isEqualTo(Divergence.Verdict.REFUSE);
+    assertThat(Divergence.mayBeAbandoned(former.last(), 14)).isTrue();
+    assertThat(Divergence.mayBeAbandoned(at(9, 14), 14)).isFalse();
+  }
 }

@@ -123,6 +123,14 @@ public final class Rollback implements SyncRepair {
   }
 
   private void refuse(IllegalStateException why, Case found) {
+    if (Divergence.mayBeAbandoned(found.sourceLast(), parts.progress().term())) {
+      unfit(found.source(), "its oplog has diverged, and ends in an earlier term", found.done());
+      return;
+    }
+    giveUp(why, found);
+  }
+
+  private void giveUp(IllegalStateException why, Case found) {
     parts.ports().onFault().accept(why);
     found.done().accept(Outcome.HOPELESS);
   }
@@ -151,7 +159,7 @@ public final class Rollback implements SyncRepair {
     RollbackRun undoing = new RollbackRun(parts, kept);
     IllegalStateException tooMuch = undoing.look();
     if (tooMuch != null) {
-      refuse(tooMuch, found);
+      giveUp(tooMuch, found);
       return;
     }
     if (undoing.savesDocuments()) {
