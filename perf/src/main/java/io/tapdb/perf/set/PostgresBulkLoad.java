@@ -38,6 +38,7 @@ final class PostgresBulkLoad {
   private PostgresBulkLoad() {}
 
   /** Runs that many loads; returns the seconds of the last until both standbys had all rows. */
+  @SuppressWarnings("try") // the standbys only have to run
   static double seconds(Path programs, int documents, int loads) throws IOException {
     try (TemporaryFolder first = TemporaryFolder.of("postgres");
         TemporaryFolder second = TemporaryFolder.of("postgres");
