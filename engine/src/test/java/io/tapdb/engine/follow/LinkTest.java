@@ -279,4 +279,24 @@ class LinkTest {
             engine.engine().links().row(row.id(), ReadAt.NEWEST).encode().sameBytes(row.encode()))
         .isTrue();
   }
+
+  @Test
+  void onlyTheRowKeepsARepeatedBatchOut() {
+    LinkRules forgetful =
+        new LinkRules() {
+          @Override
+          public boolean reliesOnRow() {
+            return false;
+          }
+        };
+    TestLink link = TestLink.of("{}", "{mirror: 'origin.c'}");
+    link.origin.insert("{_id: 1}");
+    link.take(link.batch());
+    link.origin.update("{_id: 1}", "{$set: {n: 1}}", false, false);
+    OriginBatch batch = link.batch();
+    long task = link.take(batch).row().task();
+
+    assertThat(link.task(batch, LinkRules.SOUND).row().task()).isEqualTo(task);
+    assertThat(link.task(batch, forgetful).row().task()).isEqualTo(task + 1);
+  }
 }

@@ -169,6 +169,11 @@ final class TestLink {
     return target.await(listener -> target.engine().links().follow(link, batch, listener));
   }
 
+  TaskOutcome task(OriginBatch batch, LinkRules rules) {
+    return target.await(
+        listener -> target.engine().links().follow(link, batch, false, rules, listener));
+  }
+
   TaskOutcome skip() {
     OriginBatch batch = batch();
     return target.await(

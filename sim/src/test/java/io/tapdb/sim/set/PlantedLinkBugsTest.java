@@ -39,18 +39,6 @@ class PlantedLinkBugsTest {
   }
 
   @Test
-  void planningWithoutTheRowIsFound() {
-    LinkRules forgetful =
-        new LinkRules() {
-          @Override
-          public boolean reliesOnRow() {
-            return false;
-          }
-        };
-    assertFound(SafetyRules.SOUND.with(forgetful), "CopyIsHistory", "TaskBook");
-  }
-
-  @Test
   void sendingWhatIsNotCommittedIsFound() {
     StreamRules hasty =
         new StreamRules() {
