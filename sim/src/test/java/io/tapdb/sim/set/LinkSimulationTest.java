@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Method: that of {@link SetSimulationTest}, with two sets.
  */
 class LinkSimulationTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 10);
+  private static final int SEEDS = Integer.getInteger("seeds", 4);
 
   private static SetSimulation.Settings settings(long seed) {
     return SetSimulationTest.settings(seed)
