@@ -12,17 +12,19 @@ import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.store.Birth;
 import io.tapdb.engine.write.PlanBuilder;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Writes the documents of a source, whose target has record ids of its own and other writers.
  *
  * <p>A document of the target counts as this source's if the source has come past its record id
- * before. Any other document with the same {@code _id} fails the change, unless the source
- * replaces.
+ * before, and its {@link Birth} does not name another writer. Any other document with the same
+ * {@code _id} fails the change, unless the source replaces.
  */
 final class ByDocumentId implements Placement {
   private static final String TAKEN =
@@ -36,6 +38,11 @@ final class ByDocumentId implements Placement {
   /** Whether an update may be the first that the target hears of a document. */
   private final boolean updatesMayEnter;
 
+  /** The number of this source in what it inserts; 0 if its ids are tagged, or it is a clone. */
+  private final int number;
+
+  private final List<CollectionLink> sources;
+
   /** The records that the plan has added, by their keys of {@code _id}. */
   private final Map<ByteBuffer, Long> added = new HashMap<>();
 
@@ -47,7 +54,10 @@ final class ByDocumentId implements Placement {
     this.link = link;
     this.row = row;
     this.tally = tally;
-    CollectionLink declared = LinkOptions.find(target.entry(), link.id());
+    this.sources = LinkOptions.of(target.entry());
+    CollectionLink declared =
+        sources.stream().filter(each -> each.id().equals(link.id())).findFirst().orElse(null);
+    this.number = declared == null || declared.tagsIds() ? 0 : declared.sourceNumber();
     this.updatesMayEnter = declared == null || !declared.filter().isEmpty();
   }
 
@@ -143,6 +153,9 @@ final class ByDocumentId implements Placement {
     if (before != null && before.sameBytes(document)) {
       return;
     }
+    if (before != null && !link.replace() && isOthers(present.recordId())) {
+      throw taken(document.get("_id"));
+    }
     if (before != null && before.get("_id").sameBytes(document.get("_id"))) {
       target.update(present.recordId(), before, document, null);
     } else {
@@ -151,10 +164,24 @@ final class ByDocumentId implements Placement {
         target.delete(present.recordId(), before);
       }
       long recordId = PlanBuilder.FIRST_PROVISIONAL_ID + tally.operations();
-      target.insert(recordId, document, 0);
+      target.insert(recordId, document, Birth.bySource(number));
       added.put(ByteBuffer.wrap(present.key()), recordId);
     }
     tally.wrote(document);
+  }
+
+  /**
+   * Whether another source has inserted a record or, where a filter may have kept this source's
+   * document back, a user. Otherwise the source may have found it there, equal to its own.
+   */
+  private boolean isOthers(long recordId) {
+    if (number == 0 || recordId >= PlanBuilder.FIRST_PROVISIONAL_ID) {
+      return false;
+    }
+    int writer = target.sourceOf(recordId);
+    return writer == 0
+        ? updatesMayEnter
+        : writer != number && sources.stream().anyMatch(each -> each.sourceNumber() == writer);
   }
 
   private TapdbException taken(Value id) {

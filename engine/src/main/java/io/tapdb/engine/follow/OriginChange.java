@@ -4,6 +4,7 @@ package io.tapdb.engine.follow;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.store.Birth;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.oplog.OpTime;
 import java.util.UUID;
@@ -16,7 +17,7 @@ import java.util.UUID;
  * @param recordId the record at the origin; 0 for a definition
  * @param id the document's {@code _id}; missing for a definition
  * @param body see {@link Op}
- * @param born the second in which the origin got the document, for an insert or a put; 0 if unknown
+ * @param born the {@link Birth} of the document at the origin, for an insert or a put; 0 if unknown
  */
 public record OriginChange(Op op, UUID collection, long recordId, Value id, Doc body, long born) {
   /** The kinds of changes. */
@@ -65,8 +66,8 @@ public record OriginChange(Op op, UUID collection, long recordId, Value id, Doc 
     Doc object = operation.get("o").doc();
     if (kind.equals("i")) {
       Value born = operation.get("born");
-      return of(
-          Op.INSERT, collection, recordId, object, born.isMissing() ? at.seconds() : born.int64());
+      long birth = Birth.dated(born.isMissing() ? 0 : born.int64(), at.seconds());
+      return of(Op.INSERT, collection, recordId, object, birth);
     }
     if (kind.equals("d")) {
       Op op = operation.has(ParsedLogEntry.EXPIRED) ? Op.EXPIRE : Op.DELETE;

@@ -11,6 +11,8 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.store.Ages;
+import io.tapdb.engine.store.Birth;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -95,6 +97,13 @@ final class TargetCollection {
     return written.containsKey(recordId) ? written.get(recordId) : new Doc(stored);
   }
 
+  /** The number of the source that inserted a record before the plan; 0 for another writer. */
+  int sourceOf(long recordId) {
+    try (Ages ages = Ages.of(snapshot, collection.recordTable())) {
+      return Birth.source(ages.birthOf(recordId));
+    }
+  }
+
   /** The key of a document in the index on {@code _id}. */
   byte[] idKey(Doc document) {
     return collection.idIndex().keysOf(document).keys().getFirst().bytes();
@@ -137,7 +146,7 @@ final class TargetCollection {
   /**
    * Adds a document.
    *
-   * @param born the second in which the origin got it; 0 for the present second
+   * @param born its {@link Birth}; 0 for that of an ordinary insert
    */
   void insert(long recordId, Doc document, long born) {
     check(null, document);

@@ -9,7 +9,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /**
  * Records when documents were inserted, without a field in each of them. Record ids grow with time,
  * so one row for each second in which a collection got documents is enough: {@code record table ·
- * first record id → second}. A mark holds for all ids up to the next one.
+ * first record id → second}. A mark holds for all ids up to the next one. Its value is a {@link
+ * Birth}, so a new mark also begins where the documents of another source do.
  *
  * <p>Every member derives the marks from the entries that it applies, so they are right after a
  * recovery, a rollback or an initial sync. {@link Ages} reads them, and {@link AgeSweep} finds
@@ -38,7 +39,7 @@ public final class AgeMarks {
   /**
    * Called for each write of a record, before it is counted.
    *
-   * @param born the second in which the record counts as inserted; 0 if the write is no insert
+   * @param born the {@link Birth} of the record; 0 if the write is no insert
    */
   public void written(int table, long recordId, long born, OpTime opTime) {
     CollectionTotals totals = counters.put(table);
@@ -75,14 +76,14 @@ public final class AgeMarks {
     try (Snapshot now = store.openUnpublished();
         EntryCursor ofNext = now.scan(Tables.AGES, upTo(table, recordId + 1), true)) {
       if (ofNext.next()) {
-        put(table, recordId + 1, second(ofNext.value()), opTime);
+        put(table, recordId + 1, birth(ofNext.value()), opTime);
       }
     }
     put(table, recordId, born, opTime);
   }
 
-  private void put(int table, long recordId, long second, OpTime opTime) {
-    byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(second).array();
+  private void put(int table, long recordId, long birth, OpTime opTime) {
+    byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(birth).array();
     store.put(Tables.AGES, key(table, recordId), opTime, value);
   }
 
@@ -112,7 +113,7 @@ public final class AgeMarks {
     return ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(table).putLong(recordId).array();
   }
 
-  static long second(byte[] value) {
+  static long birth(byte[] value) {
     return ByteBuffer.wrap(value).getLong();
   }
 

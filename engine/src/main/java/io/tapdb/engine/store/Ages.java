@@ -18,11 +18,11 @@ public final class Ages implements AutoCloseable {
   /** Stands on the mark at {@link #until}. */
   private EntryCursor later;
 
-  /** The ids from {@code from} to just before {@code until} were inserted in {@code second}. */
+  /** The ids from {@code from} to just before {@code until} have {@code birth}. */
   private long from = NO_END;
 
   private long until = NO_END;
-  private long second;
+  private long birth;
 
   private Ages(Snapshot snapshot, int table) {
     this.snapshot = snapshot;
@@ -36,22 +36,27 @@ public final class Ages implements AutoCloseable {
 
   /** The second since 1970 in which an existing record was inserted. */
   public long secondOf(long recordId) {
+    return Birth.second(birthOf(recordId));
+  }
+
+  /** The {@link Birth} of an existing record. */
+  public long birthOf(long recordId) {
     for (int steps = 0; recordId >= until && steps < NEAR; steps++) {
       from = until;
-      second = AgeMarks.second(later.value());
+      birth = AgeMarks.birth(later.value());
       findEnd();
     }
     if (recordId < from || recordId >= until) {
       search(recordId);
     }
-    boolean unmarked = second == 0 || (until == NO_END && totals.born() == 0);
-    return unmarked ? totals.changedSecond() : second;
+    boolean unmarked = birth == 0 || (until == NO_END && totals.born() == 0);
+    return unmarked ? totals.changedSecond() : birth;
   }
 
   private void search(long recordId) {
     close();
     try (EntryCursor mark = snapshot.scan(Tables.AGES, AgeMarks.upTo(table, recordId), true)) {
-      second = mark.next() ? AgeMarks.second(mark.value()) : 0;
+      birth = mark.next() ? AgeMarks.birth(mark.value()) : 0;
     }
     from = recordId;
     later = snapshot.scan(Tables.AGES, AgeMarks.after(table, recordId), false);
@@ -72,7 +77,7 @@ public final class Ages implements AutoCloseable {
     try (EntryCursor marks = snapshot.scan(Tables.AGES, AgeMarks.after(recordTable, 0), false)) {
       while (marks.next()) {
         lastMark = Tables.recordId(marks.key());
-        if (AgeMarks.second(marks.value()) >= second) {
+        if (Birth.second(AgeMarks.birth(marks.value())) >= second) {
           return lastMark;
         }
       }

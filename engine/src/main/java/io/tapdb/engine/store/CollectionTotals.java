@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  * @param lastRecordId the largest record id ever assigned
  * @param changed timestamp of the newest entry that changed a document; 0 if there is none
  * @param operation the last one of that entry that did so, counted from 0
- * @param born the second of its last {@link AgeMarks age mark}; 0 if it has none, or if a version
+ * @param born the value of its last {@link AgeMarks age mark}; 0 if it has none, or if a version
  *     that keeps no marks has written to it since
  */
 public record CollectionTotals(
@@ -70,8 +70,8 @@ public record CollectionTotals(
         born);
   }
 
-  CollectionTotals withBorn(long second) {
-    return new CollectionTotals(records, bytes, lastRecordId, changed, operation, second);
+  CollectionTotals withBorn(long birth) {
+    return new CollectionTotals(records, bytes, lastRecordId, changed, operation, birth);
   }
 
   /** The second of the last change; no record was inserted later. */

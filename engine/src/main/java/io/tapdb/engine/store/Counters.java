@@ -61,10 +61,10 @@ final class Counters {
     counter.put = counter.put.plus(records, bytes, recordId, timestamp, operation);
   }
 
-  /** Notes the second of the last age mark of a collection; lane only. */
-  void born(int recordTable, long second) {
+  /** Notes the value of the last age mark of a collection; lane only. */
+  void born(int recordTable, long birth) {
     Counter counter = counter(recordTable);
-    counter.put = counter.put.withBorn(second);
+    counter.put = counter.put.withBorn(birth);
   }
 
   private Counter counter(int recordTable) {

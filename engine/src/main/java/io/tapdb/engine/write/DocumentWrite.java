@@ -7,6 +7,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.OrdinaryKind;
+import io.tapdb.engine.store.Birth;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,18 +146,18 @@ final class DocumentWrite {
     return recordId;
   }
 
-  /** Gives a new document the second in which it was inserted elsewhere; 0 for none. */
-  DocumentWrite bornIn(long second) {
-    born = second;
+  /** Gives a new document its {@link Birth}; 0 for an ordinary insert. */
+  DocumentWrite bornIn(long birth) {
+    born = birth;
     return this;
   }
 
-  /** The second in which a new document counts as inserted; 0 for other writes. */
+  /** The {@link Birth} of a new document; 0 for other writes. */
   long born(OpTime opTime) {
     if (before != null || (passedOver != null && !passedOver.isInsert())) {
       return 0;
     }
-    return born != 0 ? born : Math.max(1, opTime.timestamp() >>> Integer.SIZE);
+    return Birth.dated(born, Math.max(1, opTime.timestamp() >>> Integer.SIZE));
   }
 
   /** Copies the new document out of its request, which may be much larger. */

@@ -30,7 +30,7 @@ final class LogEntryEncoder {
   static final String COMMAND = "c";
   static final String NOOP = "n";
 
-  /** In the insert of a copy: the second in which the document was inserted at its origin. */
+  /** In the insert of a link: the {@link io.tapdb.engine.store.Birth} of the document. */
   static final String BORN = "born";
 
   /** The namespace of entries that remove the records of a session. */

@@ -8,6 +8,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.StatementMark;
+import io.tapdb.engine.store.Birth;
 import io.tapdb.oplog.OpTime;
 import java.util.List;
 import java.util.UUID;
@@ -62,9 +63,9 @@ public final class ParsedLogEntry {
     return opTime;
   }
 
-  /** The second in which the document of an insert counts as inserted. */
+  /** The {@link Birth} of the document of an insert. */
   public long born() {
-    return born != 0 ? born : opTime.timestamp() >>> Integer.SIZE;
+    return Birth.dated(born, opTime.timestamp() >>> Integer.SIZE);
   }
 
   /** The entry as it was logged. */

@@ -156,7 +156,7 @@ public final class PlanBuilder {
    * The same for a copy.
    *
    * @param recordId must be free, provisional, or 0 for the next one
-   * @param born the second in which its origin got it; 0 for this one
+   * @param born its {@link io.tapdb.engine.store.Birth}; 0 for that of an ordinary insert
    */
   public void insert(CollectionEntry collection, long recordId, Doc document, long born) {
     AuthorRules.checkDocument(author, catalog, collection, null, document);

@@ -4,11 +4,15 @@ package io.tapdb.engine.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.link.LinkPosition;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.oplog.OpTime;
+import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +93,68 @@ class SourceTargetTest {
     returns.catchUp();
 
     assertHolds("{_id: 1, m: 'order'}", "{_id: 2}");
+  }
+
+  @Test
+  void olderDocumentThatEntersTheFilterOverwritesNoOtherWritersDocument() {
+    create("{sources: [{from: 'o.orders', filter: {done: true}}, 'o.returns']}");
+    target.insert("{_id: 1, m: 'user'}");
+    returns.origin.insert("{_id: 2, m: 'return'}");
+    returns.catchUp();
+    assertThat(enters(3).status()).isEqualTo(TaskOutcome.Status.DONE);
+    target.crash(target.log.size());
+
+    assertThat(enters(1).failure().code()).isEqualTo(11000);
+    assertThat(enters(2).failure().code()).isEqualTo(11000);
+    target.update("{_id: 3}", "{$set: {done: false}}", false, false);
+    assertThat(enters(3).status()).isEqualTo(TaskOutcome.Status.DONE);
+    assertHolds("{_id: 1, m: 'user'}", "{_id: 2, m: 'return'}", "{_id: 3, done: true}");
+  }
+
+  /** An update at the first origin makes the document with that id and record id match. */
+  private TaskOutcome enters(int id) {
+    LinkPosition at = orders.row().position();
+    OpTime next = new OpTime(at.at().timestamp() + 1, 1);
+    UUID origin = orders.row().origin();
+    Doc document = Json.parse("{_id: " + id + ", done: true}");
+    OriginChange put = OriginChange.of(OriginChange.Op.PUT, origin, id, document, 0);
+    return orders.task(
+        new OriginBatch(origin, 0, at, List.of(new OriginEntry(next, List.of(put))), next, null));
+  }
+
+  @Test
+  void updateSparesTheDocumentThatAnotherSourceHasPutInItsPlace() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    orders.origin.insert("{_id: 1, m: 'order'}");
+    orders.catchUp();
+    target.delete("{_id: 1}", false);
+    returns.origin.insert("{_id: 1, m: 'return'}");
+    returns.catchUp();
+    orders.origin.update("{_id: 1}", "{$set: {a: 1}}", false, false);
+
+    assertThat(orders.run().status()).isEqualTo(TaskOutcome.Status.FAILED);
+    assertHolds("{_id: 1, m: 'return'}");
+  }
+
+  @Test
+  void documentsOfSourcesAgeFromTheirArrivalAlsoInAMirror() {
+    create("{sources: ['o.orders', 'o.returns'], expireAfterSeconds: 50}");
+    TestEngine report = TestLink.engine();
+    report.create("{mirror: 'o.archive', expireAfterSeconds: 50}");
+    TestLink mirror = new TestLink(target, report, TestLink.declared(report, 0));
+    mirror.catchUp();
+    orders.origin.insert("{_id: 1}");
+    orders.catchUp();
+    target.advanceClock(100_000);
+    returns.origin.insert("{_id: 2}");
+    returns.catchUp();
+    mirror.catchUp();
+
+    long now = target.engine().published().seconds() * 1000;
+    for (TestEngine each : List.of(target, report)) {
+      assertThat(each.engine().expiry().countExpiredIn(TestEngine.COLL, now, Operation.UNSTOPPABLE))
+          .isEqualTo(1);
+    }
   }
 
   @Test

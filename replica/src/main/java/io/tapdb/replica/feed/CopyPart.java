@@ -50,7 +50,7 @@ final class CopyPart {
         readBytes += stored.length();
         Doc sent = selection.carried(stored);
         if (sent != null) {
-          rows.add(new FeedRange.Row(last, ages.secondOf(last), sent));
+          rows.add(new FeedRange.Row(last, ages.birthOf(last), sent));
           bytes += sent.length();
         }
       }

@@ -76,14 +76,14 @@ final class Versions {
     return record(latest, change);
   }
 
-  /** The second in which the changed document was inserted; 0 if that is not known. */
+  /** The {@link io.tapdb.engine.store.Birth} of the changed document; 0 if that is not known. */
   long born(Change change) {
     CollectionEntry entry = latest.catalog().find(collection);
     if (entry == null) {
       return 0;
     }
     try (Ages ages = Ages.of(latest.snapshot(), entry.recordTable())) {
-      return ages.secondOf(change.recordId());
+      return ages.birthOf(change.recordId());
     }
   }
 
