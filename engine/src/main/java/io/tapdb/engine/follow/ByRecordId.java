@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.update.DocDiff;
 import io.tapdb.engine.link.LinkKind;
+import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.write.PlanBuilder;
 
@@ -19,13 +20,15 @@ final class ByRecordId implements Placement {
   /** Documents up to this record id were removed on purpose, and do not come back. */
   private final long expiredUpTo;
 
-  ByRecordId(TargetCollection target, LinkKind kind, TaskTally tally) {
+  ByRecordId(TargetCollection target, LinkKind kind, LinkRow row, TaskTally tally) {
     this.target = target;
     this.tally = tally;
-    this.expiredUpTo =
+    long expired =
         kind == LinkKind.MIRROR
             ? LinkRows.expiredUpTo(target.snapshot(), target.entry().uuid())
             : 0;
+    // what has expired may be a document of a replaced origin, whose record ids mean nothing now
+    this.expiredUpTo = expired <= row.counts().lastRecordId() ? expired : 0;
   }
 
   @Override

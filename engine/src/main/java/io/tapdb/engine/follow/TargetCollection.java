@@ -10,6 +10,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.link.LinkPosition;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.store.Ages;
 import io.tapdb.engine.store.Birth;
@@ -196,8 +197,15 @@ final class TargetCollection {
     bytes += (after == null ? 0 : after.length()) - (before == null ? 0 : before.length());
   }
 
-  /** Removes the oldest documents beyond the limits of a capped collection; ends its plan. */
-  void trim() {
+  /**
+   * Removes the oldest documents beyond the limits of a capped collection; ends its plan.
+   *
+   * @param replacedAfter documents with larger record ids are of a replaced origin, and go first
+   */
+  void trim(long replacedAfter) {
+    if (isOver() && replacedAfter != LinkPosition.ALL) {
+      trimReplaced(replacedAfter);
+    }
     if (!isOver()) {
       return;
     }
@@ -215,6 +223,19 @@ final class TargetCollection {
         more = last == next ? stored.next() : more;
         if (oldest != null) {
           expire(last, oldest);
+        }
+      }
+    }
+  }
+
+  private void trimReplaced(long after) {
+    KeyRange rest = RangeDigest.keys(after, LinkPosition.ALL);
+    try (EntryCursor stored = snapshot.scan(collection.recordTable(), rest, false)) {
+      while (isOver() && stored.next()) {
+        long recordId = Tables.recordId(stored.key());
+        Doc document = current(recordId, stored.value());
+        if (document != null) {
+          delete(recordId, document);
         }
       }
     }

@@ -187,15 +187,15 @@ final class TaskChanges {
             collection, moment, plan, setting.context(), !link.kind().isExactCopy());
     Placement placement =
         link.kind().keepsRecordIds()
-            ? new ByRecordId(target, link.kind(), tally)
+            ? new ByRecordId(target, link.kind(), row, tally)
             : new ByDocumentId(target, link, row, tally);
     placements.put(origin, placement);
     return placement;
   }
 
-  /** Applies the limits of capped targets, after the last change. */
-  void trim() {
-    placements.values().forEach(placement -> placement.target().trim());
+  /** Applies the limits of capped targets after the last change; see {@link TargetCollection}. */
+  void trim(long replacedAfter) {
+    placements.values().forEach(placement -> placement.target().trim(replacedAfter));
   }
 
   TaskTally tally() {

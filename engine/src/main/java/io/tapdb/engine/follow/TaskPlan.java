@@ -117,8 +117,7 @@ final class TaskPlan {
   }
 
   private void takeRecords(OriginRange range, Placement placement, long after) {
-    // a mirror that copies without comparing can only have documents of a replaced origin
-    boolean removes = range.removesOthers() || (link.kind() == LinkKind.MIRROR && !row.comparing());
+    boolean removes = range.removesOthers() || replacesOrigin();
     try (Extras extras = Extras.of(removes ? placement : null, after, range.upTo())) {
       for (OriginRange.Copied copied : range.records()) {
         if (copied.recordId() > after
@@ -130,6 +129,11 @@ final class TaskPlan {
         reach(range);
       }
     }
+  }
+
+  /** A mirror that copies without comparing can only have documents of a replaced origin. */
+  private boolean replacesOrigin() {
+    return link.kind() == LinkKind.MIRROR && !row.comparing();
   }
 
   /** Removes what only the target has before a record; false if the task ends first. */
@@ -170,7 +174,7 @@ final class TaskPlan {
    * @param stored the row as it is stored, or null
    */
   WriteTask.Planned<TaskOutcome> finish(LinkRow stored) {
-    changes.trim();
+    changes.trim(replacesOrigin() ? position.copiedTo() : LinkPosition.ALL);
     if (!tally.displaced().isEmpty()) {
       link.hooks().displacing(tally.displaced());
     }

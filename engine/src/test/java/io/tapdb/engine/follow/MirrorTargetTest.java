@@ -140,6 +140,39 @@ class MirrorTargetTest {
     assertThat(TestLink.records(link.target)).isEqualTo(TestLink.records(link.origin));
   }
 
+  /** A mirror that has the records 3 and 4 of a dropped origin, and one of two new documents. */
+  private static TestLink halfWayToANewOrigin(String limits) {
+    TestLink link = TestLink.of("{}", "{mirror: 'origin.c', " + limits + "}");
+    link.origin.insert("{_id: 1}", "{_id: 2}", "{_id: 3}", "{_id: 4}");
+    link.origin.delete("{_id: {$lt: 3}}", true);
+    link.catchUp();
+    link.origin.drop();
+    link.origin.insert("{_id: 11}", "{_id: 12}");
+    link.edit(row -> row.following(TestLink.uuid(link.origin)));
+    link.round = 1;
+    link.take(link.batch());
+    return link;
+  }
+
+  @Test
+  void documentsOfAReplacedOriginDoNotCrowdOutTheNewOnes() {
+    TestLink link = halfWayToANewOrigin("capped: true, size: 4096, max: 2");
+    link.catchUp();
+
+    assertThat(TestLink.records(link.target)).isEqualTo(TestLink.records(link.origin));
+  }
+
+  @Test
+  void expiryOfAReplacedOriginsDocumentKeepsNoNewOneOut() {
+    TestLink link = halfWayToANewOrigin("expireAfterSeconds: 50");
+    expire(link.target, "{_id: 4}");
+    link.catchUp();
+    link.origin.insert("{_id: 13}");
+    link.catchUp();
+
+    assertThat(TestLink.records(link.target)).isEqualTo(TestLink.records(link.origin));
+  }
+
   @Test
   void equalDigestsWriteNoDocumentsAndOthersAskForThem() {
     TestLink link = TestLink.of("{}", MIRROR);
