@@ -134,11 +134,7 @@ final class LinkChecks {
     if (!from.isString()) {
       throw invalid("'" + option + "' needs 'from', the name or the URI of a collection");
     }
-    if (target.isSystem()
-        || target.database().equals("config")
-        || target.database().equals("admin")) {
-      throw invalid(target + " belongs to the server, and cannot have '" + option + "'");
-    }
+    checkTarget(target, option);
     OriginName origin = OriginName.parse(from.string(), target.database());
     Namespace named = origin.namespace();
     if (named.isLocal()) {
@@ -146,10 +142,21 @@ final class LinkChecks {
           named
               + " is not in the oplog, so no link can read it; name a collection of another database as DATABASE.COLLECTION");
     }
-    if (named.isSystem() || named.database().equals("config") || named.database().equals("admin")) {
+    if (belongsToServer(named)) {
       throw invalid(named + " belongs to the server, and no link can read it");
     }
     return origin;
+  }
+
+  /** Refuses the option for a collection whose documents the node itself acts on. */
+  static void checkTarget(Namespace target, String option) {
+    if (belongsToServer(target)) {
+      throw invalid(target + " belongs to the server, and cannot have '" + option + "'");
+    }
+  }
+
+  private static boolean belongsToServer(Namespace name) {
+    return name.isSystem() || name.database().equals("config") || name.database().equals("admin");
   }
 
   private static Value filter(Value filter, String option, DefinitionParser parser) {

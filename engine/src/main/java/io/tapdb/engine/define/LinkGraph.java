@@ -68,6 +68,15 @@ final class LinkGraph {
         ErrorCode.GRAPH_CONTAINS_CYCLE, "the links would form a cycle: " + way);
   }
 
+  /** Refuses a new name under which the links of a collection could not have been created. */
+  static void checkRename(Catalog catalog, CollectionEntry collection, Namespace to) {
+    if (LinkOptions.areIn(collection.options())) {
+      LinkChecks.checkTarget(
+          to, LinkOptions.isMirror(collection) ? LinkOptions.MIRROR : LinkOptions.SOURCES);
+      checkNoCycle(catalog, to, collection.options());
+    }
+  }
+
   /** Checks the changed options of a collection; a new mirror has to begin empty. */
   static void checkChange(
       ReadView moment, PlanBuilder plan, CollectionEntry collection, Doc options) {

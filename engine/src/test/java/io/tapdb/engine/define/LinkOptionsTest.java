@@ -107,6 +107,27 @@ class LinkOptionsTest {
         .hasMessageContaining("test.c => test.a => test.b => test.c");
   }
 
+  @ParameterizedTest
+  @CsvSource({"test.a, cycle", "config.jobs, belongs to the server"})
+  void renameIsRefusedWhereCreateWouldBe(String to, String message) {
+    engine.create("{sources: ['a']}");
+
+    assertThatThrownBy(
+            () ->
+                engine.await(
+                    (WriteListener<Boolean> l) ->
+                        engine
+                            .engine()
+                            .catalogChanges()
+                            .rename(
+                                TestEngine.COLL,
+                                Namespace.parse(to),
+                                true,
+                                Operation.UNSTOPPABLE,
+                                l)))
+        .hasMessageContaining(message);
+  }
+
   @Test
   void nowIsTheMomentOfTheFirstCommandThatSaysIt() {
     engine.insertInto(new Namespace("test", "a"), "{}", "{}");
