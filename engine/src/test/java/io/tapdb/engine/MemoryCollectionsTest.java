@@ -159,6 +159,21 @@ class MemoryCollectionsTest {
   }
 
   @Test
+  void indexKeysCountTowardsTheLimit() {
+    primary.create(MEMORY);
+    primary.createIndex("{key: {a: 1}}");
+    String manyKeys = "{a: " + IntStream.range(0, 3000).boxed().toList() + "}";
+    primary.insert(manyKeys, manyKeys, manyKeys);
+    primary.flushAll();
+
+    assertThat(primary.insert(manyKeys).errors()).singleElement().asString().contains("are full");
+    assertThatThrownBy(() -> primary.createIndex("{key: {a: -1}}"))
+        .hasMessageContaining("are full");
+    primary.delete("{}", true);
+    assertThat(primary.insert(manyKeys).errors()).isEmpty();
+  }
+
+  @Test
   void canBeCreatedAndWrittenInATransaction() {
     Transaction open = primary.begin(SessionId.of(new UUID(1, 1)), 1);
     primary.await(

@@ -206,6 +206,14 @@ public final class Snapshot implements AutoCloseable {
     return view.base().maxMemoryBytes();
   }
 
+  /**
+   * What an index in memory took of the heap at the last flush; less in proportion if its
+   * collection has fewer records now.
+   */
+  public long heapBytesOf(int table, int recordTable, long records) {
+    return view.base().heapBytesOf(table, recordTable, records);
+  }
+
   /** Whether any key of the table begins with the prefix. */
   public boolean hasPrefix(int table, byte[] prefix) {
     if (Tables.kind(table) == Tables.POINT) {

@@ -11,7 +11,10 @@ import org.pcollections.PSortedMap;
 
 /** One state of a {@link SplitStore}. */
 record SplitSnapshot(
-    StableSnapshot disk, Map<Integer, PSortedMap<byte[], byte[]>> memory, long maxMemoryBytes)
+    StableSnapshot disk,
+    Map<Integer, PSortedMap<byte[], byte[]>> memory,
+    Map<Integer, Long> heapBytes,
+    long maxMemoryBytes)
     implements StableSnapshot {
 
   @Override
@@ -22,6 +25,14 @@ record SplitSnapshot(
   @Override
   public List<Integer> tables() {
     return Stream.concat(disk.tables().stream(), memory.keySet().stream().sorted()).toList();
+  }
+
+  @Override
+  public long heapBytesOf(int table, int recordTable, long records) {
+    PSortedMap<byte[], byte[]> flushed = memory.get(recordTable);
+    return flushed == null || flushed.isEmpty()
+        ? 0
+        : heapBytes.getOrDefault(table, 0L) / flushed.size() * Math.min(records, flushed.size());
   }
 
   @Override

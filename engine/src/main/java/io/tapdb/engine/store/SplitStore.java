@@ -23,7 +23,8 @@ final class SplitStore implements StableStore {
 
   @Override
   public StableSnapshot snapshot() {
-    return new SplitSnapshot(disk.snapshot(), memory.state().tables(), memory.maxBytes());
+    MemoryTables.State state = memory.state();
+    return new SplitSnapshot(disk.snapshot(), state.tables(), state.heapBytes(), memory.maxBytes());
   }
 
   @Override

@@ -26,6 +26,11 @@ public interface StableSnapshot extends AutoCloseable {
     return 0;
   }
 
+  /** See {@link Snapshot#heapBytesOf}. */
+  default long heapBytesOf(int table, int recordTable, long records) {
+    return 0;
+  }
+
   @Override
   void close();
 }

@@ -5,15 +5,14 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.CollectionTotals;
+import io.tapdb.engine.store.MemoryTables;
 import java.util.UUID;
 
 /** Refuses writes to a collection in memory that is not complete here, or has no room. */
 final class MemoryRules {
-  /** The heap size of a record or an index key besides the document: node, arrays, a short key. */
-  private static final int ENTRY_BYTES = 128;
-
   private final ReadView moment;
 
   /** The room that the plan has not used yet; negative before it is known. */
@@ -35,9 +34,19 @@ final class MemoryRules {
         after == null
             ? 0
             : after.length() - (before == null ? -overhead(collection) : before.length());
-    if (more <= 0) {
-      return;
+    if (more > 0) {
+      take(more);
     }
+  }
+
+  /** Checks that an index build may go on; its keys count once they are flushed. */
+  void checkFill(CollectionEntry collection) {
+    if (collection.isInMemory()) {
+      take(1);
+    }
+  }
+
+  private void take(long more) {
     long limit = moment.snapshot().maxMemoryBytes();
     room = room < 0 ? Math.max(0, limit - used()) : room;
     if (more > room) {
@@ -54,15 +63,27 @@ final class MemoryRules {
     long bytes = 0;
     for (CollectionEntry collection : moment.catalog().all()) {
       if (collection.isInMemory()) {
-        CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
-        bytes += totals.bytes() + totals.records() * overhead(collection);
+        bytes += usedBy(collection);
       }
     }
     return bytes;
   }
 
+  /** A document may have thousands of keys in an index, or long ones. */
+  private long usedBy(CollectionEntry collection) {
+    CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
+    long least = totals.records() * MemoryTables.ENTRY_BYTES;
+    long bytes = totals.bytes() + least;
+    for (IndexEntry index : collection.indexes()) {
+      long keys =
+          moment.snapshot().heapBytesOf(index.table(), collection.recordTable(), totals.records());
+      bytes += Math.max(least, keys);
+    }
+    return bytes;
+  }
+
   private static long overhead(CollectionEntry collection) {
-    return ENTRY_BYTES * (1L + collection.indexes().size());
+    return MemoryTables.ENTRY_BYTES * (1L + collection.indexes().size());
   }
 
   /** An index must not be declared valid by a member that has not seen all documents. */

@@ -330,6 +330,9 @@ public final class PlanBuilder {
    */
   public long fill(
       CollectionEntry collection, int index, long recordId, Doc document, boolean limited) {
+    if (limited) {
+      memory.checkFill(collection);
+    }
     IndexEntry entry = collection.indexes().get(index);
     IndexKeys taken = entry.keysOf(document, limited);
     long bytes = 0;
