@@ -3,9 +3,9 @@ package io.tapdb.engine;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.cluster.LinkSteps;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.HeldRecords;
@@ -166,17 +166,7 @@ public final class MemoryCollections {
           PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
           boolean lost = collection != null && !moment.hasDocuments(collection);
           if (lost) {
-            Namespace name = collection.namespace();
-            Doc command =
-                new DocWriter()
-                    .put("collMod", name.collection())
-                    .put(MemoryApplier.EMPTIED, true)
-                    .build();
-            plan.define(
-                name.database(),
-                uuid,
-                command,
-                new DocWriter().put("options", collection.options()).build());
+            LinkSteps.giveUp(plan, moment, collection);
           }
           return new WriteTask.Planned<>(plan.build(), lost);
         };

@@ -18,6 +18,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.CreateCollection;
+import io.tapdb.engine.write.MemoryApplier;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
 import java.util.Set;
@@ -200,6 +201,10 @@ public final class CarriedDefinitions {
   }
 
   private void modify(PlanBuilder plan, CollectionEntry present, boolean complete) {
+    if (command.has(MemoryApplier.EMPTIED) && present.isInMemory()) {
+      DefinitionSteps.empty(plan, present);
+      return;
+    }
     Doc options = command.has("options") ? command.get("options").doc() : null;
     Doc spec = command.has("index") ? command.get("index").doc() : null;
     IndexEntry index = spec == null ? null : present.index(WantedIndexes.name(spec));

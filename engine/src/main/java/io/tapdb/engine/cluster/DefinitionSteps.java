@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.write.MemoryApplier;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
 
@@ -22,6 +23,12 @@ final class DefinitionSteps {
 
   static void drop(PlanBuilder plan, CollectionEntry collection) {
     define(plan, collection, begin("drop", collection), Doc.EMPTY);
+  }
+
+  /** Removes all documents of a collection in memory. */
+  static void empty(PlanBuilder plan, CollectionEntry collection) {
+    DocWriter command = begin("collMod", collection).put(MemoryApplier.EMPTIED, true);
+    define(plan, collection, command, new DocWriter().put("options", collection.options()).build());
   }
 
   static void drop(PlanBuilder plan, ViewEntry view) {

@@ -4,6 +4,7 @@ package io.tapdb.engine.cluster;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.FOLLOWED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
 
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.follow.TaskOutcome;
@@ -20,8 +21,8 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 
 /**
- * The writes that the link between clusters makes of its own accord. Each is decided for one state
- * of its row, and does nothing if the row has changed since.
+ * The writes that the link between clusters makes of its own accord. Each task is decided for one
+ * state of its row, and does nothing if the row has changed since.
  */
 public final class LinkSteps {
   /** The one link that carries all databases of a replica. */
@@ -72,6 +73,21 @@ public final class LinkSteps {
           DefinitionSteps.changeRoles(plan, new RoleChange().copied(row.origin()));
           return noTask(row.withOrigin(null, 0));
         });
+  }
+
+  /**
+   * Plans that a collection in memory is empty from now on. If its database follows another
+   * cluster, the same entry has it copied from there again.
+   */
+  public static void giveUp(PlanBuilder plan, ReadView moment, CollectionEntry collection) {
+    DefinitionSteps.empty(plan, collection);
+    LinkRow row = LinkRows.read(moment.snapshot(), LINK);
+    if (row != null && CarriedDefinitions.isFollowed(moment.catalog(), collection.uuid())) {
+      DefinitionSteps.changeRoles(plan, new RoleChange().toCopy(collection.uuid()));
+      boolean copies = collection.uuid().equals(row.origin());
+      plan.advance(
+          LinkMark.between(row, copies ? row.withPosition(row.position().withCopiedTo(0)) : row));
+    }
   }
 
   /** Replaces the row. */

@@ -139,7 +139,8 @@ final class ClusterLink implements LinkDefinition {
     progress.applied(row, round.position().after());
     boolean aligns = catalogs.afterRound(row, round);
     // the next entries of a collection whose copy has ended would not be taken yet
-    return aligns || CopyOrder.hasEnded(row, catalog()) ? Next.AGAIN : Next.PROCEED;
+    boolean turns = CopyOrder.hasEnded(row, catalog()) || CopyOrder.isDue(row, catalog());
+    return aligns || turns ? Next.AGAIN : Next.PROCEED;
   }
 
   @Override

@@ -50,6 +50,11 @@ final class CopyOrder {
     return row.origin() != null && !(row.position().isCopying() && isToCopy(catalog, row.origin()));
   }
 
+  /** Whether a collection waits for its copy while none is under way. */
+  static boolean isDue(LinkRow row, Catalog catalog) {
+    return !row.position().isCopying() && first(catalog) != null;
+  }
+
   /** The collection to copy next; null if all have their documents. */
   static CollectionEntry first(Catalog catalog) {
     return catalog.cluster().incomplete().stream()
