@@ -23,6 +23,7 @@ public record OriginName(List<String> hosts, Namespace namespace, String query) 
   private static final int MAX_CHARS = 4096;
   private static final Pattern HOST =
       Pattern.compile("(?:\\[[0-9a-fA-F:.]+]|[\\w.-]+)(?::(\\d{1,5}))?");
+  private static final Pattern SEPARATOR = Pattern.compile("[?&]");
   private static final int MAX_PORT = 65535;
 
   /**
@@ -37,8 +38,7 @@ public record OriginName(List<String> hosts, Namespace namespace, String query) 
       return new OriginName(List.of(), named, "");
     }
     int slash = from.indexOf('/', SCHEME.length());
-    if (from.contains("@")
-        || from.toLowerCase(Locale.ROOT).matches("(?s).*[?&][^&=]*password[^&=]*=.*")) {
+    if (from.contains("@") || hasPassword(from)) {
       throw invalid(
           "must not contain a user or a password; store a credential and name it with ?credential=NAME");
     }
@@ -54,6 +54,13 @@ public record OriginName(List<String> hosts, Namespace namespace, String query) 
         hosts(from.substring(SCHEME.length(), slash)),
         Namespace.parse(path),
         question < 0 ? "" : from.substring(question + 1));
+  }
+
+  private static boolean hasPassword(String uri) {
+    return SEPARATOR
+        .splitAsStream(uri.toLowerCase(Locale.ROOT))
+        .skip(1)
+        .anyMatch(option -> option.substring(0, option.indexOf('=') + 1).contains("password"));
   }
 
   private static List<String> hosts(String list) {

@@ -98,6 +98,13 @@ class LinkOptionsTest {
   }
 
   @Test
+  void veryLongUriIsRefusedAtOnce() {
+    String uri = "tapdb://h/x.a" + "?password".repeat(100_000);
+    assertThatThrownBy(() -> engine.create("{mirror: '" + uri + "'}"))
+        .hasMessageContaining("must have the form");
+  }
+
+  @Test
   void wayBackThroughOtherCollectionsIsRefused() {
     engine.create("{}");
     create("a", "{mirror: 'c'}");
