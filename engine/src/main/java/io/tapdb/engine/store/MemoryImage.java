@@ -98,7 +98,9 @@ public final class MemoryImage implements Checkpoint {
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream((int) slice.bytes());
     EntriesFile.write(
-        new SplitSnapshot(new OnlyOpTime(at()), Map.of(slice.table(), slice.entries()), Map.of(), 0), out);
+        new SplitSnapshot(
+            new OnlyOpTime(at()), Map.of(slice.table(), slice.entries()), Map.of(), 0),
+        out);
     return out.toByteArray();
   }
 
