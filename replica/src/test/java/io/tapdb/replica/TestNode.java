@@ -75,6 +75,12 @@ public final class TestNode implements AutoCloseable {
     private boolean volatileStore;
     private Membership membership;
     private AccessSettings access = AccessSettings.OFF;
+    private OtherSets otherSets = OtherSets.NONE;
+
+    public Setup otherSets(OtherSets others) {
+      otherSets = others;
+      return this;
+    }
 
     public Setup access(AccessSettings settings) {
       access = settings;
@@ -185,7 +191,7 @@ public final class TestNode implements AutoCloseable {
             real == null ? stepped : real,
             real == null ? stepped : real,
             Peers.NONE,
-            OtherSets.NONE,
+            setup.otherSets,
             process,
             process,
             faults::add);

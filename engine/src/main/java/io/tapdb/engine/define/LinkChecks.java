@@ -22,7 +22,6 @@ import java.util.List;
  * form in which {@link LinkOptions} reads them.
  */
 final class LinkChecks {
-  private static final int MAX_SOURCES = 1000;
   private static final Value NOW = Value.of("now");
   private static final Value TAG = Value.of("tag");
 
@@ -73,8 +72,8 @@ final class LinkChecks {
     if (!given.isArray()) {
       throw CollectionOptions.wrongType(LinkOptions.SOURCES, given, "array");
     }
-    if (given.doc().size() > MAX_SOURCES) {
-      throw invalid("a collection can have at most " + MAX_SOURCES + " sources");
+    if (given.doc().size() > LinkOptions.MAX_SOURCES) {
+      throw invalid("a collection can have at most " + LinkOptions.MAX_SOURCES + " sources");
     }
     DocWriter stored = DocWriter.array();
     List<OriginName> origins = new ArrayList<>();

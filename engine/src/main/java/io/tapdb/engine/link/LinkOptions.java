@@ -17,6 +17,9 @@ public final class LinkOptions {
   public static final String SOURCES = "sources";
   public static final String WRITABLE = "writable";
 
+  /** How many sources a collection can have. */
+  public static final int MAX_SOURCES = 1000;
+
   /** The names of all three. */
   public static final List<String> NAMES = List.of(MIRROR, SOURCES, WRITABLE);
 

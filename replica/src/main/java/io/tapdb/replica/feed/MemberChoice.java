@@ -16,12 +16,17 @@ final class MemberChoice {
   /** How long a primary that has failed is not returned to while another member answers. */
   private static final long SHUNNED_NANOS = 30_000_000_000L;
 
+  /** How long members that know no primary are stayed with; an election is over sooner. */
+  private static final long LEADERLESS_NANOS = 5_000_000_000L;
+
   private final OriginAddress address;
   private final Map<HostPort, Long> failedAt = new HashMap<>();
   private List<HostPort> known;
   private HostPort current;
   private String setId = "";
   private int failures;
+  private boolean isLeaderless;
+  private long leaderlessSince;
 
   MemberChoice(OriginAddress address) {
     this.address = address;
@@ -58,6 +63,26 @@ final class MemberChoice {
           HostPort.parse(origin.primary())
               .filter(primary -> !failedAt.containsKey(primary))
               .orElse(current);
+    }
+    boolean knowsNone = origin.primary().isEmpty() && !origin.me().isEmpty();
+    if (knowsNone && !isLeaderless) {
+      leaderlessSince = nowNanos;
+    }
+    isLeaderless = knowsNone;
+    if (isLeaderless && nowNanos - leaderlessSince > LEADERLESS_NANOS) {
+      moveOn();
+    }
+  }
+
+  /** A member that is cut off from its set answers for ever that there is nothing new. */
+  private void moveOn() {
+    int at = known.indexOf(current);
+    for (int step = 1; step < known.size(); step++) {
+      HostPort next = known.get((at + step) % known.size());
+      if (!failedAt.containsKey(next)) {
+        current = next;
+        return;
+      }
     }
   }
 

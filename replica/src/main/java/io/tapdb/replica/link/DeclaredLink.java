@@ -99,7 +99,11 @@ final class DeclaredLink implements LinkDefinition {
   @Override
   public String waitsFor(FeedMessage round) {
     if (round.position().collection() == null) {
-      return link.from().namespace() + " does not exist";
+      boolean startsAtTime = start().kind() == FeedStart.Kind.SINCE;
+      return link.from().namespace()
+          + (startsAtTime
+              ? " does not exist, or the time in 'start' has not come"
+              : " does not exist");
     }
     return round.definitions().dropped() ? link.from().namespace() + " has been dropped" : "";
   }

@@ -37,7 +37,7 @@ final class Link {
   private final Rounds rounds;
   private final Pace pace;
   private final Attempts attempts = new Attempts();
-  private final Uncommitted uncommitted = new Uncommitted();
+  private final Uncommitted uncommitted;
   private volatile boolean forgetsFailures;
   private LinkRow row;
 
@@ -47,6 +47,7 @@ final class Link {
     this.node = host.node();
     this.id = definition.target().id();
     this.tenure = tenure;
+    this.uncommitted = new Uncommitted(!id.local());
     this.row = LinkRow.fresh(id);
     this.log = new LinkLog(node.log(), definition);
     this.pulse = new LinkPulse(node.clock());
@@ -167,7 +168,7 @@ final class Link {
   }
 
   private void attempt(FeedMessage round, OriginBatch batch) {
-    if (id.local() || uncommitted.hasRoom(host.committed())) {
+    if (uncommitted.hasRoom(host.committed())) {
       pulse.heldBack(false);
       decide(definition.beforeTask(row, batch), () -> follow(round, batch, false));
     } else {
@@ -326,8 +327,7 @@ final class Link {
     rounds.take(
         answer -> {
           FeedMessage round = answer.round();
-          // with newer entries in front of it, a document of a copy is skipped once the link runs
-          if (skips && round != null && (round.range() == null || round.entries().isEmpty())) {
+          if (skips && round != null && beginsWithSkipped(round)) {
             follow(round, batch(round), true);
             return;
           }
@@ -336,5 +336,20 @@ final class Link {
           }
           thread.beginAfter(HALTED_MILLIS);
         });
+  }
+
+  /**
+   * A copy reads the origin as it is now, so other changes can come first, and the document can be
+   * gone. Then it is skipped if it fails again once the link runs.
+   */
+  private boolean beginsWithSkipped(FeedMessage round) {
+    if (!row.position().isCopying()) {
+      return true;
+    }
+    return round.entries().isEmpty()
+        && round.range() != null
+        && round.range().rows().stream()
+            .limit(1)
+            .anyMatch(first -> first.document().get("_id").sameBytes(LinkNotes.skipping(row).id()));
   }
 }

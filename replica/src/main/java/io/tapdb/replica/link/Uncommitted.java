@@ -16,11 +16,19 @@ final class Uncommitted {
   private record Write(long timestamp, long bytes) {}
 
   private final Deque<Write> writes = new ArrayDeque<>();
+  private final boolean areReplicated;
   private long bytes;
 
+  /** For a link whose writes are replicated, or for one into {@code local}, which never waits. */
+  Uncommitted(boolean areReplicated) {
+    this.areReplicated = areReplicated;
+  }
+
   void add(OpTime at, long size) {
-    writes.add(new Write(at.timestamp(), size));
-    bytes += size;
+    if (areReplicated) {
+      writes.add(new Write(at.timestamp(), size));
+      bytes += size;
+    }
   }
 
   /** Whether another write may follow, given the timestamp of the commit point. */

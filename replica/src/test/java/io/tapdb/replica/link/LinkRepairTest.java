@@ -11,6 +11,8 @@ import io.tapdb.oplog.OplogSettings;
 import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links that are stopped, fail, skip tasks and compare. */
 class LinkRepairTest {
@@ -113,6 +115,42 @@ class LinkRepairTest {
     assertThat(db.link("TO", "skipped.0._id")).isEqualTo("3");
     assertThat(db.link("TO", "failedTask._id")).as("the next is not skipped").isEqualTo("5");
     assertThat(db.documents("TO")).hasSize(5).contains("{\"_id\": 1, \"a\": 1}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TO", "FROM"})
+  void aSkipInACopyLeavesOutNoOtherDocumentWhenItsCauseIsGone(String repaired) {
+    node.fill("FROM", 1, 9, "");
+    db.ok(
+        "{insert: 'TO', documents: [{_id: 3, b: 1}, {_id: 6, b: 1}]}",
+        "{collMod: 'TO', sources: ['FROM']}");
+    db.pass(ALL_ATTEMPTS_MILLIS);
+    db.ok("{delete: '" + repaired + "', deletes: [{q: {_id: 3}, limit: 1}]}");
+    db.control(skip(2));
+    db.pass(10_000);
+    assertThat(db.documents("TO")).as("it is still stopped").hasSize(4);
+
+    db.control(START);
+    assertThat(db.link("TO", "skipped")).isEqualTo("[]");
+    assertThat(db.link("TO", "failedTask._id")).isEqualTo("6");
+  }
+
+  @Test
+  void aDocumentOfACopyIsSkippedAtOnceIfItComesFirst() {
+    node.fill("FROM", 1, 5, "");
+    db.ok("{insert: 'TO', documents: [{_id: 3, b: 1}]}", "{collMod: 'TO', sources: ['FROM']}");
+    db.pass(ALL_ATTEMPTS_MILLIS);
+    assertThat(db.admin(skip(2)).get("pending").bool()).isFalse();
+    assertThat(db.link("TO", "skipped.0._id")).isEqualTo("3");
+  }
+
+  @Test
+  void aLinkThatWaitsForItsStartSaysSo() {
+    db.ok(
+        "{create: 'FROM'}",
+        "{create: 'TO', mirror: {from: 'FROM', start: {$date: '2200-01-01T00:00:00Z'}}}");
+    db.pass(2000);
+    assertThat(db.link("TO", "error")).endsWith("the time in 'start' has not come");
   }
 
   @Test

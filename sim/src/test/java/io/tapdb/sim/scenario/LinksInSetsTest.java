@@ -153,6 +153,36 @@ class LinksInSetsTest {
   }
 
   @Test
+  void aLinkLeavesAMemberThatIsCutOffFromItsSet() {
+    try (TwoSets sets = TwoSets.of(3, 1)) {
+      mirror(sets);
+      insert(sets.a(), "c", 1, 10);
+      sets.advance(3000);
+      sets.a().isolate(sets.a().primary(), true);
+      sets.advance(30_000);
+      insert(sets.a(), "c", 11, 10);
+      assertThat(sets.awaitEqual("test", "c")).hasSize(20);
+    }
+  }
+
+  @Test
+  void healthNamesAMemberWhoseParametersDiffer() {
+    try (TestSet set = TestSet.of(3).initiate()) {
+      set.advance(3000);
+      TestMember odd = secondary(set);
+      odd.ok("admin", "{setParameter: 1, clusterReplicationSlaveNum: 2}");
+      Doc health = set.ok("admin", "{replSetHealth: 1}");
+      assertThat(at(health, "problems").doc().size()).as("%s", health).isOne();
+      assertThat(health.toString())
+          .contains("parameterDiffers", "clusterReplicationSlaveNum is 2 on " + odd);
+
+      odd.ok("admin", "{setParameter: 1, clusterReplicationSlaveNum: 0}");
+      assertThat(set.ok("admin", "{replSetHealth: 1}").toString())
+          .doesNotContain("parameterDiffers");
+    }
+  }
+
+  @Test
   void aCycleThroughTwoSetsIsRefused() {
     try (TwoSets sets = TwoSets.of(1, 1)) {
       sets.a().ok("test", "{create: 'A', sources: ['" + sets.b().uri() + "/test.B']}");

@@ -41,8 +41,8 @@ public final class FeedCommand extends Command {
       case FeedSubject.OneCollection one -> need(request, resource(one.namespace()));
       case FeedSubject.Databases databases -> {
         databases.names().forEach(name -> need(request, Resource.database(name)));
-        if (databases.ofReplica()) {
-          // a replica learns of databases that it has not named
+        if (databases.ofReplica() || databases.names().isEmpty()) {
+          // a replica learns of databases that it has not named, and any reader holds the oplog
           need(request, Resource.ALL_DATABASES);
         }
       }

@@ -34,7 +34,8 @@ public final class CollectionLinks {
         LinkOptions.originsAsked(target.database(), options).stream()
             .filter(OriginName::isRemote)
             .toList();
-    if (remote.isEmpty()) {
+    // the definition refuses too many, and none of them is asked
+    if (remote.isEmpty() || remote.size() > LinkOptions.MAX_SOURCES) {
       define.run();
       return;
     }

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.link;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.TestNode;
+import io.tapdb.replica.access.TestClient;
+import io.tapdb.replica.feed.FeedPosition;
+import io.tapdb.replica.feed.FeedRequest;
+import io.tapdb.replica.feed.FeedSubject;
+import io.tapdb.replica.peer.PeerStream;
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.peer.StreamListener;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Links to another node that denies access, or is too old. */
+class RefusingOriginsTest {
+  private static final String MIRROR = "{create: 'TO', mirror: 'tapdb://far:1/shop.c'}";
+
+  /** What a node of the first release answers. */
+  private static final Doc NO_SUCH_COMMAND =
+      Json.parse("{ok: 0.0, errmsg: \"no such command: '_feed'\", code: 59}");
+
+  private final TestNode origin = TestClient.secured().start();
+  private final TestClient admin = TestClient.member(origin);
+  private final Way way = new Way();
+  private final LinkedNode db = new LinkedNode(TestNode.with().otherSets(route -> way).start());
+
+  /** Leads to the origin as a client of it, or to an old node while there is none. */
+  private final class Way implements Peers {
+    TestClient client;
+    int calls;
+
+    @Override
+    public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+      calls++;
+      if (client == null) {
+        listener.replied(NO_SUCH_COMMAND);
+        return;
+      }
+      origin
+          .node()
+          .dispatcher()
+          .dispatch(client.connection(), "admin", command.toByteArray(), listener::replied);
+      origin.threads().settle();
+    }
+
+    @Override
+    public PeerStream open(HostPort to, Doc opening, StreamListener listener) {
+      return NONE.open(to, opening, listener);
+    }
+
+    @Override
+    public void probe(HostPort to, long timeoutMillis, Consumer<Probe> result) {
+      NONE.probe(to, timeoutMillis, result);
+    }
+
+    @Override
+    public void onLost(Consumer<HostPort> listener) {}
+
+    @Override
+    public void retain(Set<HostPort> all) {}
+  }
+
+  @AfterEach
+  void stop() {
+    db.close();
+    origin.close();
+  }
+
+  private TestClient userWithoutRoles() {
+    admin.ok("shop", "{createUser: 'link', pwd: 'pw', mechanisms: ['SCRAM-SHA-256'], roles: []}");
+    return TestClient.of(origin, "link");
+  }
+
+  @Test
+  void aMissingRightIsAFailedTaskThatSaysSo() {
+    admin.ok("shop", "{insert: 'c', documents: [{_id: 1}]}");
+    way.client = userWithoutRoles();
+    db.ok(MIRROR);
+    db.pass(60_000);
+
+    assertThat(db.link("TO", "state")).isEqualTo("STOPPED");
+    assertThat(db.link("TO", "failedTask.code")).isEqualTo("13");
+    assertThat(db.link("TO", "error")).contains("far:1", "lacks the action find on shop.c");
+    assertThat(db.code("{skipReplicationTask: 'test.TO', task: 1}")).isEqualTo(20);
+
+    admin.ok("shop", "{grantRolesToUser: 'link', roles: ['read']}");
+    db.control("{startReplication: 'test.TO'}");
+    assertThat(db.documents("TO")).hasSize(1);
+  }
+
+  @Test
+  void aFeedOfNoDatabaseIsNotOpenToEveryUser() {
+    FeedRequest ofNothing =
+        FeedRequest.of(new FeedSubject.Databases(List.of()), FeedPosition.BEGINNING);
+    assertThat(TestClient.code(userWithoutRoles().run("admin", ofNothing.toDoc()))).isEqualTo(13);
+  }
+
+  @Test
+  void anOldOriginIsRefusedWithALineThatSaysSo() {
+    assertThat(db.node.fails(115, MIRROR)).contains("far:1 is too old", "0.6.0");
+    db.ok("{create: 'TO'}");
+    db.node.fails(115, "{collMod: 'TO', sources: ['tapdb://far:1/shop.c']}");
+    assertThat(db.report("TO", "links")).isEqualTo("[]");
+  }
+
+  @Test
+  void tooManySourcesAreRefusedBeforeAnyIsAsked() {
+    String sources =
+        IntStream.range(0, 1001)
+            .mapToObj(i -> "'tapdb://far:1/shop.c" + i + "'")
+            .collect(joining(", "));
+    db.node.fails(72, "{create: 'TO', sources: [" + sources + "]}");
+    assertThat(way.calls).isZero();
+  }
+}
