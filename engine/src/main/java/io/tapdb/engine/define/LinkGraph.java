@@ -68,12 +68,11 @@ final class LinkGraph {
         ErrorCode.GRAPH_CONTAINS_CYCLE, "the links would form a cycle: " + way);
   }
 
-  /** Refuses a new name under which the links of a collection could not have been created. */
-  static void checkRename(Catalog catalog, CollectionEntry collection, Namespace to) {
+  /** Refuses a new name that would let the links of a collection write for the server. */
+  static void checkRename(CollectionEntry collection, Namespace to) {
     if (LinkOptions.areIn(collection.options())) {
       LinkChecks.checkTarget(
           to, LinkOptions.isMirror(collection) ? LinkOptions.MIRROR : LinkOptions.SOURCES);
-      checkNoCycle(catalog, to, collection.options());
     }
   }
 

@@ -48,7 +48,7 @@ public final class RenameCollection implements WriteTask<Boolean> {
           ErrorCode.NAMESPACE_NOT_FOUND, "Source collection " + from + " does not exist");
     }
     StorageOption.checkPlace(to, source.options());
-    LinkGraph.checkRename(moment.catalog(), source, to);
+    LinkGraph.checkRename(source, to);
     if (moment.catalog().view(to) != null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS, "a view already exists with that name: " + to);

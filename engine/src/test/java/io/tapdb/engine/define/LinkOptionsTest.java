@@ -114,9 +114,8 @@ class LinkOptionsTest {
         .hasMessageContaining("test.c => test.a => test.b => test.c");
   }
 
-  @ParameterizedTest
-  @CsvSource({"test.a, cycle", "config.jobs, belongs to the server"})
-  void renameIsRefusedWhereCreateWouldBe(String to, String message) {
+  @Test
+  void renameCannotMakeItACollectionOfTheServer() {
     engine.create("{sources: ['a']}");
 
     assertThatThrownBy(
@@ -128,11 +127,11 @@ class LinkOptionsTest {
                             .catalogChanges()
                             .rename(
                                 TestEngine.COLL,
-                                Namespace.parse(to),
+                                Namespace.parse("config.jobs"),
                                 true,
                                 Operation.UNSTOPPABLE,
                                 l)))
-        .hasMessageContaining(message);
+        .hasMessageContaining("belongs to the server");
   }
 
   @Test
