@@ -166,7 +166,7 @@ public final class MemoryCollections {
           PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
           boolean lost = collection != null && !moment.hasDocuments(collection);
           if (lost) {
-            LinkSteps.giveUp(plan, moment, collection);
+            LinkSteps.giveUp(plan, collection);
           }
           return new WriteTask.Planned<>(plan.build(), lost);
         };

@@ -45,6 +45,11 @@ public record DatabaseRole(
     return new DatabaseRole(database, changed, lineage, generation, diverged);
   }
 
+  /** The same role, before or after a comparison with an origin that may lack writes. */
+  public DatabaseRole withDiverged(boolean mayDiffer) {
+    return new DatabaseRole(database, kind, lineage, generation, mayDiffer);
+  }
+
   /** The role as it is logged and stored. */
   public Doc encode() {
     return new DocWriter()

@@ -271,8 +271,7 @@ public final class Alignment {
     RoleChange change = new RoleChange();
     for (DatabaseRole role : before.cluster().all(FOLLOWED)) {
       if (role.diverged() && isCompared(role.database())) {
-        change.set(
-            new DatabaseRole(role.database(), FOLLOWED, role.lineage(), role.generation(), false));
+        change.set(role.withDiverged(false));
       }
     }
     DefinitionSteps.changeRoles(plan, change);

@@ -11,6 +11,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -51,6 +52,19 @@ public final class CarriedDefinitions {
   public static boolean isFollowed(Catalog catalog, UUID collection) {
     CollectionEntry present = catalog.find(collection);
     return present != null && catalog.cluster().is(present.namespace().database(), FOLLOWED);
+  }
+
+  /** Has a followed collection copied again, because this set is about to lose its documents. */
+  static void copyAgain(PlanBuilder plan, CollectionEntry lost) {
+    if (isFollowed(plan.catalog(), lost.uuid())) {
+      ClusterRoles roles = plan.catalog().cluster();
+      // a copy that is under way would go on after the part that is lost
+      DefinitionSteps.changeRoles(
+          plan,
+          roles.incomplete().contains(lost.uuid())
+              ? new RoleChange().set(roles.of(lost.namespace().database()).as(HELD))
+              : new RoleChange().toCopy(lost.uuid()));
+    }
   }
 
   /** Whether the origin's catalog is needed after it: it may bring collections that are unknown. */

@@ -65,6 +65,20 @@ public final class LinkSteps {
         });
   }
 
+  /** Replaces the row, and notes that this set may have what its origin has lost or never had. */
+  public static WriteTask<TaskOutcome> diverge(LinkRow row, LinkRow changed) {
+    return step(
+        row,
+        (plan, moment) -> {
+          RoleChange change = new RoleChange();
+          plan.catalog().cluster().all().stream()
+              .filter(role -> role.isReadOnly() && !role.diverged())
+              .forEach(role -> change.set(role.withDiverged(true)));
+          DefinitionSteps.changeRoles(plan, change);
+          return noTask(changed);
+        });
+  }
+
   /** Notes that the collection of the row has all its documents, so that none is being copied. */
   public static WriteTask<TaskOutcome> endCopy(LinkRow row) {
     return step(
@@ -79,15 +93,9 @@ public final class LinkSteps {
    * Plans that a collection in memory is empty from now on. If its database follows another
    * cluster, the same entry has it copied from there again.
    */
-  public static void giveUp(PlanBuilder plan, ReadView moment, CollectionEntry collection) {
+  public static void giveUp(PlanBuilder plan, CollectionEntry collection) {
+    CarriedDefinitions.copyAgain(plan, collection);
     DefinitionSteps.empty(plan, collection);
-    LinkRow row = LinkRows.read(moment.snapshot(), LINK);
-    if (row != null && CarriedDefinitions.isFollowed(moment.catalog(), collection.uuid())) {
-      DefinitionSteps.changeRoles(plan, new RoleChange().toCopy(collection.uuid()));
-      boolean copies = collection.uuid().equals(row.origin());
-      plan.advance(
-          LinkMark.between(row, copies ? row.withPosition(row.position().withCopiedTo(0)) : row));
-    }
   }
 
   /** Replaces the row. */

@@ -4,6 +4,7 @@ package io.tapdb.engine.cluster;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.CARRIED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.FOLLOWED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
+import static io.tapdb.engine.catalog.DatabaseRole.Kind.OWN;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
@@ -37,13 +38,14 @@ final class Offers {
   }
 
   private boolean accepts(DatabaseRole offer, DatabaseRole own) {
-    if (own != null && own.lineage() == null) {
-      return false;
-    }
-    if (own != null && own.lineage().equals(offer.lineage())) {
+    if (own != null && own.lineage() != null && own.lineage().equals(offer.lineage())) {
       return own.isReadOnly()
           ? offer.generation() >= own.generation()
           : offer.generation() > own.generation();
+    }
+    if (own != null && own.kind() == OWN) {
+      // a user has kept it, and generations of two lineages say nothing about each other
+      return false;
     }
     String obstacle =
         own != null && own.kind() == CARRIED
@@ -57,9 +59,12 @@ final class Offers {
                   + offer.database()
                   + " cannot be replicated: "
                   + obstacle
-                  + "; drop it here, or keep it with {setClusterReplication: \""
+                  + "; keep it with {setClusterReplication: \""
                   + offer.database()
-                  + "\", enabled: false}");
+                  + "\", enabled: false}"
+                  + (own == null
+                      ? ", or drop it here"
+                      : "; to replace it, then drop it and turn it on with follow: true"));
     }
     return obstacle == null;
   }

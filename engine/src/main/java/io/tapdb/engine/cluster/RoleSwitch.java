@@ -26,10 +26,12 @@ import java.util.UUID;
  * Turns the replication of a database on or off, which depends on the role that it has.
  *
  * @param database null to take over all databases that belong to another cluster
+ * @param follow whether the database is to follow the origin, at the cost of its own writes
  * @param sides what the parameters make of this set
  * @param lineage for a database that is offered for the first time
  */
-public record RoleSwitch(String database, boolean enabled, Sides sides, UUID lineage)
+public record RoleSwitch(
+    String database, boolean enabled, boolean follow, Sides sides, UUID lineage)
     implements WriteTask<RoleSwitch.Outcome> {
 
   /** Whether a set takes replicas, and whether it has an origin. It can be both. */
@@ -126,6 +128,8 @@ public record RoleSwitch(String database, boolean enabled, Sides sides, UUID lin
             ErrorCode.ILLEGAL_OPERATION,
             "only a replica can take over all databases; on the origin, name one");
       }
+    } else if (follow) {
+      giveUp(catalog.cluster().of(database), change);
     } else if (enabled) {
       turnOn(catalog.cluster().of(database), change);
     } else {
@@ -153,7 +157,20 @@ public record RoleSwitch(String database, boolean enabled, Sides sides, UUID lin
     } else if (role.lineage() == null) {
       change.forget(database);
     } else {
-      // a takeover is taken back
+      throw Sides.notEnabled(
+          Sides.OF_ORIGIN
+              + " to offer the database, or add follow: true to give up what was written here");
+    }
+  }
+
+  /** Takes back a takeover, or makes a replica of a copy of the origin. */
+  private void giveUp(DatabaseRole role, RoleChange change) {
+    if (!sides.replica()) {
+      throw Sides.notEnabled(Sides.OF_REPLICA);
+    }
+    if (role != null && role.lineage() == null) {
+      change.forget(database);
+    } else if (role != null && !role.isReadOnly()) {
       change.set(new DatabaseRole(database, HELD, role.lineage(), role.generation() - 1, true));
     }
   }

@@ -3,7 +3,10 @@ package io.tapdb.engine.link;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
@@ -78,6 +81,19 @@ public final class LinkRows {
         if (link.kind() == LinkKind.MIRROR) {
           store.put(Tables.LINKS, expiredKey(before.uuid()), opTime, null);
         }
+      }
+    }
+  }
+
+  /**
+   * Removes the rows of the links into databases that have become read-only; lane only. Their
+   * collections change without them from now on, so after a takeover they have to begin again.
+   */
+  public static void removeReplaced(
+      VersionStore store, Catalog before, ClusterRoles after, OpTime opTime) {
+    for (DatabaseRole role : after.all()) {
+      if (role.isReadOnly() && !before.cluster().isReadOnly(role.database())) {
+        before.inDatabase(role.database()).forEach(each -> removeEnded(store, each, null, opTime));
       }
     }
   }

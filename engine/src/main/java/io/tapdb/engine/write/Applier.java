@@ -9,6 +9,7 @@ import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.link.LinkRows;
@@ -185,6 +186,9 @@ final class Applier {
     images.applied(opTime, null, null);
     Catalog before = catalogs.newest();
     put(CatalogUpdate.apply(before, database, uuid, command, opTime.timestamp()), opTime);
+    if (command.firstName().equals(RoleChange.COMMAND)) {
+      LinkRows.removeReplaced(store, before, catalogs.newest().cluster(), opTime);
+    }
     Value replaced = command.get("dropTarget");
     UUID changed = replaced.isMissing() ? uuid : CollectionEntry.uuidOf(replaced);
     if (changed != null) {

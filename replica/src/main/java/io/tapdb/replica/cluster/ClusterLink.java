@@ -122,7 +122,14 @@ final class ClusterLink implements LinkDefinition {
       // two sets can have entries with the same optime
       boolean isNew = row.position().at().equals(OpTime.NULL);
       return new Next.Write(
-          LinkSteps.replace(row, LinkNotes.with(isNew ? row : comparing(row), ORIGIN, origin)));
+          LinkSteps.diverge(row, LinkNotes.with(isNew ? row : comparing(row), ORIGIN, origin)));
+    }
+    if (row.notes().has(FormerPosition.FIELD)) {
+      LinkRow answered = LinkNotes.with(row, FormerPosition.FIELD, Value.MISSING);
+      return new Next.Write(
+          FormerPosition.isConfirmed(round)
+              ? LinkSteps.replace(row, answered)
+              : LinkSteps.diverge(row, answered));
     }
     progress.originReached(round.origin().committed());
     return Next.PROCEED;
@@ -139,8 +146,7 @@ final class ClusterLink implements LinkDefinition {
     progress.applied(row, round.position().after());
     boolean aligns = catalogs.afterRound(row, round);
     // the next entries of a collection whose copy has ended would not be taken yet
-    boolean turns = CopyOrder.hasEnded(row, catalog()) || CopyOrder.isDue(row, catalog());
-    return aligns || turns ? Next.AGAIN : Next.PROCEED;
+    return aligns || CopyOrder.hasToTurn(row, catalog()) ? Next.AGAIN : Next.PROCEED;
   }
 
   @Override

@@ -45,14 +45,11 @@ final class CopyOrder {
         : replace(row, first.uuid(), moment.snapshot().totals(first.recordTable()).records() > 0);
   }
 
-  /** Whether the collection of the row has been copied to its end, or is gone. */
-  static boolean hasEnded(LinkRow row, Catalog catalog) {
-    return row.origin() != null && !(row.position().isCopying() && isToCopy(catalog, row.origin()));
-  }
-
-  /** Whether a collection waits for its copy while none is under way. */
-  static boolean isDue(LinkRow row, Catalog catalog) {
-    return !row.position().isCopying() && first(catalog) != null;
+  /** Whether the row has to turn to another collection, or to none. */
+  static boolean hasToTurn(LinkRow row, Catalog catalog) {
+    return row.origin() == null
+        ? first(catalog) != null
+        : !(row.position().isCopying() && isToCopy(catalog, row.origin()));
   }
 
   /** The collection to copy next; null if all have their documents. */
@@ -89,7 +86,8 @@ final class CopyOrder {
 
   /** The row of a link that gives up its position, and compares all databases. */
   static LinkRow comparingAll(LinkRow row) {
-    return LinkNotes.with(row.comparingAgain().withOrigin(null, 0), COMPARES_ALL, Value.of(true));
+    LinkRow again = FormerPosition.noted(row).comparingAgain().withOrigin(null, 0);
+    return LinkNotes.with(again, COMPARES_ALL, Value.of(true));
   }
 
   static boolean comparesAll(LinkRow row) {

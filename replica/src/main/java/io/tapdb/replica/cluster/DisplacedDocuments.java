@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Saves what a cluster loses when it is made equal to its successor, in the files of a rollback.
- * They are on disk before the documents are removed.
+ * Saves what a cluster loses when it is made equal to its successor, or to an origin that has lost
+ * writes, in the files of a rollback. They are on disk before the documents are removed.
  *
  * <p>A replica that has only fallen behind saves nothing: all it has came from the origin.
  */

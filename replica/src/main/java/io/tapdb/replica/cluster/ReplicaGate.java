@@ -87,7 +87,11 @@ record ReplicaGate(NodeContext node) implements FeedGate {
 
   @Override
   public void describe(FeedRequest request, ReadView view, DocWriter about) {
-    if (isOfReplica(request) && request.definitions()) {
+    if (!isOfReplica(request)) {
+      return;
+    }
+    FormerPosition.answer(request.reader().note(), node, about);
+    if (request.definitions()) {
       about
           .putTimestamp(CATALOG_AT, view.timestamp())
           .put(CATALOG, OriginCatalog.of(view).encode());

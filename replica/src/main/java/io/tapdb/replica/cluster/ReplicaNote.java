@@ -25,6 +25,7 @@ record ReplicaNote(Doc note) {
             .put("state", status.state().name())
             .put(LAST_TASK, status.row().task())
             .putTimestamp(POSITION, status.row().position().at().timestamp())
+            .put(FormerPosition.FIELD, status.row().notes().get(FormerPosition.FIELD))
             .openArray("tasks");
     for (Doc task : TaskRows.of(status, MOST_TASKS)) {
       note.add(task.length() > MOST_TASK_BYTES ? withoutDetails(task) : task);

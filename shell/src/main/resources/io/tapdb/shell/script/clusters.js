@@ -18,8 +18,8 @@
   const task = ['taskId', 'operationType', 'dbName', 'tableName', 'operations'];
 
   Object.assign(global, {
-    setDatabaseForClusterReplication: (database, enabled) =>
-      admin({ setClusterReplication: nameOf(database), enabled }),
+    setDatabaseForClusterReplication: (database, enabled, options = {}) =>
+      admin({ setClusterReplication: nameOf(database), enabled, ...options }),
 
     takeOverClusterReplication: () => withoutEnvelope(admin({ setClusterReplication: 1, enabled: false })),
 

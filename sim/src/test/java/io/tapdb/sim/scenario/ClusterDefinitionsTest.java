@@ -156,6 +156,22 @@ class ClusterDefinitionsTest {
   }
 
   @Test
+  void aCollectionInMemoryIsEqualAgainAfterEitherSideHasLostIt() {
+    follow("db");
+    a.ok("db", "{create: 'm', storage: 'memory'}");
+    fill(a, "db.m", 1, 5);
+    clusters.awaitEqual("db");
+    for (TestSet side : List.of(b, a)) {
+      side.members().forEach(TestMember::kill);
+      side.members().forEach(TestMember::restart);
+      clusters.advance(30_000);
+      assertThat(count(b, "db", "m")).isEqualTo(side == b ? 5 : 0);
+    }
+    fill(a, "db.m", 4, 6);
+    clusters.awaitEqual("db");
+  }
+
+  @Test
   @Tag("soak")
   void manyCollectionsAreCreatedInParts() {
     for (int i = 0; i < 130; i++) {

@@ -191,7 +191,8 @@ class ClusterFailoversTest {
         String database = database(random);
         replica.run("admin", "{setClusterReplication: '" + database + "', enabled: false}");
         replica.run(database, "{update: 'c0', updates: [{q: {}, u: {$inc: {n: 1}}}]}");
-        replica.run("admin", "{setClusterReplication: '" + database + "', enabled: true}");
+        replica.run(
+            "admin", "{setClusterReplication: '" + database + "', enabled: true, follow: true}");
       }
       case 8, 9 -> clusters.advance(1500);
       default -> clusters.advance(random.nextInt(4));

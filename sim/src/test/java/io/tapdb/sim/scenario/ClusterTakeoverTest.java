@@ -15,12 +15,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The origin is lost, a replica takes over, and the two change places. */
 class ClusterTakeoverTest {
   private static final String TAKE_OVER = "{setClusterReplication: 1, enabled: false}";
+  private static final String FOLLOW = "{setClusterReplication: 'db', enabled: true, follow: true}";
 
   private final Clusters clusters = new Clusters(1, 1);
   private final TestSet a = clusters.origin;
@@ -132,7 +134,11 @@ class ClusterTakeoverTest {
     b.setParameter(ORIGIN, "'" + a.uri() + "'");
     clusters.advance(5000);
     assertThat(role(b, "db")).isEqualTo("own");
-    turn(b, "db", true);
+    assertThat(fails(b, "admin", 76, "{setClusterReplication: 'db', enabled: true}"))
+        .contains(REPLICAS, "follow: true");
+    fails(b, "admin", 72, "{setClusterReplication: 'db', enabled: false, follow: true}");
+    assertThat(role(b, "db")).isEqualTo("own");
+    b.ok("admin", FOLLOW);
     clusters.awaitEqual("db", "two");
     assertThat(b.primary().rolledBack()).singleElement().asString().contains("by mistake");
   }
@@ -152,6 +158,94 @@ class ClusterTakeoverTest {
     c.setParameter(ORIGIN, "'" + b.uri() + "'");
     clusters.awaitEqual(b, c, "db", "two");
     assertThat(c.primary().rolledBack()).singleElement().asString().contains("only at c");
+  }
+
+  @Test
+  void aReplicaSavesWhatAnotherOriginOfTheSameGenerationLacks() {
+    a.setParameter(REPLICAS, "2");
+    TestSet c = clusters.addReplica(1);
+    begin();
+    clusters.awaitEqual(a, c, "db", "two");
+    for (TestSet successor : List.of(b, c)) {
+      successor.ok("admin", TAKE_OVER);
+      offer(successor);
+    }
+    fill(b, "db.c", 3000, 3000, id -> "n: 'only at b'");
+    a.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.awaitEqual(b, a, "db", "two");
+    clusters.advance(3000);
+    a.setParameter(ORIGIN, "'" + c.uri() + "'");
+    clusters.awaitEqual(c, a, "db", "two");
+    assertThat(a.primary().rolledBack()).singleElement().asString().contains("only at b");
+  }
+
+  @Test
+  void aReplicaSavesWhatItsOriginLosesByAForcedReconfiguration() {
+    TestSet origin = clusters.add(2, Map.of(REPLICAS, "1"));
+    b.setParameter(ORIGIN, "'" + origin.uri() + "'");
+    fill(origin, "db.c", 1, 3);
+    turn(origin, "db", true);
+    clusters.awaitEqual(origin, b, "db");
+    origin.member(1).kill();
+    goOnAlone(origin, 0);
+    fill(origin, "db.c", 4, 4, id -> "n: 'lost at the origin'");
+    clusters.awaitEqual(origin, b, "db");
+    origin.member(0).kill();
+    origin.member(1).restart();
+    goOnAlone(origin, 1);
+    fill(origin, "db.c", 5, 6);
+    clusters.awaitEqual(origin, b, "db");
+    assertThat(b.primary().rolledBack()).singleElement().asString().contains("lost at the origin");
+  }
+
+  private void goOnAlone(TestSet set, int member) {
+    clusters.advance(3000);
+    String members = "[{_id: " + member + ", host: '" + set.member(member) + "'}]";
+    String config = "{_id: '" + set.name() + "', version: 9, members: " + members + "}";
+    set.member(member).ok("admin", "{replSetReconfig: " + config + ", force: true}");
+  }
+
+  @Test
+  void aDatabaseOfAnEarlierOriginCanBeKeptOrReplaced() {
+    begin();
+    TestSet other = clusters.add(1, Map.of(REPLICAS, "1"));
+    fill(other, "db.c", 1, 2);
+    fill(other, "new.c", 1, 2);
+    turn(other, "db", true);
+    turn(other, "new", true);
+    b.setParameter(ORIGIN, "'" + other.uri() + "'");
+    clusters.awaitState(b, "STOPPED");
+
+    turn(b, "db", false);
+    b.ok("admin", "{startClusterReplication: 1}");
+    clusters.awaitEqual(other, b, "new");
+    assertThat(count(b, "db", "c")).isEqualTo(2500);
+
+    b.ok("db", "{dropDatabase: 1}");
+    b.ok("admin", FOLLOW);
+    clusters.awaitEqual(other, b, "db");
+  }
+
+  @Test
+  void mirrorsAndSourcesGoOnAfterASwitchBack() {
+    a.ok("db", "{create: 'copy', mirror: 'c'}");
+    a.ok("db", "{create: 'all', sources: ['c']}");
+    fill(a, "db.c", 1, 5);
+    turn(a, "db", true);
+    clusters.await(() -> count(b, "db", "copy") + count(b, "db", "all") == 10);
+    clusters.awaitEqual("db");
+
+    b.ok("admin", TAKE_OVER);
+    offer(b);
+    a.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.await(() -> role(a, "db").equals("followed"));
+    fill(b, "db.c", 6, 10);
+    clusters.await(() -> count(a, "db", "copy") + count(a, "db", "all") == 20);
+    clusters.awaitEqual(b, a, "db");
+
+    a.ok("admin", TAKE_OVER);
+    fill(a, "db.c", 11, 15);
+    clusters.await(() -> count(a, "db", "copy") + count(a, "db", "all") == 30);
   }
 
   @Test

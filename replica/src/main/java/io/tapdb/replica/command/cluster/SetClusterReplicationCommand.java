@@ -28,7 +28,7 @@ final class SetClusterReplicationCommand extends Command {
           .withoutTicket()
           .build();
 
-  private static final Set<String> FIELDS = Set.of("enabled");
+  private static final Set<String> FIELDS = Set.of("enabled", "follow");
 
   private final ClusterReplication replication;
   private final ClusterControl control;
@@ -46,9 +46,17 @@ final class SetClusterReplicationCommand extends Command {
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     boolean enabled = arguments.require("enabled").flag("enabled", false);
+    boolean follow = arguments.flag("follow", false);
+    if (follow && !enabled) {
+      throw new TapdbException(ErrorCode.INVALID_OPTIONS, "follow: true needs enabled: true");
+    }
     RoleSwitch change =
         new RoleSwitch(
-            database(arguments, enabled), enabled, replication.sides(), Uuids.random(random));
+            database(arguments, enabled),
+            enabled,
+            follow,
+            replication.sides(),
+            Uuids.random(random));
     control.write(
         invocation,
         change,
