@@ -11,6 +11,8 @@ import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.clone.Clones;
+import io.tapdb.replica.job.RestoredJobs;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
 import io.tapdb.replica.port.NodeClock;
@@ -54,6 +56,22 @@ public final class RestoredData {
           done -> engine.catalogChanges().modify(each, off, Operation.UNSTOPPABLE, done));
     }
     return expiring;
+  }
+
+  /** Removes the clones that were under way, pauses the jobs, and returns their names. */
+  public List<String> stopCopying() throws IOException {
+    for (Consumer<WriteListener<Boolean>> removal : Clones.removals(engine.links())) {
+      write(removal);
+    }
+    List<String> jobs = engine.system().read(Operation.UNSTOPPABLE, RestoredJobs::active);
+    for (String job : jobs) {
+      this.<Boolean>write(
+          done ->
+              engine
+                  .system()
+                  .edit(Operation.UNSTOPPABLE, false, edit -> RestoredJobs.pause(edit, job), done));
+    }
+    return jobs;
   }
 
   /** Empties the collections in memory whose documents the source did not have. */

@@ -12,12 +12,14 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.link.OriginName;
+import io.tapdb.replica.feed.OriginAddress;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -73,27 +75,39 @@ public record CloneRequest(
    * @throws TapdbException naming what is wrong
    */
   public static CloneRequest parse(Doc command, Predicate<String> isOther) {
+    return read(command, isOther, CloneRequest::origin, "").checked(command);
+  }
+
+  /** The same for a restore, whose {@code from} is a collection of the tool's source. */
+  public static CloneRequest parseRelayed(Doc command, Predicate<String> isOther, String relay) {
+    return read(command, isOther, (from, target) -> exactly(List.of(), from, ""), relay)
+        .checked(command);
+  }
+
+  /** The name of a collection may look like a part of a URI. */
+  private static OriginName exactly(List<String> hosts, String namespace, String options) {
+    return new OriginName(hosts, Namespace.parse(namespace), options);
+  }
+
+  private static CloneRequest read(
+      Doc command,
+      Predicate<String> isOther,
+      BiFunction<String, Namespace, OriginName> origin,
+      String relay) {
     String name = command.firstName();
     Fields given =
         new Fields(name, command)
             .only(field -> field.equals(name) || FIELDS.contains(field) || isOther.test(field));
     Namespace target = target(given.string(name), name.equals(DATABASE));
-    CloneRequest request =
-        new CloneRequest(
-            target,
-            origin(given.string("from"), target),
-            given
-                .optional("query", BsonTypes.DOCUMENT)
-                .map(Value::doc)
-                .orElse(Doc.EMPTY)
-                .detached(),
-            given.elements("fields", BsonTypes.STRING).stream().map(Value::string).toList(),
-            mode(given),
-            given.zone(),
-            given.flag("expiry", true),
-            "");
-    request.check(given);
-    return request;
+    return new CloneRequest(
+        target,
+        origin.apply(given.string("from"), target),
+        given.optional("query", BsonTypes.DOCUMENT).map(Value::doc).orElse(Doc.EMPTY).detached(),
+        given.elements("fields", BsonTypes.STRING).stream().map(Value::string).toList(),
+        mode(given),
+        given.zone(),
+        given.flag("expiry", true),
+        relay);
   }
 
   private static Namespace target(String name, boolean isDatabase) {
@@ -142,7 +156,11 @@ public record CloneRequest(
     return drop ? Mode.DROP : upsert ? Mode.UPSERT : Mode.CREATE;
   }
 
-  private void check(Fields given) {
+  private CloneRequest checked(Doc command) {
+    Fields given = new Fields(command.firstName(), command);
+    if (origin.isRemote()) {
+      var unused = originSet();
+    }
     if (query.length() + given.document().get("fields").length() > MOST_BYTES) {
       throw given.bad("query", "and 'fields' may have 256 KiB together");
     }
@@ -154,6 +172,12 @@ public record CloneRequest(
     // only parsed, so the time does not matter
     ParseContext parsing = new ParseContext(Operation.UNSTOPPABLE, 0, new Random(0));
     var unused = Filters.parse(new RunTimes(0, ZoneOffset.UTC).resolve(query), parsing);
+    return this;
+  }
+
+  /** The way to an origin in another set. */
+  OriginAddress originSet() {
+    return OriginAddress.parse(String.join(",", origin.hosts()) + "?" + origin.query());
   }
 
   public boolean isDatabase() {
@@ -174,17 +198,14 @@ public record CloneRequest(
         relay);
   }
 
-  /** The same for documents that a restore passes on. */
-  public CloneRequest relayedBy(String restore) {
-    return new CloneRequest(target, origin, query, fields, mode, zone, expires, restore);
-  }
-
   /** A request for one collection as it is stored; equal requests have equal bytes. */
   Doc encode() {
     DocWriter stored =
         new DocWriter()
             .put(COLLECTION, target.toString())
-            .put("from", origin.toString())
+            .put("from", origin.namespace().toString())
+            .put("hosts", String.join(",", origin.hosts()))
+            .put("options", origin.query())
             .put("query", query)
             .openArray("fields");
     fields.forEach(stored::add);
@@ -198,8 +219,15 @@ public record CloneRequest(
         .build();
   }
 
+  /** Checks no limits, since what has been stored must be readable. */
   static CloneRequest decode(Doc stored) {
-    return parse(stored, "relay"::equals).relayedBy(stored.get("relay").string());
+    String list = stored.get("hosts").string();
+    List<String> hosts = list.isEmpty() ? List.of() : List.of(list.split(",", -1));
+    return read(
+        stored,
+        field -> true,
+        (from, target) -> exactly(hosts, from, stored.get("options").string()),
+        stored.get("relay").string());
   }
 
   boolean isSame(CloneRequest other) {

@@ -7,9 +7,10 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.Links;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.feed.FeedSource;
-import io.tapdb.replica.feed.OriginAddress;
 import io.tapdb.replica.link.Turns;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -56,6 +58,15 @@ public final class Clones implements Cloner {
             + other.target()
             + " is under way, from "
             + other.origin().address());
+  }
+
+  /** The writes that remove all clones which these data have, with what they have staged. */
+  public static List<Consumer<WriteListener<Boolean>>> removals(Links links) {
+    return links.rows(ReadAt.NEWEST).stream()
+        .flatMap(row -> CloneRecord.in(row).stream())
+        .<Consumer<WriteListener<Boolean>>>map(
+            record -> ended -> links.submit(record.id(), CloneTasks.discard(record), ended))
+        .toList();
   }
 
   public void stop() {
@@ -95,7 +106,7 @@ public final class Clones implements Cloner {
 
   private FeedSource source(CloneRequest request) {
     return request.origin().isRemote()
-        ? node.feeds().connect(OriginAddress.parse(request.origin().toString()))
+        ? node.feeds().connect(request.originSet())
         : node.feeds().here();
   }
 

@@ -32,6 +32,7 @@ public final class Relay implements FeedSource, Cloner.Outcome, Operation {
 
   private final NodeContext node;
   private final CloneRequest request;
+  private final long term;
   private Clone clone;
   private long questionNanos;
   private long round;
@@ -60,6 +61,7 @@ public final class Relay implements FeedSource, Cloner.Outcome, Operation {
   Relay(NodeContext node, CloneRequest request) {
     this.node = node;
     this.request = request;
+    this.term = node.member().view().term();
     this.questionNanos = node.clock().nanos();
   }
 
@@ -162,9 +164,14 @@ public final class Relay implements FeedSource, Cloner.Outcome, Operation {
     return result != null || failure != null;
   }
 
-  /** Whether the next question has to take the clone up from its row. */
+  /**
+   * Whether the next question has to take the clone up from its row. A result of an earlier term
+   * may have been rolled back.
+   */
   synchronized boolean isInterrupted() {
-    return failure != null && OwnWrites.isLostLead(failure);
+    return failure == null
+        ? result != null && term != node.member().view().term()
+        : OwnWrites.isLostLead(failure);
   }
 
   synchronized boolean isIdle() {

@@ -21,6 +21,14 @@ import java.util.Optional;
  * @param zone where {@code $$TODAY} begins
  */
 public record RunTimes(long nowMillis, ZoneId zone) {
+  /** The end of the year 9999. */
+  private static final long LATEST_MILLIS = 253_402_300_799_999L;
+
+  /** Bounds the time, which clients can give, so that the start of its day is a date too. */
+  public RunTimes {
+    nowMillis = Math.clamp(nowMillis, 0, LATEST_MILLIS);
+  }
+
   /**
    * The zone of that name.
    *

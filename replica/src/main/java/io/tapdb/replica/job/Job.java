@@ -60,7 +60,10 @@ public final class Job {
         .equals("day")) {
       throw fields.bad("every", "must be 'day'; there are no weekly or monthly jobs");
     }
-    var unused = fields.optional("description", BsonTypes.STRING);
+    if (fields.optional("description", BsonTypes.STRING).map(Value::length).orElse(0)
+        > MOST_BYTES) {
+      throw fields.bad("description", "may have at most 1 MiB");
+    }
     schedule = readSchedule(fields.zone().orElse(serverZone));
     steps = readSteps();
   }
@@ -72,6 +75,9 @@ public final class Job {
     }
     LocalTime time = LocalTime.parse(at.indexOf(':') == 1 ? "0" + at : at);
     LocalDate first = day("from", EARLIEST);
+    if (first.isAfter(LATEST)) {
+      throw fields.bad("from", "is after the year 9999");
+    }
     LocalDate last = day("until", LATEST);
     if (last.isBefore(first)) {
       throw fields.bad("until", "is before 'from'");

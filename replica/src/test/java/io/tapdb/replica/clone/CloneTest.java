@@ -4,6 +4,7 @@ package io.tapdb.replica.clone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.request.ReadAt;
@@ -183,6 +184,31 @@ class CloneTest {
           .contains("\"collections\": 3", "\"documents\": 5");
     }
     assertThat(listed("copy", "{find: 'v'}")).isEqualTo("[{\"_id\": 3}]");
+  }
+
+  @Test
+  void namesThatLookLikeAddressesAreCloned() {
+    List<String> names = List.of("events:2024", "a://b", "who@where?");
+    names.forEach(name -> node.fill(name, 1, 2, ""));
+
+    node.ok("admin", "{cloneDatabase: 'copy', from: 'test'}");
+
+    names.forEach(name -> assertThat(documents("copy", name)).hasSize(2));
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void requestIsReadFromItsRowAsItWas() {
+    String text = "x".repeat((256 << 10) - Json.parse("{a: ''}").length());
+    for (String from : List.of("test", "tapdb://a:1,b:2/test?credential=c")) {
+      Doc largest =
+          Json.parse("{cloneDatabase: 'copy', from: '" + from + "', query: {a: '" + text + "'}}");
+      for (String name : List.of("events:2024", "a://b", "who@where?")) {
+        CloneRequest request = CloneRequest.parse(largest, field -> false).forCollection(name);
+
+        assertThat(CloneRequest.decode(request.encode()).origin()).isEqualTo(request.origin());
+      }
+    }
   }
 
   @Test

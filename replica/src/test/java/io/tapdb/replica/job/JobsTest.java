@@ -32,6 +32,10 @@ class JobsTest {
     return "{insert: 'jobs', documents: [{_id: 'syncDB', " + fields + "}]}";
   }
 
+  private static String date(long millis) {
+    return "{$date: {$numberLong: '" + millis + "'}}";
+  }
+
   private void schedule(String fields) {
     node.ok("config", insert(fields));
     node.threads().advance(1000);
@@ -99,6 +103,16 @@ class JobsTest {
   }
 
   @Test
+  void runOfAnImpossibleDayDoesNotEndTheNode() {
+    add(1, node.clock().instant());
+
+    schedule("at: '23:59', lastRun: {begun: " + date(Long.MIN_VALUE) + "}, " + RUN);
+    node.threads().advance(1000);
+
+    assertThat(job("lastRun.ok")).isEqualTo("1");
+  }
+
+  @Test
   void missedDayIsRecordedAndAChangedTimeIsPlanned() {
     add(1, node.clock().instant());
     schedule("at: '22:30', " + RUN);
@@ -149,6 +163,8 @@ class JobsTest {
           at: '22:30', timezone: 'Nowhere', RUN                        | Nowhere
           at: '22:30', from: '2019', RUN                               | date
           at: '22:30', from: ISODate('2020-01-02'), until: ISODate('2020-01-01'), RUN | before
+          at: '22:30', from: LAST, until: LAST, RUN                    | 9999
+          at: '22:30', run: {cloneDatabase: 'a', from: 'tapdb://h/?ssl=1', drop: true} | ssl
           at: '22:30', nextRun: 5, RUN                                 | nextRun
           at: '22:30', on: [1], RUN                                    | job.on
           at: '22:30', run: []                                         | commands
@@ -157,7 +173,8 @@ class JobsTest {
           at: '22:30', run: {cloneCollection: 'a.b', from: 'c', drop: true, query: {$x: 1}} | $x
           """)
   void wrongJobIsRefusedWhenItIsWritten(String fields, String cause) {
-    Doc reply = node.run("config", insert(fields.replace("RUN", RUN)));
+    String job = fields.replace("RUN", RUN).replace("LAST", date(Long.MAX_VALUE));
+    Doc reply = node.run("config", insert(job));
 
     assertThat(TestNode.show(reply, "writeErrors.0.errmsg")).contains(cause);
   }

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Users and roles in a restore into a running set, which has its own: they are added on request.
@@ -53,6 +55,14 @@ final class Accounts {
     }
   }
 
+  /** The databases that have users or roles at the source. */
+  Set<String> databases() {
+    return Stream.of(User.STORED, Role.STORED)
+        .flatMap(stored -> source.documentsOf(stored).stream())
+        .map(each -> each.get("db").string())
+        .collect(Collectors.toSet());
+  }
+
   /** Adds those of the selected databases. No password or role that the set has is changed. */
   void restore(Selection selection) {
     int roles = restore(Role.STORED, "temproles", "tempRolesCollection", selection);
@@ -65,7 +75,7 @@ final class Accounts {
     target.documentsOf(stored).forEach(each -> present.add(each.get("_id").string()));
     List<Doc> missing = new ArrayList<>();
     for (Doc each : source.documentsOf(stored)) {
-      if (!selection.isAll() && !selection.names().contains(each.get("db").string())) {
+      if (!selection.touches(each.get("db").string())) {
         continue;
       }
       String id = each.get("_id").string();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
@@ -64,7 +66,8 @@ final class IntoSet {
                 "--definitions",
                 "--from --as --upsert --users --query --fields --timezone --until --backup --no-expiry"),
             List.of("--from", "--dir --until --backup"),
-            List.of("--upsert", "--drop"));
+            List.of("--upsert", "--drop"),
+            List.of("--as", "--users"));
     for (List<String> each : exclusions) {
       for (String other : each.getLast().split(" ", -1)) {
         if (isGiven.test(each.getFirst()) && isGiven.test(other)) {
@@ -96,11 +99,19 @@ final class IntoSet {
       } else {
         try (Remote.Connection other = common.remote().connectTo(from)) {
           Endpoint source = new SetEndpoint(other.peers(), other.address(), true);
+          if (rename == null && processOf(source).sameBytes(processOf(target))) {
+            throw new TapdbException(
+                ErrorCode.INVALID_OPTIONS, "--from names the target itself; give --as NAME");
+          }
           String origin = other.address().seeds().getFirst().toString();
           new SetRestore(source, target, terminal, wishes).run(origin, "from " + origin);
         }
       }
     }
+  }
+
+  private static Value processOf(Endpoint set) {
+    return set.admin("hello").get("topologyVersion").doc().get("processId");
   }
 
   private Doc options(Common common) {

@@ -44,7 +44,7 @@ final class Restoring {
     try (Staging staging = Staging.in(dbpath, dir, choices.drop())) {
       announce();
       Restoration.Result result =
-          build(staging.folder(), choices.readOnly(), data -> expiry(data, choices));
+          build(staging.folder(), choices.readOnly(), data -> finish(data, choices));
       staging
           .moveIntoPlace()
           .ifPresent(old -> terminal.say("The old content of " + dbpath + " is now in " + old));
@@ -62,6 +62,16 @@ final class Restoring {
               + " uncompressed");
       remarks.forEach(terminal::say);
     }
+  }
+
+  private void finish(RestoredData data, Choices choices) throws IOException {
+    List<String> paused = choices.readOnly() ? List.of() : data.stopCopying();
+    if (!paused.isEmpty()) {
+      remarks.add(
+          "These jobs are paused until they get enabled: true in config.jobs: "
+              + String.join(", ", paused));
+    }
+    expiry(data, choices);
   }
 
   private void expiry(RestoredData data, Choices choices) throws IOException {

@@ -54,7 +54,11 @@ final class SetRestore {
    */
   void run(String origin, String state) {
     List<Listed> listed = wishes.selection().list(source);
-    wishes.selection().requireAllIn(listed, origin);
+    Accounts accounts = new Accounts(source, target, terminal);
+    // a database may have nothing but users, as admin usually does
+    List<String> names = new ArrayList<>(wishes.selection().names());
+    names.removeAll(wishes.users() ? accounts.databases() : Set.of());
+    new Selection(names).requireAllIn(listed, origin);
     Set<Namespace> taken = checkNames(listed);
     Copies copies = new Copies(source, target, terminal, wishes.options(), Value.MISSING);
     for (Listed each : listed) {
@@ -70,7 +74,6 @@ final class SetRestore {
     if (listed.isEmpty()) {
       terminal.say(origin + " has no collections");
     }
-    Accounts accounts = new Accounts(source, target, terminal);
     if (wishes.users()) {
       accounts.restore(wishes.selection());
     } else if (wishes.selection().isAll()) {
@@ -140,7 +143,7 @@ final class SetRestore {
     reportExpired(from.namespace(), to);
   }
 
-  /** The role {@code restore} may not count at the target; the source has the same ages. */
+  /** The user may lack the right to count at the target; the source has the same ages. */
   private Value countExpired(Namespace from, Namespace restored) {
     try {
       return countExpired(target, restored);
@@ -159,9 +162,22 @@ final class SetRestore {
     if (Numbers.toLong(expired) > 0) {
       terminal.say(
           Copies.count(expired, "document is past its", "documents are past their")
-              + (wishes.options().has("expiry")
-                  ? " age; expiry is off until collMod {expiry: true}"
-                  : " age and will be removed; --no-expiry keeps them"));
+              + " age"
+              + fate(restored));
     }
+  }
+
+  /** A collection that is upserted into keeps its options, so only the target knows. */
+  private String fate(Namespace restored) {
+    boolean isOff =
+        new Selection(List.of(restored.toString()))
+            .list(target).stream()
+                .anyMatch(each -> each.options().get("expiry").sameBytes(Value.FALSE));
+    if (isOff) {
+      return "; expiry is off until collMod {expiry: true}";
+    }
+    return wishes.options().has("upsert")
+        ? " and will be removed; to keep them, run collMod {expiry: false} and restore again"
+        : " and will be removed; --no-expiry keeps them";
   }
 }

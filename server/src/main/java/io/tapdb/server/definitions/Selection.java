@@ -44,6 +44,15 @@ public record Selection(List<String> names) {
         && (isAll() || names.stream().anyMatch(name -> names(name, namespace)));
   }
 
+  /** Whether it has that database, or a collection of it. */
+  public boolean touches(String database) {
+    return isAll() || names.stream().anyMatch(name -> databaseOf(name).equals(database));
+  }
+
+  private static String databaseOf(String name) {
+    return name.split("\\.", 2)[0];
+  }
+
   private static boolean names(String name, Namespace namespace) {
     return name.equals(namespace.database()) || name.equals(namespace.toString());
   }
@@ -65,7 +74,7 @@ public record Selection(List<String> names) {
 
   private Set<String> databases(Endpoint at) {
     Set<String> databases = new TreeSet<>();
-    names.forEach(name -> databases.add(name.split("\\.", 2)[0]));
+    names.forEach(name -> databases.add(databaseOf(name)));
     if (isAll()) {
       Doc list = new DocWriter().put("listDatabases", 1).put("nameOnly", true).build();
       Endpoint.documents(at.run("admin", list).get("databases"))

@@ -159,6 +159,30 @@ class IntoSetTest {
   }
 
   @Test
+  void usersOfADatabaseComeWithOneOfItsCollectionsOrAlone() {
+    ok(atA, "admin", "{createRole: 'audit', privileges: [], roles: []}");
+    ok(atA, "db1", "{createUser: 'trader', pwd: 'pw', roles: ['read']}");
+    try {
+      assertThat(online("--ns", "admin", "--users")).contains("Restored 0 users and 1 role");
+      assertThat(online("--ns", "db1.mt", "--users")).contains("Restored 1 user and 0 roles");
+    } finally {
+      ok(atA, "admin", "{dropRole: 'audit'}");
+      ok(atA, "db1", "{dropUser: 'trader'}");
+    }
+  }
+
+  @Test
+  void setIsCopiedIntoItselfOnlyUnderAnotherName() {
+    ok(atB, "db2", "{insert: 'who@events://2024', documents: [{_id: 1}, {_id: 2}]}");
+    List<String> itself = List.of("restore", uri(b), "--from", uri(b), "--ns", "db2");
+
+    assertThat(run(itself, "--query", "{_id: 1}", "--drop").err()).contains("the target itself");
+    succeeded(run(itself, "--as", "db1"));
+
+    assertThat(count("db1", "who@events://2024", "{}")).isEqualTo(2);
+  }
+
+  @Test
   void partialBackupHasTheLastSevenDaysAndSomeFields() {
     String weekAgo = "{$dateSubtract: {startDate: '$$NOW', unit: 'day', amount: 7}}";
     String week = "{$expr: {$gt: ['$at', " + weekAgo + "]}}";
@@ -210,6 +234,8 @@ class IntoSetTest {
     try {
       assertThat(online("--ns", "db2"))
           .contains("2 documents are past their age and will be removed");
+      assertThat(online("--ns", "db2", "--upsert", "--no-expiry"))
+          .contains("will be removed; to keep them, run collMod");
       assertThat(online("--ns", "db2", "--drop", "--no-expiry")).contains("expiry is off");
       assertThat(ok(atB, "db2", "{listCollections: 1}").toString()).contains("\"expiry\": false");
     } finally {
@@ -261,6 +287,7 @@ class IntoSetTest {
           --ns nothing.here        | has no collection "nothing.here"
           --as x                   | --as needs exactly one --ns
           --drop --upsert          | --drop does not go with --upsert
+          --ns a --as b --users    | --users does not go with --as
           --dry-run                | --dry-run needs --definitions
           --query {day             | --query is not JSON
           --query {day:{$no:1}}    | $no

@@ -3,6 +3,8 @@ package io.tapdb.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
@@ -42,9 +44,33 @@ class RestoredKindsTest {
       client.ok("{insert: 'ttl', documents: [{at: " + OLD + "}, {at: " + OLD + "}, {}]}");
       client.run("local", Json.parse("{create: 'report', mirror: 'test.ttl'}"));
       awaitReport(client, 3);
+      String run = "run: {cloneCollection: 'copy.c', from: 'test.ttl', drop: true}";
+      client.run(
+          "config",
+          Json.parse("{insert: 'jobs', documents: [{_id: 'nightly', at: '22:30', " + run + "}]}"));
+      beginRestore(client);
       hashes = client.ok("{dbHash: 1}").get("collections").toString();
       Tool.ok("backup", "tapdb://127.0.0.1:" + source.port(), "--dir", backup);
     }
+  }
+
+  /** Leaves a clone into copy.c that has written its first round. */
+  private static void beginRestore(RawClient client) {
+    client.run("big", Json.parse("{insert: 'c', documents: [" + "{},".repeat(1500) + "{}]}"));
+    Doc relay = Json.parse("{_cloneRelay: 'copy.c', from: 'big.c', relay: 'r'}");
+    Doc reply = client.run("admin", relay);
+    while (!reply.has("ask")) {
+      reply = client.run("admin", relay);
+    }
+    DocWriter next = new DocWriter().copyAll(relay).put("round", reply.get("round"));
+    client.run("admin", next.put("answer", client.run("admin", reply.get("ask").doc())).build());
+    while (!links(client).contains("copy.c")) {
+      client.run("admin", relay);
+    }
+  }
+
+  private static String links(RawClient client) {
+    return client.run("config", Json.parse("{find: 'links'}")).toString();
   }
 
   private static int count(RawClient client, String collection) {
@@ -92,6 +118,18 @@ class RestoredKindsTest {
     }
     assertThat(folder.resolve("data/oplog").toFile().list())
         .noneMatch(name -> name.startsWith("MEMORY"));
+  }
+
+  @Test
+  void noJobOrCloneReplacesWhatHasBeenRestored() throws IOException {
+    assertThat(restore()).anyMatch(line -> line.matches("These jobs are paused .*: nightly"));
+
+    try (RunningServer node = RunningServer.start(folder, Map.of());
+        RawClient client = node.client()) {
+      assertThat(client.run("config", Json.parse("{find: 'jobs'}")).toString())
+          .contains("\"enabled\": false");
+      assertThat(links(client)).doesNotContain("copy.c");
+    }
   }
 
   @Test

@@ -4,8 +4,12 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.bson.json.JsonMode;
+import org.bson.json.JsonWriterSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,5 +142,51 @@ class CloneBetweenSetsTest {
     sets.advance(5000);
     assertThat(b.primary().documents("config", "jobs").getFirst())
         .contains("\"ok\": 1", "2025-06-16T15:07:30Z");
+  }
+
+  /** One exchange of a restore of db1.one, which waits for no other member. */
+  private Doc relay(TestMember target, Doc last) {
+    DocWriter next =
+        new DocWriter()
+            .copyAll(Json.parse("{_cloneRelay: 'db1.one', from: 'db1.one', relay: 'r'}"))
+            .put("writeConcern", Json.parse("{w: 1}"));
+    if (last.has("ask")) {
+      next.put("round", last.get("round"))
+          .put("answer", a.ok("admin", exactly(last.get("ask").doc())));
+    }
+    return target.ok("admin", exactly(next.build()));
+  }
+
+  private static String exactly(Doc document) {
+    return Json.toBsonDocument(document)
+        .toJson(JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build());
+  }
+
+  private void restore(TestMember target) {
+    Doc reply = Doc.EMPTY;
+    while (!reply.has("result")) {
+      reply = relay(target, reply);
+    }
+  }
+
+  @Test
+  void restoreThatWasRolledBackIsNotCalledCompleteWhenItsPrimaryReturns() {
+    a.ok("db1", "{insert: 'one', documents: [{_id: 1}]}");
+    b.ok("admin", clone + ", query: {_id: 1}}");
+    TestMember first = b.primary();
+    b.isolate(first, true);
+    restore(first);
+    b.stopWhen(() -> !first.isWritable(), 60_000);
+    b.ok("db1", "{insert: 'other', documents: [{}]}");
+    b.isolate(first, false);
+    b.stopWhen(() -> first.last().equals(b.primary().last()), 60_000);
+    sets.advance(1000);
+    first.ok("admin", "{replSetStepUp: 1}");
+    b.stopWhen(first::isWritable, 60_000);
+    assertThat(first.documents("db1", "one")).isEmpty();
+
+    restore(first);
+
+    assertThat(first.documents("db1", "one")).hasSize(1);
   }
 }

@@ -54,8 +54,8 @@ final class CloneRelayCommand extends Command {
     if (relay.isEmpty() || relay.length() > MOST_NAME_CHARS) {
       throw fields.bad("relay", "must have 1 to " + MOST_NAME_CHARS + " characters");
     }
-    return CloneRequest.parse(command, name -> FIELDS.contains(name) || Arguments.isGeneric(name))
-        .relayedBy(relay);
+    return CloneRequest.parseRelayed(
+        command, name -> FIELDS.contains(name) || Arguments.isGeneric(name), relay);
   }
 
   @Override
