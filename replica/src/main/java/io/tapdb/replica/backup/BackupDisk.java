@@ -11,6 +11,9 @@ import java.util.Map;
  * one slash. Confined to one thread.
  */
 public interface BackupDisk {
+  /** How the name of a draft begins; a UUID follows. */
+  String DRAFT = "draft-";
+
   /** A file that is being written. */
   interface Output extends Closeable {
     void write(byte[] bytes, int from, int length) throws IOException;
@@ -38,7 +41,7 @@ public interface BackupDisk {
   /** Opens a file for reading; null if there is none. */
   InputStream read(String name) throws IOException;
 
-  /** Begins a file in {@code files}; a crash may leave it there under any other name. */
+  /** Begins a file in {@code files}; a crash may leave it there under its temporary name. */
   Draft draft() throws IOException;
 
   /** Waits until all finished drafts are durable under their names. */

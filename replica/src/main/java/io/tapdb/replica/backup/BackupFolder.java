@@ -27,6 +27,7 @@ public final class BackupFolder {
   private static final String UNFINISHED = "UNFINISHED";
   private static final Pattern NAME =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d{6}Z(?:-\\d{1,9})?\\.json");
+  private static final Pattern DRAFT = Pattern.compile(BackupDisk.DRAFT + "[0-9a-f-]{36}");
   private static final DateTimeFormatter NAMES =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -140,7 +141,8 @@ public final class BackupFolder {
   }
 
   /**
-   * Drops old backups, and all files that no other backup needs. No backup may be under way.
+   * Drops old backups, and all files that no other backup needs; files that no backup has written
+   * stay. No backup may be under way.
    *
    * @param keep how many stay, 0 for all
    * @return how many were dropped
@@ -159,12 +161,18 @@ public final class BackupFolder {
       return dropped.size();
     }
     Set<String> unused = new TreeSet<>(disk.list(StoredFile.FOLDER).keySet());
+    unused.removeIf(file -> !StoredFile.isStoredName(file) && !DRAFT.matcher(file).matches());
     kept.forEach(each -> each.files().forEach(file -> unused.remove(file.storedName())));
     for (String file : unused) {
       disk.delete(StoredFile.FOLDER + "/" + file);
     }
     if (keep > 0 && !kept.isEmpty()) {
-      dropLogBefore(kept.getFirst().end().entry());
+      // a later backup from a member that lags has an earlier moment
+      dropLogBefore(
+          kept.stream()
+              .map(each -> each.end().entry())
+              .reduce((one, other) -> LogSegment.isLater(one, other) ? other : one)
+              .orElseThrow());
     }
     return dropped.size();
   }

@@ -19,6 +19,9 @@ public final class BackupRun {
   private static final long CLOSE_MILLIS = 2000;
   private static final String LOCK = "backup.lock";
 
+  /** Each attempt makes some progress, also if the source can never read one of its files. */
+  private static final int MOST_ATTEMPTS = 20;
+
   /** Receives the progress of a run, and either {@link #done} or {@link #failed}. */
   public interface Listener {
     /** An attempt has begun; the files have no checksums yet. */
@@ -51,6 +54,7 @@ public final class BackupRun {
   private final Doc partial;
   private final Listener listener;
   private int keep;
+  private int attempts;
   private Closeable lock;
   private SourceCalls calls;
   private HostPort source;
@@ -127,12 +131,13 @@ public final class BackupRun {
       opened = new BackupRequests.Opened(opened.id(), wanted.withEnd(firstEnd));
     }
     Description previous = parts.folder().newestReadable().orElse(null);
-    checkSameSet(previous, wanted);
+    checkSameSource(previous, wanted);
     parts.folder().begin();
     name = parts.folder().nameFor(wanted.end().millis());
     if (!parts.rules().describesLast()) {
       parts.folder().publish(wanted.completed(name, wanted.files(), partial));
     }
+    attempts++;
     done = 0;
     shared = 0;
     listener.opened(opened.description());
@@ -140,9 +145,19 @@ public final class BackupRun {
     fetch.start(previous);
   }
 
-  /** Otherwise the newest backup, and those that are dropped, would be of either set. */
-  private void checkSameSet(Description previous, Description wanted) {
-    if (previous != null && !previous.source().set().equals(wanted.source().set())) {
+  /** Otherwise the newest backup, and those that are dropped, would be of either source or kind. */
+  private void checkSameSource(Description previous, Description wanted) {
+    if (previous == null) {
+      return;
+    }
+    if (previous.isPartial() == partial.isEmpty()) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE,
+          parts.folder().disk().show("")
+              + (previous.isPartial() ? " has partial backups" : " has whole backups")
+              + "; give whole and partial ones separate folders");
+    }
+    if (!previous.source().set().equals(wanted.source().set())) {
       String set = previous.source().set();
       throw new TapdbException(
           ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
@@ -180,7 +195,8 @@ public final class BackupRun {
   }
 
   private void broken(PeerCalls.Failure failure) {
-    if (parts.clock().nanos() - movedNanos > address.patienceMillis() * 1_000_000) {
+    if (attempts >= MOST_ATTEMPTS
+        || parts.clock().nanos() - movedNanos > address.patienceMillis() * 1_000_000) {
       fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
       return;
     }

@@ -66,6 +66,11 @@ public record Description(
     return base == null ? OpTime.NULL : base.at();
   }
 
+  /** Whether it has only a selection of its source. */
+  public boolean isPartial() {
+    return details.has(PARTIAL);
+  }
+
   /** The size of all files. */
   public long bytes() {
     return files.stream().mapToLong(StoredFile::bytes).sum();

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.MalformedJson;
@@ -84,12 +85,14 @@ final class DescriptionFile {
         details(text.substring(details + DETAILS.length(), end)));
   }
 
-  /** Users' filters may look like malformed Extended JSON; restoring does not depend on them. */
+  /** Users' filters may look like malformed Extended JSON; a partial backup must stay one. */
   private static Doc details(String json) {
     try {
       return Json.parse(json, Integer.MAX_VALUE);
     } catch (MalformedJson ambiguous) {
-      return Doc.EMPTY;
+      return json.startsWith("{\n  \"" + Description.PARTIAL + "\": ")
+          ? new DocWriter().put(Description.PARTIAL, Doc.EMPTY).build()
+          : Doc.EMPTY;
     }
   }
 }

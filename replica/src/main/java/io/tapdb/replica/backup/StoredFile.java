@@ -35,6 +35,9 @@ public record StoredFile(String part, String name, long bytes, String checksum) 
 
   private static final Pattern PLAIN = Pattern.compile("\\w[\\w.-]{0,127}");
   private static final Pattern CHECKSUM = Pattern.compile("(?:[0-9a-f]{16})?");
+  private static final Pattern STORED_NAME =
+      Pattern.compile(
+          "(?:" + String.join("|", BASE, LOCAL, MEMORY, LOG) + ")-.+-\\d+-[0-9a-f]{16}");
 
   /** Refuses names that could lead out of the folder. */
   public StoredFile {
@@ -81,6 +84,11 @@ public record StoredFile(String part, String name, long bytes, String checksum) 
   /** Its name in the subfolder. */
   String storedName() {
     return prefix() + checksum;
+  }
+
+  /** Whether a file in the subfolder has a name that only a backup gives. */
+  static boolean isStoredName(String file) {
+    return STORED_NAME.matcher(file).matches();
   }
 
   /** Its name in the backup folder. */

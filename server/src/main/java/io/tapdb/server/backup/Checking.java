@@ -49,7 +49,8 @@ final class Checking {
     long millis = backup.end().millis();
     return backup.name()
         + (checked.sound() ? ": complete, " : ": DAMAGED, ")
-        + (backup.details().has(Description.PARTIAL) ? "a part, " : Sizes.source(backup) + ", ")
+        + Sizes.source(backup)
+        + ", "
         + Sizes.count(backup.content().collections(), "collection")
         + ", "
         + Sizes.bytes(backup.bytes())

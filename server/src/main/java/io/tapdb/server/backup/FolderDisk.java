@@ -113,8 +113,7 @@ public final class FolderDisk implements BackupDisk {
 
   @Override
   public Draft draft() throws IOException {
-    return new Writing(
-        folder.resolve(StoredFile.FOLDER).resolve("draft-" + UUID.randomUUID()), true);
+    return new Writing(folder.resolve(StoredFile.FOLDER).resolve(DRAFT + UUID.randomUUID()), true);
   }
 
   @Override

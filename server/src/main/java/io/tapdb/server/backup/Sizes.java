@@ -40,6 +40,9 @@ public final class Sizes {
 
   /** How the tools refer to the source of a backup. */
   public static String source(Description backup) {
+    if (backup.isPartial()) {
+      return "a part";
+    }
     return backup.source().set().isEmpty()
         ? "a standalone node"
         : "set \"" + backup.source().set() + "\"";

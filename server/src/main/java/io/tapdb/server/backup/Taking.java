@@ -73,7 +73,9 @@ public final class Taking {
       if (failed.getCause() instanceof TapdbException why) {
         throw new TapdbException(
             why.code(),
-            (report.begun ? "the backup is not complete: " : "") + why.getMessage() + advice(why));
+            report.begun
+                ? "the backup is not complete: " + why.getMessage()
+                : why.getMessage() + advice(why));
       }
       throw failed;
     } finally {

@@ -24,11 +24,14 @@ import java.util.stream.Stream;
  * {@code rollback/}.
  */
 public final class DataFolder implements AutoCloseable {
-  /** The subfolder in which a restore builds the data. */
-  public static final String RESTORING = "restoring";
+  /**
+   * The subfolder in which a restore builds the data; named like none of a user's, as it is
+   * deleted.
+   */
+  public static final String RESTORING = "tapdb.restoring";
 
   /** The subfolder that exists while a restore moves them into place. */
-  public static final String RESTORED = "restored";
+  public static final String RESTORED = "tapdb.restored";
 
   private static final String LOCK_FILE = "tapdb.lock";
   private static final String SCRATCH = "scratch";

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -153,7 +154,7 @@ class BackupToolsTest {
     assertThat(Path.of(aside, "precious")).hasContent("old");
     assertThat(data.toFile().list())
         .contains("oplog", "base")
-        .doesNotContain("precious", "restoring");
+        .doesNotContain("precious", DataFolder.RESTORING);
   }
 
   @Test
@@ -166,6 +167,53 @@ class BackupToolsTest {
       Tool.ok("restore", "--dir", backup, "--dbpath", data);
       DataFolder.open(data, ServerOptions.ROCKSDB).close();
     }
+  }
+
+  @Test
+  void foldersOfUsersAreNotTakenForThoseOfARestore() throws IOException {
+    for (String name : List.of("restored", "restoring")) {
+      Path data = folder.resolve(name + "-data");
+      Path precious = Files.createDirectories(data.resolve(name)).resolve("precious");
+      Files.writeString(precious, "old");
+      assertThat(Tool.fails(1, "restore", "--dir", backup, "--dbpath", data))
+          .contains("is not empty");
+      DataFolder.open(data, ServerOptions.ROCKSDB).close();
+      assertThat(precious).hasContent("old");
+    }
+  }
+
+  @Test
+  void aBackupDeletesOnlyFilesThatBackupsHaveWritten() throws IOException {
+    Path files = Files.createDirectories(folder.resolve("files"));
+    List<String> others = List.of("thesis.pdf", "draft-2.txt", "log-2026-12-25");
+    List<String> left = List.of("draft-" + new UUID(1, 2), "base-9.sst-3-0123456789abcdef");
+    for (String name : Stream.concat(others.stream(), left.stream()).toList()) {
+      Files.writeString(files.resolve(name), "old");
+    }
+
+    Tool.ok("backup", uri, "--dir", folder);
+
+    assertThat(files.toFile().list()).containsAll(others).doesNotContainAnyElementsOf(left);
+  }
+
+  @Test
+  void wholeAndPartialBackupsDoNotReplaceEachOther() throws IOException {
+    Path whole = copyOfBackup();
+    assertThat(Tool.fails(1, "backup", uri, "--dir", whole, "--ns", "test.capped", "--keep", "1"))
+        .contains("has whole backups");
+    assertThat(FolderDisk.existing(whole).names()).isEqualTo(FolderDisk.existing(backup).names());
+
+    Path part = folder.resolve("part");
+    Terminal quiet =
+        new Terminal(
+            new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), false);
+    try (ToolNode node = ToolNode.empty(part)) {
+      Doc malformed = new DocWriter().open("query").put("$oid", "none").close().build();
+      new Taking(part, quiet).once(node.peers(), node.address(), malformed);
+    }
+    assertThat(Tool.fails(1, "backup", uri, "--dir", part)).contains("has partial backups");
+    assertThat(Tool.ok("restore", "--dir", part, "--dbpath", folder.resolve("data")).getFirst())
+        .startsWith("Starting restore of a part");
   }
 
   @Test

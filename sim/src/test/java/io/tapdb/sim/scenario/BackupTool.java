@@ -56,6 +56,9 @@ final class BackupTool implements Following.Listener {
   /** Requests that are held back until this is changed. */
   Predicate<Doc> slow = request -> false;
 
+  /** Requests that fail. */
+  Predicate<Doc> failing = request -> false;
+
   private record Task(long due, long number, Runnable work) {}
 
   private final TestSet set;
@@ -78,6 +81,12 @@ final class BackupTool implements Following.Listener {
   void start(SourceAddress.Preference preference, int keep) {
     failure = null;
     new BackupRun(parts(), address(preference), Doc.EMPTY, this).keeping(keep).start();
+  }
+
+  void start(TestMember source, int keep) {
+    SourceAddress direct =
+        new SourceAddress(List.of(source.host()), "", SourceAddress.Preference.DIRECT, 30_000);
+    new BackupRun(parts(), direct, Doc.EMPTY, this).keeping(keep).start();
   }
 
   /** Takes a backup from the primary. */
@@ -212,7 +221,7 @@ final class BackupTool implements Following.Listener {
     private void send(HostPort to, Doc command, ReplyListener listener) {
       TestMember member =
           set.members().stream().filter(each -> each.host().equals(to)).findFirst().orElseThrow();
-      if (!member.isAlive()) {
+      if (!member.isAlive() || failing.test(command)) {
         listener.failed("connection refused");
       } else if (slow.test(command)) {
         call(to, command, 0, listener);
