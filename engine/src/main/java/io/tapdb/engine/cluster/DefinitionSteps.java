@@ -81,15 +81,6 @@ final class DefinitionSteps {
     define(plan, collection, command, before.build());
   }
 
-  /** Removes all documents of a collection in memory. */
-  static void empty(PlanBuilder plan, CollectionEntry collection) {
-    define(
-        plan,
-        collection,
-        begin("collMod", collection).put(MemoryApplier.EMPTIED, true),
-        new DocWriter().put("options", collection.options()).build());
-  }
-
   /** Adds a finished index, which only an empty collection can get. */
   static void addIndex(PlanBuilder plan, CollectionEntry collection, Doc spec) {
     plan.relyOnEmpty(collection);

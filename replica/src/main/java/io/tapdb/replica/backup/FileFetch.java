@@ -208,7 +208,8 @@ final class FileFetch implements Closeable {
     if (writing == null) {
       writing = new StoringFile(parts.folder().disk());
     }
-    writing.write(chunk.content.array(), chunk.content.position(), chunk.bytes);
+    int start = chunk.content.arrayOffset() + chunk.content.position();
+    writing.write(chunk.content.array(), start, chunk.bytes);
     if (chunk.isLast()) {
       finish(chunk.file.part(), chunk.file.name());
     }

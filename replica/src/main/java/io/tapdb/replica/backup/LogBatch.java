@@ -44,9 +44,10 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
   /** The entries, each in an array of its own. */
   List<byte[]> split() {
     List<byte[]> all = new ArrayList<>();
-    int end = entries.limit();
-    for (int at = entries.position(); at < end; at += all.getLast().length) {
-      all.add(Arrays.copyOfRange(entries.array(), at, at + Doc.at(entries.array(), at).length()));
+    byte[] bytes = entries.array();
+    int start = entries.arrayOffset() + entries.position();
+    for (int at = start; at < start + entries.remaining(); at += all.getLast().length) {
+      all.add(Arrays.copyOfRange(bytes, at, at + Doc.at(bytes, at).length()));
     }
     return all;
   }
@@ -63,7 +64,8 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
     ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries.remaining());
     bytes.putInt(entries.remaining()).putLong(after.timestamp()).putLong(after.term());
     bytes.putLong(last.timestamp()).putLong(last.term()).putLong(millis).putInt(featureLevel);
-    bytes.putInt(FileSum.crc32c(entries.array(), entries.position(), entries.remaining()));
+    int start = entries.arrayOffset() + entries.position();
+    bytes.putInt(FileSum.crc32c(entries.array(), start, entries.remaining()));
     bytes.putInt(FileSum.crc32c(bytes.array(), 0, HEADER_CRC_AT));
     return bytes.put(entries.duplicate()).array();
   }

@@ -54,7 +54,7 @@ record ReplicaGate(NodeContext node) implements FeedGate {
     if (!reader.name().isEmpty() && request.subject() instanceof FeedSubject.Databases databases) {
       node.feeds()
           .holds()
-          .heard(
+          .note(
               new FeedHolds.Row(
                   reader.name(),
                   reader.target(),

@@ -44,7 +44,7 @@ public final class FeedHolds {
   private final List<Supplier<OpTime>> others = new CopyOnWriteArrayList<>();
 
   /** What readers have told this member lately. */
-  private final Map<String, Row> heard = new TreeMap<>();
+  private final Map<String, Row> reported = new TreeMap<>();
 
   private Map<String, Row> stored = Map.of();
 
@@ -126,16 +126,16 @@ public final class FeedHolds {
   /** All readers in order of their names, with what they have told this member most recently. */
   public synchronized List<Row> readers() {
     Map<String, Row> all = new TreeMap<>(stored);
-    heard.forEach((name, row) -> all.merge(name, row, FeedHolds::newer));
+    reported.forEach((name, row) -> all.merge(name, row, FeedHolds::newer));
     return List.copyOf(all.values());
   }
 
-  private static Row newer(Row stored, Row heard) {
-    return stored.lastSeenMillis() > heard.lastSeenMillis() ? stored : heard;
+  private static Row newer(Row stored, Row reported) {
+    return stored.lastSeenMillis() > reported.lastSeenMillis() ? stored : reported;
   }
 
   /** Notes the reader of a request that is answered. */
-  void heard(FeedRequest request, FeedMessage answer) {
+  void note(FeedRequest request, FeedMessage answer) {
     FeedReader reader = request.reader();
     if (reader.name().isEmpty()) {
       return;
@@ -148,15 +148,15 @@ public final class FeedHolds {
                   (answer.collection() == null ? one.namespace() : answer.collection().namespace())
                       .toString());
         };
-    heard(new Row(reader.name(), reader.target(), namespaces, reader.held(), now(), reader.note()));
+    note(new Row(reader.name(), reader.target(), namespaces, reader.held(), now(), reader.note()));
   }
 
   /** Notes a reader of this member or another one. Those beyond the limit get no hold. */
-  public synchronized void heard(Row row) {
-    boolean known = heard.containsKey(row.name()) || stored.containsKey(row.name());
-    boolean fits = known || Math.max(heard.size(), stored.size()) < MOST_READERS;
+  public synchronized void note(Row row) {
+    boolean known = reported.containsKey(row.name()) || stored.containsKey(row.name());
+    boolean fits = known || Math.max(reported.size(), stored.size()) < MOST_READERS;
     if (fits && !row.isNamedReader()) {
-      heard.merge(row.name(), row, FeedHolds::newer);
+      reported.merge(row.name(), row, FeedHolds::newer);
     }
   }
 
@@ -202,7 +202,7 @@ public final class FeedHolds {
                 });
     synchronized (this) {
       // a row that an operator has deleted comes back only if its reader does
-      heard.values().removeIf(row -> isDeleted(row, rows));
+      reported.values().removeIf(row -> isDeleted(row, rows));
       stored = rows;
     }
   }
@@ -245,8 +245,8 @@ public final class FeedHolds {
     List<Row> changed;
     List<String> forgotten;
     synchronized (this) {
-      heard.values().removeIf(row -> now - row.lastSeenMillis() > 2 * SEEN_MILLIS);
-      changed = heard.values().stream().filter(row -> isDue(row, now)).toList();
+      reported.values().removeIf(row -> now - row.lastSeenMillis() > 2 * SEEN_MILLIS);
+      changed = reported.values().stream().filter(row -> isDue(row, now)).toList();
       forgotten =
           readers().stream()
               .filter(row -> !row.isNamedReader() && now - row.lastSeenMillis() > FORGET_MILLIS)

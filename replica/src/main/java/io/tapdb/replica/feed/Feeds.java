@@ -38,7 +38,7 @@ public final class Feeds {
     }
     Consumer<FeedMessage> answered =
         message -> {
-          holds.heard(request, message);
+          holds.note(request, message);
           caller.answered().accept(message);
         };
     new Feed(

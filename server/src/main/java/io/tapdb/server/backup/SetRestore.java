@@ -144,9 +144,9 @@ final class SetRestore {
   }
 
   /** The user may lack the right to count at the target; the source has the same ages. */
-  private Value countExpired(Namespace from, Namespace restored) {
+  private Value countExpired(Namespace from, Namespace to) {
     try {
-      return countExpired(target, restored);
+      return countExpired(target, to);
     } catch (TapdbException refused) {
       return countExpired(source, from);
     }

@@ -99,7 +99,8 @@ public final class BackupHost {
       return;
     }
     RandomGenerator random = world.random();
-    Preference preference = List.of(Preference.values()).get(random.nextInt(Preference.values().length));
+    Preference preference =
+        List.of(Preference.values()).get(random.nextInt(Preference.values().length));
     if (random.nextInt(3) == 0) {
       Following.Limits limits =
           new Following.Limits(random.nextInt(MOST_KEPT), SEGMENT_BYTES, 4 * SEGMENT_BYTES);

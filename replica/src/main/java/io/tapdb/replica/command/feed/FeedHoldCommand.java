@@ -30,7 +30,7 @@ public final class FeedHoldCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Value row = Arguments.strict(invocation.command(), Set.of()).first();
-    holds.heard(FeedHolds.Row.parse(row.isDocument() ? row.doc() : Doc.EMPTY));
+    holds.note(FeedHolds.Row.parse(row.isDocument() ? row.doc() : Doc.EMPTY));
     invocation.replyOk();
   }
 }
