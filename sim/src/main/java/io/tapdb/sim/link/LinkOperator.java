@@ -47,6 +47,7 @@ final class LinkOperator {
     }
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of this module
   private void add(String database, String format, Object... values) {
     steps.add(new Step(database, String.format(Locale.ROOT, format, values)));
   }

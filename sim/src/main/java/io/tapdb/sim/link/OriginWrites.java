@@ -57,6 +57,7 @@ final class OriginWrites {
     return document.get("size").int32() >= SIZES / 2;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of this module
   private static Doc json(String format, Object... values) {
     return Json.parse(String.format(Locale.ROOT, format, values));
   }
