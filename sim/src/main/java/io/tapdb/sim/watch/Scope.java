@@ -12,7 +12,11 @@ record Scope(String database, String collection) {
     return has(change.namespace()) || (change.target() != null && has(change.target()));
   }
 
+  /** No stream shows system collections, such as that of an unfinished clone. */
   private boolean has(String namespace) {
+    if (namespace.startsWith(".system.", namespace.indexOf('.'))) {
+      return false;
+    }
     return database == null
         || (collection == null
             ? namespace.startsWith(database + ".")

@@ -103,6 +103,22 @@ class StreamBookTest {
   }
 
   @Test
+  void ofACloneOnlyTheRenameIsDue() {
+    commit(8, "{op: 'i', ns: 'test.system.tmp.clone.1', ui: 'T', o: {_id: 1}, o2: {_id: 1}}");
+    commit(9, "{op: 'c', ns: 'test.$cmd', ui: 'U', o: {drop: 'system.tmp.clone.2'}}");
+    commit(
+        10,
+        "{op: 'c', ns: 'test.$cmd', ui: 'T',"
+            + " o: {renameCollection: 'test.system.tmp.clone.1', to: 'test.copy'}}");
+    shown(ALL, behind(7), behind(9));
+    shown(DATABASE, behind(7), behind(9));
+    assertThat(book.problems()).isEmpty();
+
+    shown(ALL, behind(9), behind(10));
+    assertFound("has missed");
+  }
+
+  @Test
   void aNewStreamMayLeaveOutWhatIsOlder() {
     List<Doc> events = List.of(replaced(), deleted());
     book.shown(new StreamBook.Batch("it", COLLECTION, behind(1), behind(5), events, behind(6), 0));
