@@ -72,6 +72,7 @@ public final class Coverage {
     TRANSACTION_ROLLED_BACK(false),
     COMMIT_LOST_AT_STEP_DOWN(false),
     SETS_SEPARATED(true),
+    ROUND_REPEATED(false),
     PARTIAL_COPY(false),
     LINK_FELL_OFF(false),
     LOG_HELD(false),

@@ -74,7 +74,9 @@ final class World {
             .map(set -> LinkedSet.of(set.hosts, set.book, set.operator.run(), set::primary))
             .toList();
     LinkWorld world = new LinkWorld(timeline, network, random(random.nextLong()), coverage);
-    LinkRun run = new LinkRun(world, linked.getFirst(), linked.getLast());
+    LinkRun run =
+        new LinkRun(
+            world, linked.getFirst(), linked.getLast(), settings.strategies().rules().links());
     sets.getFirst().invariants.addAll(run.invariantsOf(0));
     sets.getLast().invariants.addAll(run.invariantsOf(1));
     return run;

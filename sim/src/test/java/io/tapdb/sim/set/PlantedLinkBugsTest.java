@@ -39,6 +39,18 @@ class PlantedLinkBugsTest {
   }
 
   @Test
+  void planningWithoutTheRowIsFound() {
+    LinkRules forgetful =
+        new LinkRules() {
+          @Override
+          public boolean reliesOnRow() {
+            return false;
+          }
+        };
+    assertFound(SafetyRules.SOUND.with(forgetful), "CopyIsHistory");
+  }
+
+  @Test
   void sendingWhatIsNotCommittedIsFound() {
     StreamRules hasty =
         new StreamRules() {
