@@ -10,6 +10,8 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.request.FindAndModifyRequest;
+import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.store.StableSnapshot;
@@ -143,6 +145,34 @@ class MemoryCollectionsTest {
     assertThat(
             follower.engine().expiry().countExpiredIn(TestEngine.COLL, now, Operation.UNSTOPPABLE))
         .isEqualTo(1);
+  }
+
+  @Test
+  void findAndModifyThatWasPassedOverIsNotRepeatedByARetry() {
+    Value change = Value.of(Json.parse("{$inc: {n: 1}}"));
+    FindAndModifyRequest increment =
+        new FindAndModifyRequest(
+            new UpdateStatement(TestEngine.query("{}"), change, List.of(), false, false),
+            Doc.EMPTY,
+            true);
+    primary.create(MEMORY);
+    primary.insert("{_id: 1}");
+    primary.retryable(new RetryableWrite(SessionId.of(new UUID(1, 1)), 1, 0));
+    primary.findAndModify(increment);
+    follower.follow();
+    catchUp(primary, follower);
+    primary.restart();
+    MemoryApplier.Need need = need(primary);
+    assertThat(refill(primary, need, follower.engine().memory().read(need.collection(), 0)))
+        .isTrue();
+
+    assertThatThrownBy(() -> primary.findAndModify(increment))
+        .hasMessageContainingAll("was executed before", "is in memory")
+        .isInstanceOfSatisfying(
+            TapdbException.class,
+            refused ->
+                assertThat(refused.code()).isEqualTo(ErrorCode.INCOMPLETE_TRANSACTION_HISTORY));
+    assertThat(primary.find("{n: 1}")).hasSize(1);
   }
 
   @Test

@@ -127,18 +127,25 @@ public final class SessionState {
     /**
      * The stored pre- or post-image.
      *
-     * @throws TapdbException when there is none: the same number was used for another write
+     * @throws TapdbException when there is none: the same number was used for another write, or
+     *     this member lacked the document, of a collection in memory, when it applied the entry
      */
     public Doc image() {
       Doc image = SessionTable.image(snapshot, write.session(), write.txnNumber(), done.number());
       if (image == null) {
-        throw mismatch("found and modified a document whose image is stored");
+        throw executedBut(
+            "this member has no document to return for it: it was no findAndModify, or its"
+                + " collection is in memory and was incomplete here");
       }
       return image;
     }
 
     /** The error for a client that reuses the number of one write for another. */
     public TapdbException mismatch(String expected) {
+      return executedBut("is not one that " + expected);
+    }
+
+    private TapdbException executedBut(String problem) {
       return new TapdbException(
           ErrorCode.INCOMPLETE_TRANSACTION_HISTORY,
           "statement "
@@ -147,8 +154,8 @@ public final class SessionState {
               + write.txnNumber()
               + " on session "
               + write.session()
-              + " was executed before, but is not one that "
-              + expected);
+              + " was executed before, but "
+              + problem);
     }
   }
 }
