@@ -9,9 +9,8 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.modify.ExpireByAge;
-import io.tapdb.engine.query.ParsedQuery;
+import io.tapdb.engine.modify.TtlCheck;
 import io.tapdb.engine.query.Queries;
-import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.store.AgeSweep;
 import io.tapdb.engine.store.Ages;
 import io.tapdb.engine.store.EntryCursor;
@@ -19,7 +18,6 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.write.WriteListener;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,9 +28,6 @@ import java.util.stream.Stream;
 
 /** Expiry by age, and what all kinds of expiry have in common. Thread-safe. */
 public final class Expiry {
-  private static final FindRequest.Options FILTER_ONLY =
-      new FindRequest.Options(true, false, true, 0);
-
   /** A collection whose documents expire so many seconds after their insert. */
   public record Aging(Namespace namespace, UUID uuid, long maxAge) {}
 
@@ -126,36 +121,20 @@ public final class Expiry {
 
   /** One scan for all rules, so that a document that several of them match counts once. */
   private long count(CollectionEntry collection, Snapshot snapshot, long now, Operation operation) {
-    List<ParsedQuery> rules = rules(collection, now, operation);
+    TtlCheck ttl = new TtlCheck(collection, now, queries, operation);
     long maxAge = Retention.maxAge(collection);
     boolean old = maxAge >= 0;
     long expired = 0;
     try (EntryCursor records = snapshot.scan(collection.recordTable(), KeyRange.ALL, false);
         Ages ages = Ages.of(snapshot, collection.recordTable())) {
-      while ((old || !rules.isEmpty()) && records.next()) {
+      while ((old || ttl.hasRules()) && records.next()) {
         operation.checkForInterrupt();
         old = old && ExpireByAge.isDue(ages.secondOf(Tables.recordId(records.key())), maxAge, now);
-        if (old || matches(rules, new Doc(records.value()))) {
+        if (old || ttl.isExpired(new Doc(records.value()))) {
           expired++;
         }
       }
     }
     return expired;
-  }
-
-  private static boolean matches(List<ParsedQuery> rules, Doc document) {
-    return rules.stream().anyMatch(rule -> rule.filter().matches(document));
-  }
-
-  /** TTL indexes have no effect on local data. */
-  private List<ParsedQuery> rules(CollectionEntry collection, long now, Operation operation) {
-    List<ParsedQuery> rules = new ArrayList<>();
-    if (!collection.namespace().isLocal()) {
-      for (Listings.Expiring rule : Listings.expiring(collection)) {
-        FindRequest expired = FindRequest.of(rule.namespace(), rule.filter(now), FILTER_ONLY);
-        rules.add(queries.parse(expired.withCollation(rule.collation()), operation));
-      }
-    }
-    return rules;
   }
 }

@@ -6,14 +6,13 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.TtlRule;
 import io.tapdb.engine.catalog.ViewEntry;
-import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.query.CollectionDigest;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.query.Validation;
@@ -258,74 +257,15 @@ public final class Listings {
     return all;
   }
 
-  /**
-   * A TTL index.
-   *
-   * @param hidden whether queries must not use it, including those for expired documents
-   * @param partial the filter for the documents that can expire, empty for all
-   * @param collation by which that filter compares strings
-   */
-  public record Expiring(
-      Namespace namespace,
-      String path,
-      String index,
-      long afterSeconds,
-      boolean hidden,
-      Doc partial,
-      Collation collation) {
-    /** Matches the documents that have expired by that time. */
-    public Doc filter(long nowMillis) {
-      return new DocWriter()
-          .open(path)
-          .put("$lte", Value.date(nowMillis - afterSeconds * 1000))
-          .close()
-          .openArray("$and")
-          .add(partial)
-          .close()
-          .build();
-    }
-  }
-
-  /** The {@link #expiring(CollectionEntry) rules} of all collections that expire here. */
-  public List<Expiring> expiring() {
+  /** The rules of all collections that expire here. */
+  public List<TtlRule> expiring() {
     try (ReadView moment = replicated.readView()) {
       return moment.catalog().all().stream()
           .filter(collection -> !Retention.isExpiryOff(collection))
           .filter(each -> !moment.catalog().cluster().isReadOnly(each.namespace().database()))
-          .flatMap(collection -> expiring(collection).stream())
+          .flatMap(collection -> TtlRule.of(collection).stream())
           .toList();
     }
-  }
-
-  /** The TTL indexes, and the index on {@code _id} of a clustered collection that expires. */
-  static List<Expiring> expiring(CollectionEntry collection) {
-    List<Expiring> found = new ArrayList<>();
-    Value seconds = collection.options().get(CollectionEntry.EXPIRY);
-    if (seconds.isNumber() && collection.isClustered()) {
-      found.add(
-          new Expiring(
-              collection.namespace(),
-              "_id",
-              IndexEntry.ID_NAME,
-              seconds.int64(),
-              false,
-              Doc.EMPTY,
-              collection.collation()));
-    }
-    for (IndexEntry index : collection.indexes()) {
-      if (index.expireAfterSeconds() >= 0 && !index.building()) {
-        found.add(
-            new Expiring(
-                collection.namespace(),
-                index.fields().getFirst().path().text(),
-                index.name(),
-                index.expireAfterSeconds(),
-                index.hidden(),
-                index.isPartial() ? index.spec().get(PartialFilter.OPTION).doc() : Doc.EMPTY,
-                index.collation()));
-      }
-    }
-    return found;
   }
 
   /**

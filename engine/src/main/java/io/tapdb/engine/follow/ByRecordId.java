@@ -7,6 +7,7 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.update.DocDiff;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.link.LinkKind;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkRows;
@@ -17,18 +18,19 @@ final class ByRecordId implements Placement {
   private final TargetCollection target;
   private final TaskTally tally;
 
+  /** The largest record id that a mirror has come past; 0 for a link that repeats all expiry. */
+  private final long passed;
+
   /** Documents up to this record id were removed on purpose, and do not come back. */
   private final long expiredUpTo;
 
   ByRecordId(TargetCollection target, LinkKind kind, LinkRow row, TaskTally tally) {
     this.target = target;
     this.tally = tally;
-    long expired =
-        kind == LinkKind.MIRROR
-            ? LinkRows.expiredUpTo(target.snapshot(), target.entry().uuid())
-            : 0;
+    this.passed = kind == LinkKind.MIRROR ? row.counts().lastRecordId() : 0;
+    long expired = passed == 0 ? 0 : LinkRows.expiredUpTo(target.snapshot(), target.entry().uuid());
     // what has expired may be a document of a replaced origin, whose record ids mean nothing now
-    this.expiredUpTo = expired <= row.counts().lastRecordId() ? expired : 0;
+    this.expiredUpTo = expired <= passed ? expired : 0;
   }
 
   @Override
@@ -41,7 +43,8 @@ final class ByRecordId implements Placement {
     long recordId = checked(change.recordId());
     Doc present = target.find(recordId);
     switch (change.op()) {
-      case INSERT, PUT, REPLACE -> put(recordId, present, change.body(), change.born(), copiedTo);
+      case INSERT, PUT -> put(recordId, present, change.body(), change.born(), copiedTo);
+      case REPLACE -> replace(change, present, copiedTo);
       case DIFF -> patch(change, present, copiedTo);
       case DELETE, EXPIRE -> remove(change, present);
       case DEFINE -> throw new IllegalArgumentException("not the change of a document");
@@ -80,7 +83,7 @@ final class ByRecordId implements Placement {
   private boolean put(long recordId, Doc present, Doc given, long born, long copiedTo) {
     Doc document = Placement.withId(given, given.get("_id"));
     tally.arrived(recordId);
-    if (present == null && recordId <= expiredUpTo) {
+    if (present == null && hasExpired(recordId, document)) {
       tally.missed();
       return false;
     }
@@ -97,6 +100,26 @@ final class ByRecordId implements Placement {
     }
     write(recordId, document, copiedTo, () -> target.insert(recordId, document, born));
     return true;
+  }
+
+  /**
+   * Whether the mirror's own retention is why it lacks a document, rather than a filter or a
+   * skipped task. TTL indexes delete in any order, so for them only the document itself can tell.
+   */
+  private boolean hasExpired(long recordId, Doc document) {
+    return recordId <= expiredUpTo || (isUnderTtl(recordId) && target.ttl().isExpired(document));
+  }
+
+  private boolean isUnderTtl(long recordId) {
+    return recordId <= passed && !Retention.isExpiryOff(target.entry()) && target.ttl().hasRules();
+  }
+
+  private void replace(OriginChange change, Doc present, long copiedTo) {
+    if (present == null && isUnderTtl(change.recordId())) {
+      tally.missed();
+    } else {
+      put(change.recordId(), present, change.body(), change.born(), copiedTo);
+    }
   }
 
   private void patch(OriginChange change, Doc present, long copiedTo) {

@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.link.LinkPosition;
+import io.tapdb.engine.modify.TtlCheck;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.store.Ages;
 import io.tapdb.engine.store.Birth;
@@ -39,6 +40,7 @@ final class TargetCollection {
   private final NavigableMap<Long, Doc> written = new TreeMap<>();
 
   private CollectionEntry collection;
+  private TtlCheck ttl;
   private long records;
   private long bytes;
 
@@ -79,6 +81,15 @@ final class TargetCollection {
 
   private boolean isCapped() {
     return limited && collection.isCapped();
+  }
+
+  /** What its TTL indexes would delete now. */
+  TtlCheck ttl() {
+    if (ttl == null) {
+      long now = context.clock().millis();
+      ttl = new TtlCheck(collection, now, context.queries(), context.operation());
+    }
+    return ttl;
   }
 
   /** The document of a record, or null. */

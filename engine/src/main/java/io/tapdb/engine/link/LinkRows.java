@@ -7,6 +7,7 @@ import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.TtlRule;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
@@ -101,7 +102,9 @@ public final class LinkRows {
   /** Notes that retention has removed a document; lane only. */
   public static void noteExpired(
       VersionStore store, CollectionEntry collection, long recordId, OpTime opTime) {
-    if (LinkOptions.isMirror(collection) && expiresOldestFirst(collection)) {
+    if (LinkOptions.isMirror(collection)
+        && expiresOldestFirst(collection)
+        && (TtlRule.of(collection).isEmpty() || wasOldest(store, collection, recordId))) {
       store.put(Tables.LINKS, expiredKey(collection.uuid()), opTime, Tables.recordKey(recordId));
     }
   }
@@ -109,6 +112,17 @@ public final class LinkRows {
   private static boolean expiresOldestFirst(CollectionEntry collection) {
     return collection.isCapped()
         || (collection.options().has(CollectionEntry.EXPIRY) && !collection.isClustered());
+  }
+
+  /** A TTL index next to a limit of age or size also deletes from the middle. */
+  private static boolean wasOldest(VersionStore store, CollectionEntry mirror, long recordId) {
+    try (Snapshot snapshot = store.openUnpublished()) {
+      long from = Math.min(expiredUpTo(snapshot, mirror.uuid()), recordId - 1);
+      KeyRange older = new KeyRange(Tables.recordKey(from), Tables.recordKey(recordId));
+      try (EntryCursor records = snapshot.scan(mirror.recordTable(), older, false)) {
+        return !records.next();
+      }
+    }
   }
 
   /** The record id up to which a mirror's own retention has removed documents; 0 for none. */

@@ -5,7 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Listings;
+import io.tapdb.engine.catalog.TtlRule;
 import io.tapdb.engine.request.DeleteResult;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.write.WriteListener;
@@ -67,15 +67,15 @@ public final class TtlMonitor {
         : node.member().formerSet().isEmpty();
   }
 
-  private void goOn(Deque<Listings.Expiring> left) {
+  private void goOn(Deque<TtlRule> left) {
     if (!node.data().use(() -> next(left))) {
       pause();
     }
   }
 
   /** Processes one index after another, so that a pass causes little load at any time. */
-  private void next(Deque<Listings.Expiring> left) {
-    Listings.Expiring index = left.poll();
+  private void next(Deque<TtlRule> left) {
+    TtlRule index = left.poll();
     if (index == null || stopped || !leads()) {
       pause();
       return;
@@ -93,8 +93,7 @@ public final class TtlMonitor {
     }
   }
 
-  private WriteListener<DeleteResult> listener(
-      Deque<Listings.Expiring> left, Listings.Expiring index) {
+  private WriteListener<DeleteResult> listener(Deque<TtlRule> left, TtlRule index) {
     return new WriteListener<>() {
       @Override
       public void committed(DeleteResult result, OpTime at) {
@@ -110,8 +109,7 @@ public final class TtlMonitor {
   }
 
   /** An index that was dropped meanwhile is not worth a log line. */
-  private void failed(
-      Deque<Listings.Expiring> left, Listings.Expiring index, RuntimeException failure) {
+  private void failed(Deque<TtlRule> left, TtlRule index, RuntimeException failure) {
     boolean gone =
         failure instanceof io.tapdb.document.TapdbException refused
             && (refused.code() == ErrorCode.BAD_VALUE
