@@ -12,23 +12,20 @@ import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.modify.WriteContext;
-import io.tapdb.engine.store.Birth;
 import io.tapdb.engine.write.PlanBuilder;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
  * Writes the documents of a source, whose target has record ids of its own and other writers.
  *
- * <p>A document of the target counts as this source's if the source has come past its record id
- * before, and its {@link Birth} does not name another writer. Any other document with the same
- * {@code _id} fails the change, unless the source replaces.
+ * <p>A document of the target with the same {@code _id} fails the change, unless it is an earlier
+ * version by the rules of {@link Ownership}, or the source replaces.
  */
 final class ByDocumentId implements Placement {
   private static final String TAKEN =
-      "E11000 duplicate key error: another source or a user has written this _id";
+      "E11000 duplicate key error: another source, a user or an earlier insert has written this _id";
 
   private final TargetCollection target;
   private final LinkTarget link;
@@ -38,10 +35,7 @@ final class ByDocumentId implements Placement {
   /** Whether an update may be the first that the target hears of a document. */
   private final boolean updatesMayEnter;
 
-  /** The number of this source in what it inserts; 0 if its ids are tagged, or it is a clone. */
-  private final int number;
-
-  private final List<CollectionLink> sources;
+  private final Ownership ownership;
 
   /** The records that the plan has added, by their keys of {@code _id}. */
   private final Map<ByteBuffer, Long> added = new HashMap<>();
@@ -54,11 +48,9 @@ final class ByDocumentId implements Placement {
     this.link = link;
     this.row = row;
     this.tally = tally;
-    this.sources = LinkOptions.of(target.entry());
-    CollectionLink declared =
-        sources.stream().filter(each -> each.id().equals(link.id())).findFirst().orElse(null);
-    this.number = declared == null || declared.tagsIds() ? 0 : declared.sourceNumber();
+    CollectionLink declared = LinkOptions.find(target.entry(), link.id());
     this.updatesMayEnter = declared == null || !declared.filter().isEmpty();
+    this.ownership = new Ownership(target, declared, row);
   }
 
   @Override
@@ -80,7 +72,7 @@ final class ByDocumentId implements Placement {
     if (known && (present.document() == null ? onlyUpdates : wasSkipped(document))) {
       tally.missed();
     } else {
-      write(present, document, known);
+      write(present, document, known, !known && change.op() == OriginChange.Op.INSERT);
     }
   }
 
@@ -92,8 +84,7 @@ final class ByDocumentId implements Placement {
     tally.arrived(copied.recordId());
     if (known && (present.document() == null ? removesDocuments() : wasSkipped(document))) {
       tally.missed();
-    } else if (present.document() == null || !present.document().sameBytes(document)) {
-      write(present, document, known);
+    } else if (write(present, document, known, false)) {
       tally.differed();
       if (present.document() != null) {
         tally.displaced(target.entry(), present.document());
@@ -129,13 +120,18 @@ final class ByDocumentId implements Placement {
     if (link.tag() != null && !id.isMissing()) {
       id = Value.of(new DocWriter().put("o", link.tag()).put("k", id).put("n", recordId).build());
     }
-    Doc shaped = Placement.withId(document, id);
-    if (shaped.length() > WriteContext.LIMITS.maxBytes()) {
+    return checked(Placement.withId(document, id));
+  }
+
+  private static Doc checked(Doc document) {
+    if (document.length() > WriteContext.LIMITS.maxBytes()) {
       throw new TapdbException(
           ErrorCode.BSON_OBJECT_TOO_LARGE,
-          "with its tagged _id the document has " + shaped.length() + " bytes, which is too many");
+          "with its _id at the target the document has "
+              + document.length()
+              + " bytes, which is too many");
     }
-    return shaped;
+    return document;
   }
 
   private Present find(Doc document) {
@@ -145,43 +141,36 @@ final class ByDocumentId implements Placement {
     return new Present(key, recordId, recordId == 0 ? null : target.find(recordId));
   }
 
-  private void write(Present present, Doc document, boolean known) {
-    Doc before = present.document();
-    if (before != null && !known && !link.replace()) {
-      throw taken(document.get("_id"));
-    }
-    if (before != null && before.sameBytes(document)) {
-      return;
-    }
-    if (before != null && !link.replace() && isOthers(present.recordId())) {
-      throw taken(document.get("_id"));
-    }
-    if (before != null && before.get("_id").sameBytes(document.get("_id"))) {
-      target.update(present.recordId(), before, document, null);
-    } else {
-      if (before != null) {
-        // equal but not the same, like 1 and 1.0, and an update cannot change an _id
-        target.delete(present.recordId(), before);
-      }
-      long recordId = PlanBuilder.FIRST_PROVISIONAL_ID + tally.operations();
-      target.insert(recordId, document, Birth.bySource(number));
-      added.put(ByteBuffer.wrap(present.key()), recordId);
-    }
-    tally.wrote(document);
-  }
-
   /**
-   * Whether another source has inserted a record or, where a filter may have kept this source's
-   * document back, a user. Otherwise the source may have found it there, equal to its own.
+   * Returns whether it had to write.
+   *
+   * @param known whether the source has come past the document's record id before
+   * @param isNew whether the origin has only just inserted it, so that it has no earlier version
    */
-  private boolean isOthers(long recordId) {
-    if (number == 0 || recordId >= PlanBuilder.FIRST_PROVISIONAL_ID) {
+  private boolean write(Present present, Doc given, boolean known, boolean isNew) {
+    Doc before = present.document();
+    if (before == null) {
+      long recordId = PlanBuilder.FIRST_PROVISIONAL_ID + tally.operations();
+      target.insert(recordId, given, ownership.birth());
+      added.put(ByteBuffer.wrap(present.key()), recordId);
+      tally.wrote(given);
+      return true;
+    }
+    if (isNew && !link.replace()) {
+      throw taken(given.get("_id"));
+    }
+    // the ids may be equal but not the same, like 1 and 1.0, and an update cannot change an _id
+    Doc document = checked(Placement.withId(given, before.get("_id")));
+    if (before.sameBytes(document)) {
       return false;
     }
-    int writer = target.sourceOf(recordId);
-    return writer == 0
-        ? updatesMayEnter
-        : writer != number && sources.stream().anyMatch(each -> each.sourceNumber() == writer);
+    long recordId = present.recordId();
+    if (!link.replace() && !(known ? ownership.owns(recordId) : ownership.inherits(recordId))) {
+      throw taken(given.get("_id"));
+    }
+    target.update(recordId, before, document, null);
+    tally.wrote(document);
+    return true;
   }
 
   private TapdbException taken(Value id) {

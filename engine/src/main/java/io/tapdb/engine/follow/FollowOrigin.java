@@ -9,6 +9,7 @@ import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.link.LinkState;
 import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
 import io.tapdb.oplog.OpTime;
@@ -122,11 +123,13 @@ public final class FollowOrigin implements WriteTask<TaskOutcome> {
     }
     LinkRow begun = row.withOrigin(batch.origin(), batch.floor());
     int table = moment.catalog().find(target.collection()).recordTable();
+    CollectionTotals totals = moment.snapshot().totals(table);
+    if (target.kind() == LinkKind.SOURCE) {
+      return begun.withFound(totals.lastRecordId());
+    }
     // a mirror that came with its documents but without its row, as from another cluster
     boolean inherited =
-        target.kind() == LinkKind.MIRROR
-            && row.origin() == null
-            && moment.snapshot().totals(table).records() > 0;
+        target.kind() == LinkKind.MIRROR && row.origin() == null && totals.records() > 0;
     return inherited ? begun.comparingAgain() : begun;
   }
 }

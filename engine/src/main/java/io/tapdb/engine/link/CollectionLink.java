@@ -46,11 +46,6 @@ public record CollectionLink(
     return new LinkId((kind == LinkKind.MIRROR ? OF_MIRROR : OF_SOURCE) + name, target.isLocal());
   }
 
-  /** The number, above 0, that is stored with the documents which it inserts as a source. */
-  public int sourceNumber() {
-    return Math.max(1, from.address().hashCode() & Integer.MAX_VALUE);
-  }
-
   /** The UUID of the target in the name of such a link; null for any other name. */
   public static UUID targetOf(String name) {
     boolean declared = name.startsWith(OF_MIRROR) || name.startsWith(OF_SOURCE);

@@ -18,6 +18,7 @@ import java.util.UUID;
  * @param origin the collection that it follows or, for a link of many, copies; null if unknown
  * @param position how far it has come
  * @param floor documents of the origin up to this record id are not carried
+ * @param found for a source: the last record id of its target when it began with that origin
  * @param comparing whether the current or latest copy runs over documents that came before
  * @param task the number of the last finished task
  * @param state whether it may write
@@ -30,6 +31,7 @@ public record LinkRow(
     UUID origin,
     LinkPosition position,
     long floor,
+    long found,
     boolean comparing,
     long task,
     LinkState state,
@@ -46,6 +48,7 @@ public record LinkRow(
         null,
         LinkPosition.START,
         0,
+        0,
         false,
         0,
         LinkState.ENABLED,
@@ -57,25 +60,43 @@ public record LinkRow(
   /** With another origin and floor, at the same position. */
   public LinkRow withOrigin(UUID collection, long after) {
     return new LinkRow(
-        id, collection, position, after, comparing, task, state, counts, skipped, notes);
+        id, collection, position, after, found, comparing, task, state, counts, skipped, notes);
+  }
+
+  public LinkRow withFound(long last) {
+    return new LinkRow(
+        id, origin, position, floor, last, comparing, task, state, counts, skipped, notes);
   }
 
   public LinkRow withPosition(LinkPosition other) {
-    return new LinkRow(id, origin, other, floor, comparing, task, state, counts, skipped, notes);
+    return new LinkRow(
+        id, origin, other, floor, found, comparing, task, state, counts, skipped, notes);
   }
 
   public LinkRow withState(LinkState other) {
-    return new LinkRow(id, origin, position, floor, comparing, task, other, counts, skipped, notes);
+    return new LinkRow(
+        id, origin, position, floor, found, comparing, task, other, counts, skipped, notes);
   }
 
   public LinkRow withNotes(Doc other) {
-    return new LinkRow(id, origin, position, floor, comparing, task, state, counts, skipped, other);
+    return new LinkRow(
+        id, origin, position, floor, found, comparing, task, state, counts, skipped, other);
   }
 
   /** After one more task, which did that much. */
   public LinkRow afterTask(LinkCounts done) {
     return new LinkRow(
-        id, origin, position, floor, comparing, task + 1, state, counts.plus(done), skipped, notes);
+        id,
+        origin,
+        position,
+        floor,
+        found,
+        comparing,
+        task + 1,
+        state,
+        counts.plus(done),
+        skipped,
+        notes);
   }
 
   /** With more skipped changes; the oldest give way beyond {@link #MAX_SKIPPED}. */
@@ -84,7 +105,8 @@ public record LinkRow(
     all.addAll(more);
     List<FailedChange> kept =
         List.copyOf(all.subList(Math.max(0, all.size() - MAX_SKIPPED), all.size()));
-    return new LinkRow(id, origin, position, floor, comparing, task, state, counts, kept, notes);
+    return new LinkRow(
+        id, origin, position, floor, found, comparing, task, state, counts, kept, notes);
   }
 
   /** At the beginning of a comparison with the same origin, as of any of its entries. */
@@ -94,6 +116,7 @@ public record LinkRow(
         origin,
         LinkPosition.START,
         floor,
+        found,
         true,
         task,
         state,
@@ -108,6 +131,7 @@ public record LinkRow(
         id,
         collection,
         LinkPosition.START,
+        0,
         0,
         false,
         task,
@@ -127,6 +151,7 @@ public record LinkRow(
             .put("t", position.at().term())
             .put("copiedTo", position.isCopying() ? Value.of(position.copiedTo()) : Value.NULL)
             .put("floor", floor)
+            .put("found", found)
             .put("comparing", comparing)
             .put("task", task)
             .put("state", state.name())
@@ -151,6 +176,7 @@ public record LinkRow(
             new OpTime(row.get("ts").int64(), row.get("t").int64()),
             copiedTo.isNullish() ? LinkPosition.ALL : copiedTo.int64()),
         row.get("floor").int64(),
+        row.get("found").int64(),
         row.get("comparing").bool(),
         row.get("task").int64(),
         LinkState.valueOf(row.get("state").string()),

@@ -246,8 +246,8 @@ class LinkTest {
             """
             {v: 1, l: 'cluster', set: {_id: 'cluster', origin: null,
               ts: {$timestamp: {t: 1700000000, i: 7}}, t: {$numberLong: '3'},
-              copiedTo: {$numberLong: '40'}, floor: {$numberLong: '2'}, comparing: true,
-              task: {$numberLong: '938'}, state: 'STOPPED',
+              copiedTo: {$numberLong: '40'}, floor: {$numberLong: '2'}, found: {$numberLong: '4'},
+              comparing: true, task: {$numberLong: '938'}, state: 'STOPPED',
               counts: {documents: {$numberLong: '5'}, bytes: {$numberLong: '6'},
                 missed: {$numberLong: '7'}, differed: {$numberLong: '8'},
                 lastRecordId: {$numberLong: '9'}, lastWrite: {$date: '1970-01-01T00:00:01Z'}},
@@ -259,6 +259,7 @@ class LinkTest {
             null,
             new LinkPosition(OpTime.of(1_700_000_000, 7, 3), 40),
             2,
+            4,
             true,
             938,
             LinkState.STOPPED,

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a collection with sources does with their documents. */
 class SourceTargetTest {
@@ -76,7 +78,106 @@ class SourceTargetTest {
     returns.link = TestLink.declared(target, 1);
     assertThat(returns.row().position()).isEqualTo(stoppedAt);
     returns.catchUp();
-    assertHolds("{_id: 1.0, m: 'return'}");
+    assertHolds("{_id: 1, m: 'return'}");
+  }
+
+  @Test
+  void replacementWithAnEqualIdIsOneWriteThatCanFailAsAWhole() {
+    create("{sources: ['o.orders', {from: 'o.returns', replace: true}], validator: {bad: null}}");
+    orders.origin.insert("{_id: 1}", "{_id: 2}");
+    orders.catchUp();
+    returns.origin.insert("{_id: 1.0, bad: true}", "{_id: 2.0, a: 1}");
+    returns.skip();
+    returns.origin.insert("{_id: 3}");
+    returns.origin.delete("{_id: 3}", false);
+    returns.origin.insert("{_id: 3.0, a: 1}");
+    returns.origin.delete("{_id: 1}", false);
+    returns.catchUp();
+    returns.edit(LinkRow::comparingAgain);
+    returns.catchUp();
+    target.crash(target.log.size());
+
+    assertHolds("{_id: 1}", "{_id: 2, a: 1}", "{_id: 3, a: 1}");
+    assertThat(TestLink.records(target).keySet()).containsExactly(1L, 2L, 3L);
+    assertThat(returns.row().counts().differed()).isZero();
+  }
+
+  @Test
+  void neitherUpdateNorComparisonOverwritesWhatAUserHasPutInItsPlace() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    orders.origin.insert("{_id: 1}");
+    orders.catchUp();
+    target.delete("{_id: 1}", false);
+    target.insert("{_id: 1, m: 'user'}");
+    orders.origin.update("{_id: 1}", "{$set: {a: 1}}", false, false);
+    assertThat(orders.run().status()).isEqualTo(TaskOutcome.Status.FAILED);
+    orders.edit(LinkRow::comparingAgain);
+    assertThat(orders.run().status()).isEqualTo(TaskOutcome.Status.FAILED);
+    orders.skip();
+    orders.catchUp();
+
+    assertHolds("{_id: 1, m: 'user'}");
+  }
+
+  @Test
+  void takesOverEqualDocumentsThatWereThereUnlessTheyAreOfAnotherSource() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    target.insert("{_id: 1}");
+    returns.origin.insert("{_id: 2}");
+    returns.catchUp();
+    orders.origin.insert("{_id: 1}", "{_id: 2}");
+    orders.edit(row -> null);
+    orders.catchUp();
+    orders.origin.update("{}", "{$set: {a: 1}}", true, false);
+
+    assertThat(orders.run().failure().id().int32()).isEqualTo(2);
+    assertHolds("{_id: 1, a: 1}", "{_id: 2}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'o.orders'", "{from: 'o.orders', ids: 'tag'}"})
+  void sourceThatHasLostItsRowUpdatesItsOwnDocuments(String source) {
+    create("{sources: [" + source + ", 'o.returns']}");
+    orders.origin.insert("{_id: 1}", "{_id: 2}");
+    orders.catchUp();
+    orders.edit(row -> null);
+    orders.origin.update("{_id: 1}", "{$set: {a: 1}}", false, false);
+    target.update("{}", "{$set: {edited: true}}", true, false);
+    orders.catchUp();
+
+    assertThat(target.find("{edited: null}")).hasSize(2);
+    assertThat(target.find("{a: 1}")).hasSize(1);
+  }
+
+  @Test
+  void insertMayComeAgainAfterAComparisonWithAMemberThatLags() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    LinkPosition earlier = orders.row().position();
+    orders.origin.insert("{_id: 1}");
+    orders.origin.update("{_id: 1}", "{$set: {a: 1}}", false, false);
+    orders.catchUp();
+    orders.edit(row -> row.withPosition(earlier));
+    orders.catchUp();
+
+    assertHolds("{_id: 1, a: 1}");
+  }
+
+  @Test
+  void idThatTheOriginUsesAgainOverwritesNothing() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    orders.origin.insert("{_id: 1}");
+    returns.origin.insert("{_id: 2}");
+    orders.catchUp();
+    returns.catchUp();
+    orders.origin.delete("{_id: 1}", false);
+    orders.origin.insert("{_id: 1, again: true}");
+    returns.origin.drop();
+    returns.origin.insert("{_id: 2, again: true}");
+    returns.edit(row -> row.following(TestLink.uuid(returns.origin)));
+
+    assertThat(orders.run().status()).isEqualTo(TaskOutcome.Status.FAILED);
+    assertThat(returns.run().status()).isEqualTo(TaskOutcome.Status.FAILED);
+    assertHolds("{_id: 1}", "{_id: 2}");
   }
 
   @Test

@@ -75,6 +75,7 @@ final class CopyOrder {
             collection,
             row.position().withCopiedTo(collection == null ? LinkPosition.ALL : 0),
             0,
+            0,
             hasDocuments || comparesAll(row),
             row.task(),
             row.state(),
