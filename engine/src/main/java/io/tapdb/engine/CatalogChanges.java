@@ -21,6 +21,7 @@ import io.tapdb.engine.define.LinkStarts;
 import io.tapdb.engine.define.ModifyCollection;
 import io.tapdb.engine.define.RenameCollection;
 import io.tapdb.engine.define.RunningBuilds;
+import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.modify.TrimCapped;
 import io.tapdb.engine.request.IndexBuildListener;
 import io.tapdb.engine.write.StoppableTask;
@@ -77,6 +78,11 @@ public final class CatalogChanges {
   /** The options of a collection as {@link #create} would store them; throws if they are wrong. */
   public Doc checkedOptions(Namespace namespace, Doc options) {
     return new CreateCollection(namespace, options, null, parser).options();
+  }
+
+  /** The checks of definitions that come from another set. */
+  public StoredDefinitions stored() {
+    return new StoredDefinitions(parser);
   }
 
   private WriteTask<Boolean> creation(Namespace namespace, Doc options) {

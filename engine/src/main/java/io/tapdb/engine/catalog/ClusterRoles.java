@@ -98,6 +98,14 @@ public final class ClusterRoles {
     return Collections.unmodifiableNavigableSet(incomplete);
   }
 
+  /** Whether a collection may hold writes that the origin never had: it is yet to be compared. */
+  public boolean mayDiffer(CollectionEntry collection) {
+    DatabaseRole role = roles.get(collection.namespace().database());
+    return role != null
+        && role.diverged()
+        && (role.kind() == DatabaseRole.Kind.HELD || incomplete.contains(collection.uuid()));
+  }
+
   /** Whether a user has made the replicas of this cluster wait. */
   public boolean isPaused() {
     return paused;

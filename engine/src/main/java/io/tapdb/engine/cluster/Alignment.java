@@ -15,7 +15,6 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.cluster.OriginCatalog.Defined;
-import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,8 +138,10 @@ public final class Alignment {
       }
     }
     for (ViewEntry view : before.views()) {
+      // one that has changed goes too: old and new views together could read each other in a cycle
+      ViewEntry wanted = views.get(view.namespace());
       if (offers.isAccepted(view.namespace().database())
-          && !views.containsKey(view.namespace())
+          && (wanted == null || !wanted.options().sameBytes(view.options()))
           && hasRoom()) {
         DefinitionSteps.drop(plan, view);
         count("drop", view.namespace());
@@ -191,10 +192,9 @@ public final class Alignment {
       counted(before.find(wanted.uuid()) == null, wanted.namespace(), () -> define(wanted));
     }
     for (ViewEntry wanted : views.values()) {
-      ViewEntry present = before.view(wanted.namespace());
-      if (present == null || !present.options().sameBytes(wanted.options())) {
+      if (before.view(wanted.namespace()) == null) {
         counted(
-            present == null,
+            true,
             wanted.namespace(),
             () -> DefinitionSteps.defineView(plan, wanted.namespace(), wanted.options()));
       }
@@ -215,7 +215,7 @@ public final class Alignment {
     WantedIndexes indexes = new WantedIndexes(wanted.uuid(), wanted.indexes());
     CollectionEntry present = before.find(wanted.uuid());
     if (present == null) {
-      CreateCollection.createInternal(plan, wanted.namespace(), wanted.options(), wanted.uuid());
+      DefinitionSteps.create(plan, wanted.namespace(), wanted.options(), wanted.uuid());
       indexes.addToNew(plan);
       return;
     }

@@ -5,24 +5,33 @@ import static io.tapdb.engine.catalog.DatabaseRole.Kind.CARRIED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.FOLLOWED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
-import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
-import io.tapdb.engine.define.CreateCollection;
-import io.tapdb.engine.write.MemoryApplier;
+import io.tapdb.engine.cluster.OriginCommand.AddIndex;
+import io.tapdb.engine.cluster.OriginCommand.BeginBuild;
+import io.tapdb.engine.cluster.OriginCommand.Create;
+import io.tapdb.engine.cluster.OriginCommand.DefineView;
+import io.tapdb.engine.cluster.OriginCommand.Drop;
+import io.tapdb.engine.cluster.OriginCommand.DropDatabase;
+import io.tapdb.engine.cluster.OriginCommand.DropIndexes;
+import io.tapdb.engine.cluster.OriginCommand.DropView;
+import io.tapdb.engine.cluster.OriginCommand.Empty;
+import io.tapdb.engine.cluster.OriginCommand.EndBuild;
+import io.tapdb.engine.cluster.OriginCommand.Modify;
+import io.tapdb.engine.cluster.OriginCommand.OfCollection;
+import io.tapdb.engine.cluster.OriginCommand.Rename;
+import io.tapdb.engine.cluster.OriginCommand.SetRoles;
+import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -34,52 +43,44 @@ import java.util.UUID;
  * that is still being copied are left to that as well.
  */
 public final class CarriedDefinitions {
-  private final String database;
-  private final UUID uuid;
-  private final Doc command;
-  private final Value about;
+  private final OriginCommand command;
 
-  /** Reads an oplog entry of the kind {@code c}, or such an operation of a transaction. */
-  public CarriedDefinitions(Doc operation) {
-    String namespace = operation.get("ns").string();
-    this.database = namespace.substring(0, namespace.indexOf('.'));
-    this.uuid = operation.has("ui") ? CollectionEntry.uuidOf(operation.get("ui")) : null;
-    this.command = operation.get("o").doc();
-    this.about = operation.get("o2");
+  /**
+   * Reads an oplog entry of the kind {@code c}, or such an operation of a transaction.
+   *
+   * @throws TapdbException if it is malformed, or has something that this version does not know
+   */
+  public CarriedDefinitions(Doc operation, StoredDefinitions stored) {
+    this.command = OriginCommand.read(operation, stored);
   }
 
   /** Whether the changes of a collection's documents are applied here. */
   public static boolean isFollowed(Catalog catalog, UUID collection) {
     CollectionEntry present = catalog.find(collection);
-    return present != null && catalog.cluster().is(present.namespace().database(), FOLLOWED);
+    return present != null && isFollowed(catalog, present.namespace());
   }
 
-  /** Has a followed collection copied again, because this set is about to lose its documents. */
-  static void copyAgain(PlanBuilder plan, CollectionEntry lost) {
-    if (isFollowed(plan.catalog(), lost.uuid())) {
-      ClusterRoles roles = plan.catalog().cluster();
-      // a copy that is under way would go on after the part that is lost
-      DefinitionSteps.changeRoles(
-          plan,
-          roles.incomplete().contains(lost.uuid())
-              ? new RoleChange().set(roles.of(lost.namespace().database()).as(HELD))
-              : new RoleChange().toCopy(lost.uuid()));
-    }
+  private static boolean isFollowed(Catalog catalog, Namespace name) {
+    return catalog.cluster().is(name.database(), FOLLOWED);
+  }
+
+  /** Whether a collection is followed and has all its documents. */
+  public static boolean isComplete(Catalog catalog, UUID collection) {
+    return isFollowed(catalog, collection) && !catalog.cluster().incomplete().contains(collection);
   }
 
   /** Whether the origin's catalog is needed after it: it may bring collections that are unknown. */
   public boolean needsAlignment(Catalog before) {
-    return switch (command.firstName()) {
-      case RoleChange.COMMAND -> !RoleChange.decode(command).roles().isEmpty();
-      case "renameCollection" ->
-          !isFollowed(before, uuid) && before.cluster().is(newName().database(), FOLLOWED);
+    return switch (command) {
+      case SetRoles set -> !set.roles().isEmpty();
+      case Rename rename -> !isFollowed(before, rename.uuid()) && isFollowed(before, rename.to());
       default -> false;
     };
   }
 
   /** Whether it may leave unfinished indexes, whose builds then have to be started. */
   public boolean beginsBuild() {
-    return command.firstName().equals("startIndexBuild");
+    return command instanceof BeginBuild;
   }
 
   /**
@@ -87,46 +88,83 @@ public final class CarriedDefinitions {
    * none.
    */
   public WantedIndexes awaited(ReadView moment) {
-    CollectionEntry present = complete(moment.catalog());
-    if (present == null) {
+    if (!(command instanceof OfCollection about) || !isComplete(moment.catalog(), about.uuid())) {
       return null;
     }
+    CollectionEntry present = moment.catalog().find(about.uuid());
     List<Doc> specs =
-        switch (command.firstName()) {
-          case "commitIndexBuild" -> OriginCatalog.list(about.doc().get("indexes"), Value::doc);
-          case "createIndexes" -> isEmpty(moment, present) ? List.of() : List.of(options());
+        switch (about) {
+          case EndBuild end -> end.specs();
+          case AddIndex add -> isEmpty(moment, present) ? List.of() : List.of(add.spec());
           default -> List.of();
         };
-    WantedIndexes wanted = new WantedIndexes(uuid, specs);
+    WantedIndexes wanted = new WantedIndexes(about.uuid(), specs);
     return wanted.areIn(present) ? null : wanted;
+  }
+
+  /**
+   * The collection whose documents have to be saved first, or null: the operation removes them, and
+   * they may have writes that the origin never had.
+   */
+  public UUID endangered(Catalog catalog) {
+    UUID removed =
+        switch (command) {
+          case Drop drop -> drop.uuid();
+          case Empty empty -> empty.uuid();
+          case Rename rename ->
+              isFollowed(catalog, rename.to()) ? rename.replaced() : rename.uuid();
+          default -> null;
+        };
+    boolean mayDiffer =
+        removed != null
+            && isFollowed(catalog, removed)
+            && catalog.cluster().mayDiffer(catalog.find(removed));
+    return mayDiffer ? removed : null;
   }
 
   /**
    * Plans it, in any number of steps or none.
    *
-   * @throws TapdbException if a name that it needs is taken
+   * @throws TapdbException if it does not fit what is here; the plan is unchanged then
    */
   public void plan(PlanBuilder plan, ReadView moment) {
-    String name = command.firstName();
-    if (name.equals(RoleChange.COMMAND)) {
-      holdWithdrawn(plan);
-    } else if (name.equals("renameCollection")) {
-      rename(plan);
-    } else if (plan.catalog().cluster().is(database, FOLLOWED)) {
-      if (uuid == null) {
-        planWithoutCollection(plan, name);
-      } else if (name.equals("create")) {
-        create(plan);
-      } else if (isFollowed(plan.catalog(), uuid)) {
-        change(plan, moment, plan.catalog().find(uuid));
+    Catalog catalog = plan.catalog();
+    switch (command) {
+      case SetRoles set -> holdWithdrawn(plan, set.roles());
+      case Rename rename -> rename(plan, rename);
+      case DropDatabase drop -> {
+        if (catalog.cluster().is(drop.database(), FOLLOWED)) {
+          DefinitionSteps.dropDatabase(plan, drop.database());
+        }
+      }
+      case DefineView view -> {
+        if (isFollowed(catalog, view.name())) {
+          DefinitionSteps.defineView(plan, view.name(), view.options());
+        }
+      }
+      case DropView drop -> {
+        ViewEntry present = catalog.view(drop.name());
+        if (present != null && isFollowed(catalog, drop.name())) {
+          DefinitionSteps.drop(plan, present);
+        }
+      }
+      case Create create -> {
+        if (isFollowed(catalog, create.name()) && catalog.find(create.uuid()) == null) {
+          DefinitionSteps.create(plan, create.name(), create.options(), create.uuid());
+        }
+      }
+      case OfCollection change -> {
+        if (isFollowed(catalog, change.uuid())) {
+          change(plan, moment, change);
+        }
       }
     }
   }
 
   /** A database that the origin no longer offers stays as it is at this entry. */
-  private void holdWithdrawn(PlanBuilder plan) {
+  private static void holdWithdrawn(PlanBuilder plan, List<DatabaseRole> roles) {
     RoleChange change = new RoleChange();
-    for (DatabaseRole role : RoleChange.decode(command).roles()) {
+    for (DatabaseRole role : roles) {
       if (role.kind() != CARRIED && plan.catalog().cluster().is(role.database(), FOLLOWED)) {
         change.set(plan.catalog().cluster().of(role.database()).as(HELD));
       }
@@ -134,72 +172,49 @@ public final class CarriedDefinitions {
     DefinitionSteps.changeRoles(plan, change);
   }
 
-  private void planWithoutCollection(PlanBuilder plan, String name) {
-    if (name.equals("dropDatabase")) {
-      plan.define(database, null, command);
-      return;
-    }
-    ViewEntry present = plan.catalog().view(named());
-    if (!name.equals("drop")) {
-      requireNoCollection(plan.catalog(), named());
-      DefinitionSteps.defineView(plan, named(), options());
-    } else if (present != null) {
-      DefinitionSteps.drop(plan, present);
-    }
-  }
-
-  private void create(PlanBuilder plan) {
-    if (plan.catalog().find(uuid) == null) {
-      requireNoCollection(plan.catalog(), named());
-      plan.catalog().refuseView(named());
-      CreateCollection.createInternal(plan, named(), options(), uuid);
-    }
-  }
-
-  private void rename(PlanBuilder plan) {
+  private static void rename(PlanBuilder plan, Rename rename) {
     Catalog catalog = plan.catalog();
-    CollectionEntry present = isFollowed(catalog, uuid) ? catalog.find(uuid) : null;
-    if (!catalog.cluster().is(newName().database(), FOLLOWED)) {
+    CollectionEntry present =
+        isFollowed(catalog, rename.uuid()) ? catalog.find(rename.uuid()) : null;
+    if (!isFollowed(catalog, rename.to())) {
       if (present != null) {
         DefinitionSteps.drop(plan, present);
       }
       return;
     }
-    catalog.refuseView(newName());
-    CollectionEntry replaced = catalog.find(newName());
-    if (replaced != null && !replaced.uuidValue().sameBytes(command.get("dropTarget"))) {
-      throw taken(newName());
-    }
+    CollectionEntry other = catalog.find(rename.to());
+    CollectionEntry replaced =
+        other != null && other.uuid().equals(rename.replaced()) ? other : null;
+    DefinitionSteps.requireFree(catalog, rename.to(), replaced);
     if (present != null) {
-      DefinitionSteps.rename(plan, present, newName(), replaced);
+      DefinitionSteps.rename(plan, present, rename.to(), replaced);
     } else if (replaced != null) {
       DefinitionSteps.drop(plan, replaced);
     }
   }
 
-  private void change(PlanBuilder plan, ReadView moment, CollectionEntry present) {
-    boolean complete = complete(plan.catalog()) != null;
-    switch (command.firstName()) {
-      case "drop" -> DefinitionSteps.drop(plan, present);
-      case "collMod" -> modify(plan, present, complete);
-      case "dropIndexes", "abortIndexBuild" ->
-          DefinitionSteps.dropIndexes(
-              plan, present, OriginCatalog.list(command.get("names"), Value::string));
-      case "createIndexes" -> {
-        if (complete && isEmpty(moment, present) && isMissing(present, options())) {
-          DefinitionSteps.addIndex(plan, present, options());
+  private static void change(PlanBuilder plan, ReadView moment, OfCollection change) {
+    CollectionEntry present = plan.catalog().find(change.uuid());
+    boolean complete = isComplete(plan.catalog(), change.uuid());
+    switch (change) {
+      case Drop drop -> DefinitionSteps.drop(plan, present);
+      case Modify modify -> modify(plan, present, modify, complete);
+      case DropIndexes drop -> DefinitionSteps.dropIndexes(plan, present, drop.names());
+      case Empty empty -> {
+        OriginFields.require(present.isInMemory(), "collMod");
+        DefinitionSteps.empty(plan, present);
+      }
+      case AddIndex add -> {
+        if (complete && isEmpty(moment, present) && isMissing(present, add.spec())) {
+          DefinitionSteps.addIndex(plan, present, add.spec());
         }
       }
-      case "startIndexBuild" -> {
+      case BeginBuild begin -> {
         if (complete) {
-          DefinitionSteps.beginIndexes(plan, present, early(present));
+          DefinitionSteps.beginIndexes(plan, present, early(present, begin.specs()));
         }
       }
-      case "commitIndexBuild" -> {}
-      default ->
-          throw new TapdbException(
-              ErrorCode.NOT_IMPLEMENTED,
-              "this version cannot repeat the origin's command " + command + "; upgrade this set");
+      case EndBuild end -> {}
     }
   }
 
@@ -208,31 +223,20 @@ public final class CarriedDefinitions {
    * that: until then the origin may have duplicates, and a build that is further here than there
    * would refuse a write that the origin has taken.
    */
-  private List<Doc> early(CollectionEntry present) {
-    return OriginCatalog.list(command.get("indexes"), Value::doc).stream()
+  private static List<Doc> early(CollectionEntry present, List<Doc> specs) {
+    return specs.stream()
         .filter(spec -> isMissing(present, spec) && !IndexEntry.of(spec, 0, true).unique())
         .toList();
   }
 
-  private void modify(PlanBuilder plan, CollectionEntry present, boolean complete) {
-    if (command.has(MemoryApplier.EMPTIED) && present.isInMemory()) {
-      DefinitionSteps.empty(plan, present);
-      return;
-    }
-    Doc options = command.has("options") ? command.get("options").doc() : null;
-    Doc spec = command.has("index") ? command.get("index").doc() : null;
+  private static void modify(
+      PlanBuilder plan, CollectionEntry present, Modify modify, boolean complete) {
+    Doc spec = modify.index();
     IndexEntry index = spec == null ? null : present.index(WantedIndexes.name(spec));
     boolean changesIndex = complete && index != null && !index.building();
-    if (options != null || changesIndex) {
-      DefinitionSteps.modify(plan, present, options, changesIndex ? spec : null);
+    if (modify.options() != null || changesIndex) {
+      DefinitionSteps.modify(plan, present, modify.options(), changesIndex ? spec : null);
     }
-  }
-
-  /** The collection, if it is followed and has all its documents; otherwise null. */
-  private CollectionEntry complete(Catalog catalog) {
-    boolean complete =
-        uuid != null && isFollowed(catalog, uuid) && !catalog.cluster().incomplete().contains(uuid);
-    return complete ? catalog.find(uuid) : null;
   }
 
   private static boolean isMissing(CollectionEntry present, Doc spec) {
@@ -241,28 +245,5 @@ public final class CarriedDefinitions {
 
   private static boolean isEmpty(ReadView moment, CollectionEntry present) {
     return moment.snapshot().totals(present.recordTable()).records() == 0;
-  }
-
-  private static void requireNoCollection(Catalog catalog, Namespace name) {
-    if (catalog.find(name) != null) {
-      throw taken(name);
-    }
-  }
-
-  private static TapdbException taken(Namespace name) {
-    return new TapdbException(
-        ErrorCode.NAMESPACE_EXISTS, name + " exists here as another collection than at the origin");
-  }
-
-  private Namespace named() {
-    return new Namespace(database, command.get(command.firstName()).string());
-  }
-
-  private Namespace newName() {
-    return Namespace.parse(command.get("to").string());
-  }
-
-  private Doc options() {
-    return WantedIndexes.without(command, Set.of(command.firstName()));
   }
 }

@@ -4,7 +4,10 @@ package io.tapdb.engine.cluster;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.FOLLOWED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.follow.TaskOutcome;
@@ -16,6 +19,7 @@ import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.write.Author;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -91,11 +95,19 @@ public final class LinkSteps {
 
   /**
    * Plans that a collection in memory is empty from now on. If its database follows another
-   * cluster, the same entry has it copied from there again.
+   * cluster, it is first listed to be copied from there again.
    */
-  public static void giveUp(PlanBuilder plan, CollectionEntry collection) {
-    CarriedDefinitions.copyAgain(plan, collection);
-    DefinitionSteps.empty(plan, collection);
+  public static void giveUp(PlanBuilder plan, CollectionEntry lost) {
+    if (CarriedDefinitions.isComplete(plan.catalog(), lost.uuid())) {
+      DefinitionSteps.changeRoles(plan, new RoleChange().toCopy(lost.uuid()));
+      List<Doc> indexes = lost.indexes().stream().skip(1).map(IndexEntry::spec).toList();
+      new WantedIndexes(lost.uuid(), indexes).prepareCopying(plan);
+    } else if (CarriedDefinitions.isFollowed(plan.catalog(), lost.uuid())) {
+      // a copy that is under way would go on after the part that is lost
+      DatabaseRole role = plan.catalog().cluster().of(lost.namespace().database());
+      DefinitionSteps.changeRoles(plan, new RoleChange().set(role.as(HELD)));
+    }
+    DefinitionSteps.empty(plan, lost);
   }
 
   /** Replaces the row. */

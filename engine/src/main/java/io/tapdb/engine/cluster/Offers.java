@@ -39,6 +39,9 @@ final class Offers {
 
   private boolean accepts(DatabaseRole offer, DatabaseRole own) {
     if (own != null && own.lineage() != null && own.lineage().equals(offer.lineage())) {
+      if (own.isReadOnly() && offer.generation() < own.generation()) {
+        refuse(outdated(offer, own));
+      }
       return own.isReadOnly()
           ? offer.generation() >= own.generation()
           : offer.generation() > own.generation();
@@ -51,8 +54,8 @@ final class Offers {
         own != null && own.kind() == CARRIED
             ? "this cluster offers a database of that name itself"
             : stranger(offer.database());
-    if (obstacle != null && refusal == null) {
-      refusal =
+    if (obstacle != null) {
+      refuse(
           new TapdbException(
               ErrorCode.NAMESPACE_EXISTS,
               "the database "
@@ -64,9 +67,31 @@ final class Offers {
                   + "\", enabled: false}"
                   + (own == null
                       ? ", or drop it here"
-                      : "; to replace it, then drop it and turn it on with follow: true"));
+                      : "; to replace it, then drop it and turn it on with follow: true")));
     }
     return obstacle == null;
+  }
+
+  private void refuse(TapdbException why) {
+    refusal = refusal == null ? why : refusal;
+  }
+
+  private static TapdbException outdated(DatabaseRole offer, DatabaseRole own) {
+    return new TapdbException(
+        ErrorCode.ILLEGAL_OPERATION,
+        "the origin offers generation "
+            + offer.generation()
+            + " of the database "
+            + offer.database()
+            + ", but this cluster has generation "
+            + own.generation()
+            + " from a later takeover; name the cluster that took over in "
+            + RoleSwitch.Sides.OF_REPLICA
+            + ", or give up its writes with {setClusterReplication: \""
+            + offer.database()
+            + "\", enabled: true, follow: true, generation: "
+            + offer.generation()
+            + "}");
   }
 
   /** Describes something in a database that the origin does not have, or returns null. */
@@ -106,8 +131,9 @@ final class Offers {
     for (DatabaseRole offer : accepted.values()) {
       DatabaseRole own = catalog.cluster().of(offer.database());
       if (!continues(own, offer)) {
+        boolean hasData = !catalog.inDatabase(offer.database()).isEmpty();
         change.set(
-            new DatabaseRole(offer.database(), HELD, offer.lineage(), offer.generation(), true));
+            new DatabaseRole(offer.database(), HELD, offer.lineage(), offer.generation(), hasData));
       }
     }
     return change;

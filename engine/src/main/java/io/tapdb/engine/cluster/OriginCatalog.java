@@ -2,23 +2,26 @@
 package io.tapdb.engine.cluster;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.define.StoredDefinitions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The databases that an origin offers, with their definitions at one moment. */
 public record OriginCatalog(
     List<DatabaseRole> databases, List<Defined> collections, List<ViewEntry> views) {
+  /** The databases that belong to one set. */
+  private static final Set<String> INTERNAL = Set.of("admin", "config", "local");
 
   /**
    * A collection of the origin.
@@ -58,14 +61,15 @@ public record OriginCatalog(
       return fields.close().build();
     }
 
-    private static Defined decode(Doc fields) {
+    private static Defined decode(OriginFields fields, StoredDefinitions stored) {
+      stored.checkCollection(fields.doc("options"));
       return new Defined(
           nameIn(fields),
-          CollectionEntry.uuidOf(fields.get("uuid")),
-          fields.get("options").doc(),
-          list(fields.get("indexes"), Value::doc),
-          list(fields.get("building"), Value::string),
-          fields.get("documents").int64());
+          fields.uuid("uuid"),
+          fields.doc("options"),
+          fields.indexes(stored),
+          fields.texts("building"),
+          fields.count("documents"));
     }
   }
 
@@ -94,14 +98,39 @@ public record OriginCatalog(
     return catalog.close().build();
   }
 
-  /** Reads what {@link #encode} wrote. */
-  public static OriginCatalog decode(Doc catalog) {
-    return new OriginCatalog(
-        list(catalog.get("databases"), role -> DatabaseRole.decode(role.doc())),
-        list(catalog.get("collections"), collection -> Defined.decode(collection.doc())),
-        list(
-            catalog.get("views"),
-            view -> new ViewEntry(nameIn(view.doc()), view.doc().get("options").doc(), 0)));
+  /**
+   * Reads what {@link #encode} wrote in another set.
+   *
+   * @throws TapdbException if it is malformed, or has something that this version does not know
+   */
+  public static OriginCatalog decode(Doc catalog, StoredDefinitions stored) {
+    OriginFields fields = new OriginFields(catalog);
+    OriginCatalog read =
+        new OriginCatalog(
+            fields.each("databases", OriginCatalog::offer),
+            fields.each("collections", collection -> Defined.decode(collection, stored)),
+            fields.each("views", view -> view(view, stored)));
+    OriginFields.requireDistinct(read.databases.stream().map(DatabaseRole::database), "db");
+    OriginFields.requireDistinct(read.collections.stream().map(Defined::uuid), "uuid");
+    OriginFields.requireDistinct(
+        Stream.concat(
+            read.collections.stream().map(Defined::namespace),
+            read.views.stream().map(ViewEntry::namespace)),
+        "name");
+    return read;
+  }
+
+  private static DatabaseRole offer(OriginFields fields) {
+    DatabaseRole role = fields.role();
+    OriginFields.require(!INTERNAL.contains(role.database()), "db");
+    OriginFields.require(role.kind() == DatabaseRole.Kind.CARRIED, "role");
+    OriginFields.require(role.lineage() != null, "lineage");
+    return role;
+  }
+
+  private static ViewEntry view(OriginFields fields, StoredDefinitions stored) {
+    stored.checkView(nameIn(fields), fields.doc("options"));
+    return new ViewEntry(nameIn(fields), fields.doc("options"), 0);
   }
 
   private static DocWriter named(Namespace namespace, Doc options) {
@@ -111,17 +140,7 @@ public record OriginCatalog(
         .put("options", options);
   }
 
-  private static Namespace nameIn(Doc fields) {
-    return new Namespace(fields.get("db").string(), fields.get("name").string());
-  }
-
-  /** The items of an array. */
-  static <T> List<T> list(Value array, Function<Value, T> reader) {
-    List<T> items = new ArrayList<>();
-    FieldCursor item = array.doc().fields();
-    while (item.next()) {
-      items.add(reader.apply(item.value()));
-    }
-    return items;
+  private static Namespace nameIn(OriginFields fields) {
+    return fields.name(fields.text("db"), "name");
   }
 }

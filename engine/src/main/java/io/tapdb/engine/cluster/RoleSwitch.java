@@ -27,11 +27,12 @@ import java.util.UUID;
  *
  * @param database null to take over all databases that belong to another cluster
  * @param follow whether the database is to follow the origin, at the cost of its own writes
+ * @param generation the lowest one that it then follows; 0 for the one that it has followed
  * @param sides what the parameters make of this set
  * @param lineage for a database that is offered for the first time
  */
 public record RoleSwitch(
-    String database, boolean enabled, boolean follow, Sides sides, UUID lineage)
+    String database, boolean enabled, boolean follow, long generation, Sides sides, UUID lineage)
     implements WriteTask<RoleSwitch.Outcome> {
 
   /** Whether a set takes replicas, and whether it has an origin. It can be both. */
@@ -170,6 +171,8 @@ public record RoleSwitch(
     }
     if (role != null && role.lineage() == null) {
       change.forget(database);
+    } else if (role != null && generation > 0) {
+      change.set(new DatabaseRole(database, HELD, role.lineage(), generation, true));
     } else if (role != null && !role.isReadOnly()) {
       change.set(new DatabaseRole(database, HELD, role.lineage(), role.generation() - 1, true));
     }

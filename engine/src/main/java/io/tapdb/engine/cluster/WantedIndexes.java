@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,10 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
 
   /** The options that {@code collMod} changes without a look at the keys. */
   private static final Set<String> ADJUSTABLE = Set.of("hidden", "expireAfterSeconds", PREPARE);
+
+  /** Those, and the one that it sets after a look. */
+  private static final Set<String> WITHOUT_EFFECT_ON_KEYS =
+      Set.of("hidden", "expireAfterSeconds", PREPARE, "unique");
 
   /** The names of the indexes. */
   public List<String> names() {
@@ -83,6 +88,10 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
 
   private void dropDifferent(PlanBuilder plan) {
     CollectionEntry present = present(plan);
+    for (String name : names()) {
+      // a clustered collection can give the index on _id any name
+      OriginFields.require(present.index(name) == null || !present.index(name).isId(), "indexes");
+    }
     List<String> different =
         specs.stream()
             .filter(spec -> isDifferent(present.index(name(spec)), spec))
@@ -93,6 +102,12 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
 
   private static boolean isDifferent(IndexEntry index, Doc spec) {
     return index != null && !without(index.spec(), ADJUSTABLE).sameBytes(without(spec, ADJUSTABLE));
+  }
+
+  /** Whether an index can get that specification and keep its keys. */
+  static boolean hasKeysOf(IndexEntry index, Doc spec) {
+    return StoredDefinitions.hasFieldsOf(
+        without(spec, WITHOUT_EFFECT_ON_KEYS), without(index.spec(), WITHOUT_EFFECT_ON_KEYS));
   }
 
   private CollectionEntry present(PlanBuilder plan) {

@@ -109,12 +109,19 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
         present.add(spec);
       }
     }
-    if (collection.indexes().size() + missing.size() > MAX_INDEXES) {
+    checkRoom(collection, missing.size());
+    return missing;
+  }
+
+  static void checkRoom(CollectionEntry collection, int more) {
+    if (collection.indexes().size() + more > MAX_INDEXES) {
       throw new TapdbException(
           ErrorCode.CANNOT_CREATE_INDEX,
-          "add index fails, too many indexes for " + namespace + ": at most " + MAX_INDEXES);
+          "add index fails, too many indexes for "
+              + collection.namespace()
+              + ": at most "
+              + MAX_INDEXES);
     }
-    return missing;
   }
 
   private List<String> joined(CollectionEntry collection) {

@@ -5,7 +5,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
 import java.util.UUID;
@@ -40,9 +39,10 @@ public interface FollowHooks {
   /**
    * For {@link LinkKind#CLUSTER}: plans a DDL operation of the origin, with any number of steps.
    *
+   * @param operation as the origin has sent it, and not checked yet
    * @throws io.tapdb.document.TapdbException if it cannot be done; no step may have been added then
    */
-  default void define(PlanBuilder plan, ReadView moment, ParsedLogEntry operation) {}
+  default void define(PlanBuilder plan, ReadView moment, Doc operation) {}
 
   /**
    * Called before a task that displaces documents is committed.

@@ -11,7 +11,6 @@ import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkKind;
 import io.tapdb.engine.link.LinkPosition;
 import io.tapdb.engine.link.LinkRow;
-import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,7 +84,7 @@ final class TaskChanges {
     for (OriginChange change : entry.changes()) {
       boolean made =
           !carries(change)
-              || (change.op() == OriginChange.Op.DEFINE ? define(entry, change) : change(change));
+              || (change.op() == OriginChange.Op.DEFINE ? define(change) : change(change));
       if (!made) {
         return false;
       }
@@ -111,20 +110,24 @@ final class TaskChanges {
     return attempt(type, nameOf(placement), change.id(), () -> placement.change(change, copiedTo));
   }
 
-  private boolean define(OriginEntry entry, OriginChange change) {
-    ParsedLogEntry operation = new ParsedLogEntry(entry.at(), change.body());
+  private boolean define(OriginChange change) {
     Doc command = change.body().get("o").doc();
     String name = command.firstName();
     String logged = change.body().get("ns").string();
     Value subject = command.get(name);
     String collection = subject.isString() ? subject.string() : "";
+    String database = logged.substring(0, logged.indexOf('.'));
+    // the names are kept with the task, so their length has to be bounded
+    Namespace.checkDatabase(database);
     Namespace namespace =
         name.equals("renameCollection")
             ? Namespace.parse(collection)
-            : new Namespace(logged.substring(0, logged.indexOf('.')), collection);
+            : collection.isEmpty()
+                ? new Namespace(database, "")
+                : Namespace.of(database, collection);
 
     return attempt(
-        name, namespace, Value.MISSING, () -> link.hooks().define(plan, moment, operation));
+        name, namespace, Value.MISSING, () -> link.hooks().define(plan, moment, change.body()));
   }
 
   /** Plans a document of the copy; false if it fails the task. */

@@ -300,8 +300,7 @@ class MirrorTargetTest {
     FollowHooks defining =
         new FollowHooks() {
           @Override
-          public void define(PlanBuilder plan, ReadView moment, ParsedLogEntry operation) {
-            Doc entry = operation.entry();
+          public void define(PlanBuilder plan, ReadView moment, Doc entry) {
             plan.define("test", CollectionEntry.uuidOf(entry.get("ui")), entry.get("o").doc());
           }
         };

@@ -4,6 +4,7 @@ package io.tapdb.replica.cluster;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.cluster.Alignment;
 import io.tapdb.engine.cluster.LinkSteps;
@@ -15,9 +16,7 @@ import io.tapdb.replica.feed.FeedMessage;
 import io.tapdb.replica.link.LinkNotes;
 import io.tapdb.replica.link.Next;
 import io.tapdb.replica.node.NodeContext;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
@@ -44,18 +43,13 @@ final class CatalogRounds {
   private Run run;
   private long alignedRoles;
   private Pending pending;
+  private volatile List<DatabaseRole> offers = List.of();
 
   /** Tells one uninterrupted run of the link from the next. */
   private record Run(long term, long starts) {}
 
-  /**
-   * A catalog that is being aligned with.
-   *
-   * @param saved the collections whose documents have all been saved
-   * @param savedTo the last record that has been saved of others
-   */
-  private record Pending(
-      OriginCatalog origin, OpTime at, Set<UUID> saved, Map<UUID, Long> savedTo) {}
+  /** A catalog that is being aligned with. */
+  private record Pending(OriginCatalog origin, OpTime at, Saving saving) {}
 
   CatalogRounds(NodeContext node, OwnBuilds builds, DisplacedDocuments displaced) {
     this.node = node;
@@ -70,6 +64,11 @@ final class CatalogRounds {
 
   private static long starts(LinkRow row) {
     return row.notes().has(STARTS) ? row.notes().get(STARTS).int64() : 0;
+  }
+
+  /** The databases in the last catalog of the origin. */
+  List<DatabaseRole> offers() {
+    return offers;
   }
 
   synchronized void want() {
@@ -90,12 +89,12 @@ final class CatalogRounds {
       return Next.PROCEED;
     }
     try (ReadView moment = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
-      Set<UUID> saved = Set.copyOf(current.saved());
+      Set<UUID> saved = current.saving().saved();
       Alignment.Next next = LinkSteps.nextOfAlignment(moment, current.origin(), saved);
       return switch (next) {
         case Alignment.More more -> new Next.Write(LinkSteps.align(row, current.origin(), saved));
         case Alignment.Build build -> builds.await(build.indexes(), Next.Fail::new);
-        case Alignment.Save save -> save(current, moment, save.collection());
+        case Alignment.Save save -> current.saving().step(moment, save.collection());
         case Alignment.Done done -> end(row, moment.catalog());
       };
     }
@@ -122,16 +121,6 @@ final class CatalogRounds {
     }
   }
 
-  private Next save(Pending current, ReadView moment, UUID collection) {
-    long last =
-        displaced.savePart(moment, collection, current.savedTo().getOrDefault(collection, 0L));
-    if (last == DisplacedDocuments.NO_MORE) {
-      current.saved().add(collection);
-    }
-    current.savedTo().put(collection, last);
-    return Next.AGAIN;
-  }
-
   private synchronized Next end(LinkRow row, Catalog catalog) {
     if (CopyOrder.comparesAll(row) && CopyOrder.first(catalog) == null) {
       return new Next.Write(LinkSteps.replace(row, CopyOrder.compared(row)));
@@ -147,12 +136,10 @@ final class CatalogRounds {
   synchronized boolean afterRound(LinkRow row, FeedMessage round) {
     Doc origin = ReplicaGate.catalogIn(round);
     if (origin != null && row.position().at().equals(round.position().after())) {
-      pending =
-          new Pending(
-              OriginCatalog.decode(origin.detached()),
-              row.position().at(),
-              new HashSet<>(),
-              new HashMap<>());
+      OriginCatalog read =
+          OriginCatalog.decode(origin.detached(), node.engine().catalogChanges().stored());
+      offers = read.databases();
+      pending = new Pending(read, row.position().at(), new Saving(displaced));
       return true;
     }
     noteRoles();

@@ -67,6 +67,10 @@ final class ClusterLink implements LinkDefinition {
     return progress;
   }
 
+  List<DatabaseRole> offers() {
+    return catalogs.offers();
+  }
+
   @Override
   public LinkTarget target() {
     return target;

@@ -98,6 +98,11 @@ public final class ClusterReplication {
     return link == null ? new OriginProgress() : link.progress();
   }
 
+  /** The databases that the origin offered when this member last asked. */
+  synchronized List<DatabaseRole> offers() {
+    return link == null || !sides().replica() ? List.of() : link.offers();
+  }
+
   /** Whether all members can read what the link writes; a primary sees to it that they can. */
   private boolean hasLevel() {
     boolean leads =

@@ -17,7 +17,9 @@ import io.tapdb.replica.link.TaskHistory;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.watch.StreamScope;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -71,6 +73,10 @@ public final class ClusterStatus {
     catalog.views().forEach(view -> names.add(view.namespace().database()));
     roles.all().forEach(role -> names.add(role.database()));
     names.removeIf(StreamScope::isInternal);
+    Map<String, Value> offered = new HashMap<>();
+    replication
+        .offers()
+        .forEach(offer -> offered.put(offer.database(), Value.of((int) offer.generation())));
     reply.openArray("databases");
     for (String name : names) {
       DatabaseRole role = roles.of(name);
@@ -80,6 +86,7 @@ public final class ClusterStatus {
           .put("enabled", roles.isEnabled(name))
           .put("role", (role == null ? DatabaseRole.Kind.OWN : role.kind()).label())
           .putCount("generation", role == null ? 0 : role.generation())
+          .put("originGeneration", offered.getOrDefault(name, Value.MISSING))
           .putCount(
               "collectionsToCopy",
               catalog.inDatabase(name).stream()

@@ -3,6 +3,7 @@ package io.tapdb.replica.cluster;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.cluster.CarriedDefinitions;
@@ -13,8 +14,8 @@ import io.tapdb.engine.follow.OriginChange;
 import io.tapdb.engine.follow.OriginEntry;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.link.Next;
 import io.tapdb.replica.node.NodeContext;
 import java.util.List;
@@ -31,6 +32,12 @@ final class OriginDefinitions implements FollowHooks {
   /** Why the indexes that the next task needs could not be built. */
   private volatile TapdbException buildFailure;
 
+  /** What is saved before the next task; null if nothing has had to be. */
+  private volatile Removal removal;
+
+  /** The documents are the same only as long as the link is at one entry, and no role changes. */
+  private record Removal(OpTime entry, long roles, Saving saving) {}
+
   OriginDefinitions(
       NodeContext node, OwnBuilds builds, DisplacedDocuments displaced, Runnable wantCatalog) {
     this.node = node;
@@ -41,8 +48,7 @@ final class OriginDefinitions implements FollowHooks {
 
   @Override
   public boolean takes(Catalog catalog, UUID collection) {
-    return CarriedDefinitions.isFollowed(catalog, collection)
-        && !catalog.cluster().incomplete().contains(collection);
+    return CarriedDefinitions.isComplete(catalog, collection);
   }
 
   @Override
@@ -51,8 +57,8 @@ final class OriginDefinitions implements FollowHooks {
   }
 
   @Override
-  public void define(PlanBuilder plan, ReadView moment, ParsedLogEntry operation) {
-    CarriedDefinitions definition = new CarriedDefinitions(operation.entry());
+  public void define(PlanBuilder plan, ReadView moment, Doc operation) {
+    CarriedDefinitions definition = read(operation);
     WantedIndexes missing = definition.awaited(moment);
     if (missing != null) {
       TapdbException why = buildFailure;
@@ -61,6 +67,12 @@ final class OriginDefinitions implements FollowHooks {
           : new TapdbException(
               ErrorCode.INDEX_BUILD_ABORTED, "the indexes " + missing.names() + " are not built");
     }
+    UUID endangered = definition.endangered(plan.catalog());
+    if (endangered != null && !isSaved(endangered, moment.catalog())) {
+      throw new TapdbException(
+          ErrorCode.OPERATION_FAILED,
+          "the documents of " + plan.catalog().find(endangered).namespace() + " are not saved yet");
+    }
     if (definition.needsAlignment(plan.catalog())) {
       wantCatalog.run();
     }
@@ -68,6 +80,17 @@ final class OriginDefinitions implements FollowHooks {
     if (definition.beginsBuild()) {
       hasBegunBuild = true;
     }
+  }
+
+  private CarriedDefinitions read(Doc operation) {
+    return new CarriedDefinitions(operation, node.engine().catalogChanges().stored());
+  }
+
+  private boolean isSaved(UUID collection, Catalog catalog) {
+    Removal last = removal;
+    return last != null
+        && last.roles() == catalog.cluster().version()
+        && last.saving().saved().contains(collection);
   }
 
   @Override
@@ -88,14 +111,14 @@ final class OriginDefinitions implements FollowHooks {
     }
   }
 
-  /** Builds the indexes that the next task needs. If that fails, the task fails with the reason. */
+  /** Builds the indexes that the next task needs, and saves the documents that it would lose. */
   Next beforeTask(LinkRow row, OriginBatch batch) {
     resumeBuilds();
     buildFailure = null;
     try (ReadView moment = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
       for (OriginEntry entry : batch.entries()) {
         if (!row.position().covers(entry.at()) && isTaken(entry, row, moment.catalog())) {
-          return awaitIndexes(entry, moment);
+          return prepare(entry, moment);
         }
       }
       return Next.PROCEED;
@@ -113,21 +136,46 @@ final class OriginDefinitions implements FollowHooks {
     return false;
   }
 
-  private Next awaitIndexes(OriginEntry entry, ReadView moment) {
-    for (OriginChange change : entry.changes()) {
-      WantedIndexes missing =
-          change.op() == OriginChange.Op.DEFINE
-              ? new CarriedDefinitions(change.body()).awaited(moment)
-              : null;
+  private Next prepare(OriginEntry entry, ReadView moment) {
+    for (CarriedDefinitions definition : definitionsIn(entry)) {
+      WantedIndexes missing = definition.awaited(moment);
       if (missing != null) {
-        return builds.await(
-            missing,
-            why -> {
-              buildFailure = why;
-              return Next.PROCEED;
-            });
+        return builds.await(missing, this::failTask);
+      }
+      UUID endangered = definition.endangered(moment.catalog());
+      if (endangered != null) {
+        Saving saving = savingBefore(entry.at(), moment.catalog().cluster().version());
+        if (!saving.saved().contains(endangered)) {
+          return saving.step(moment, endangered);
+        }
       }
     }
     return Next.PROCEED;
+  }
+
+  private List<CarriedDefinitions> definitionsIn(OriginEntry entry) {
+    try {
+      return entry.changes().stream()
+          .filter(change -> change.op() == OriginChange.Op.DEFINE)
+          .map(change -> read(change.body()))
+          .toList();
+    } catch (TapdbException malformed) {
+      // the task fails with this too, and a task can be skipped
+      return List.of();
+    }
+  }
+
+  private Next failTask(TapdbException why) {
+    buildFailure = why;
+    return Next.PROCEED;
+  }
+
+  private Saving savingBefore(OpTime entry, long roles) {
+    Removal last = removal;
+    if (last == null || !last.entry().equals(entry) || last.roles() != roles) {
+      last = new Removal(entry, roles, new Saving(displaced));
+      removal = last;
+    }
+    return last.saving();
   }
 }

@@ -3,6 +3,7 @@ package io.tapdb.replica.cluster;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -98,12 +99,20 @@ record ReplicaGate(NodeContext node) implements FeedGate {
     }
   }
 
-  /** The origin's catalog as of the end of a round; null if the round does not have that. */
+  /**
+   * The origin's catalog as of the end of a round; null if the round does not have that.
+   *
+   * @throws TapdbException if what it has is no catalog
+   */
   static Doc catalogIn(FeedMessage round) {
     Value catalog = round.about().get(CATALOG);
-    boolean fits =
-        catalog.isDocument()
-            && round.about().get(CATALOG_AT).int64() == round.position().after().timestamp();
-    return fits ? catalog.doc() : null;
+    Value at = round.about().get(CATALOG_AT);
+    if (catalog.isMissing()) {
+      return null;
+    }
+    if (!catalog.isDocument() || at.type() != BsonTypes.TIMESTAMP) {
+      throw new TapdbException(ErrorCode.PROTOCOL_ERROR, "the origin's catalog is not valid");
+    }
+    return at.int64() == round.position().after().timestamp() ? catalog.doc() : null;
   }
 }

@@ -7,10 +7,19 @@ import static io.tapdb.sim.scenario.Clusters.fails;
 import static io.tapdb.sim.scenario.Clusters.fill;
 import static io.tapdb.sim.scenario.Clusters.list;
 import static io.tapdb.sim.scenario.Clusters.role;
+import static io.tapdb.sim.scenario.Clusters.status;
 import static io.tapdb.sim.scenario.Clusters.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.engine.cluster.LinkSteps;
+import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.engine.write.WriteTask;
+import io.tapdb.oplog.OpTime;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +65,12 @@ class ClusterDefinitionsTest {
             "aggregate: 'c', pipeline: [{$limit: 50}, {$out: 'out'}], cursor: {}",
             "aggregate: 'c', pipeline: [{$limit: 20}, {$out: 'out'}], cursor: {}",
             "convertToCapped: 'out', size: 256",
+            "create: 'k', clusteredIndex: {key: {_id: 1}, unique: true}, expireAfterSeconds: 9",
+            "createIndexes: 'k', indexes: [{key: {a: 1, t: 'text'}, name: 't'}, {key: {h: 'hashed'}, name: 'h'}]",
+            "createIndexes: 'k', indexes: [{key: {g: '2dsphere'}, name: 'g', collation: {locale: 'de'}}]",
+            "createIndexes: 'k', indexes: [{key: {'$**': 1}, name: 'w', wildcardProjection: {a: 1}}]",
+            "collMod: 'k', index: {name: 'g', hidden: true}, changeStreamPreAndPostImages: {enabled: true}",
+            "collMod: 'k', index: {name: 't', hidden: true}",
             "create: 'text', collation: {locale: 'de', strength: 1}",
             "createIndexes: 'text', indexes: [{key: {t: 1}, name: 't'}]",
             "drop: 'v'",
@@ -126,6 +141,44 @@ class ClusterDefinitionsTest {
   }
 
   @Test
+  void aDefinitionOfALaterVersionIsATaskThatFailsAndCanBeSkipped() {
+    follow("db");
+    defineUnchecked("{create: 'odd', later: true}");
+    clusters.awaitState(b, "STOPPED");
+    Doc failed = list(status(b), "tasks").getFirst();
+    assertThat(failed.toString()).contains("FAILED", "CREATE", "'later'");
+
+    b.ok("admin", "{skipClusterReplicationTask: " + failed.get("taskId") + "}");
+    b.ok("admin", "{startClusterReplication: 1}");
+    clusters.await(() -> status(b).toString().contains("FAILED"));
+    assertThat(status(b).get("error").string()).contains("'later'");
+
+    a.ok("db", "{drop: 'odd'}");
+    fill(a, "db.c", 1, 3);
+    clusters.awaitEqual("db");
+  }
+
+  private void defineUnchecked(String command) {
+    WriteTask<Boolean> task =
+        moment -> {
+          PlanBuilder plan = new PlanBuilder(moment);
+          plan.define("db", new UUID(1, 1), Json.parse(command));
+          return new WriteTask.Planned<>(plan.build(), true);
+        };
+    WriteListener<Boolean> listener =
+        new WriteListener<>() {
+          @Override
+          public void committed(Boolean answer, OpTime at) {}
+
+          @Override
+          public void failed(RuntimeException failure) {
+            throw failure;
+          }
+        };
+    a.primary().node().data().engine().links().submit(LinkSteps.LINK, task, listener);
+  }
+
+  @Test
   void onlyTheOriginExpiresDocuments() {
     follow("db");
     a.setParameter("ttlMonitorEnabled", "false");
@@ -159,7 +212,9 @@ class ClusterDefinitionsTest {
   void aCollectionInMemoryIsEqualAgainAfterEitherSideHasLostIt() {
     follow("db");
     a.ok("db", "{create: 'm', storage: 'memory'}");
-    fill(a, "db.m", 1, 5);
+    fill(a, "db.m", 1, 5, id -> "n: 1");
+    a.ok("db", "{createIndexes: 'm', indexes: [{key: {n: 1}, name: 'n'}]}");
+    a.ok("db", "{collMod: 'm', index: {name: 'n', prepareUnique: true}}");
     clusters.awaitEqual("db");
     for (TestSet side : List.of(b, a)) {
       side.members().forEach(TestMember::kill);

@@ -52,26 +52,6 @@ class ClusterFailoversTest {
     }
   }
 
-  @Test
-  void collectionInMemoryIsEqualAgainAfterEitherClusterHasLostIt() {
-    try (Clusters clusters = new Clusters(1, 1)) {
-      TestSet a = clusters.origin;
-      turn(a, "db", true);
-      a.ok("db", "{create: 'c', storage: 'memory'}");
-      fill(a, "db.c", 0, 9);
-      clusters.awaitEqual("db");
-      for (TestSet losing : List.of(clusters.replica, a)) {
-        TestMember killed = losing.primary();
-        killed.kill();
-        killed.restart();
-        clusters.advance(20_000);
-        assertThat(clusters.replica.primary().documents("db", "c")).hasSize(losing == a ? 0 : 10);
-      }
-      fill(a, "db.c", 5, 14);
-      clusters.awaitEqual("db");
-    }
-  }
-
   private static List<Long> loggedTasks(TestSet set) {
     String find =
         "{find: 'oplog.rs', filter: {'from.set.task': {$gt: 0}}, projection: {from: 1}, batchSize: 9999}";

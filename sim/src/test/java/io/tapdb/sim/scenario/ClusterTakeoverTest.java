@@ -7,6 +7,7 @@ import static io.tapdb.sim.scenario.Clusters.content;
 import static io.tapdb.sim.scenario.Clusters.count;
 import static io.tapdb.sim.scenario.Clusters.fails;
 import static io.tapdb.sim.scenario.Clusters.fill;
+import static io.tapdb.sim.scenario.Clusters.list;
 import static io.tapdb.sim.scenario.Clusters.number;
 import static io.tapdb.sim.scenario.Clusters.role;
 import static io.tapdb.sim.scenario.Clusters.status;
@@ -93,6 +94,70 @@ class ClusterTakeoverTest {
     fill(a, "db.c", 5000, 5010);
     clusters.awaitEqual("db", "two");
     assertThat(b.primary().rolledBack()).isEmpty();
+  }
+
+  @Test
+  void whatTheNewOriginRemovesBeforeItIsComparedIsSaved() {
+    List<String> names = List.of("dropped", "replaced", "leaves", "moves");
+    names.forEach(name -> fill(a, "db." + name, 1, 1, id -> "n: 'sent'"));
+    fill(a, "two.gone", 1, 1, id -> "n: 'sent'");
+    turn(a, "db", true);
+    turn(a, "two", true);
+    clusters.awaitEqual("db", "two");
+    b.ok("admin", TAKE_OVER);
+    names.forEach(name -> fill(a, "db." + name, 2, 2, id -> "n: '" + name + "'"));
+    fill(a, "two.gone", 2, 2, id -> "n: 'gone'");
+    offer(b);
+    turn(b, "new", true);
+    failFirstTask(a, "alwaysOn");
+    a.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.await(() -> status(a).has("error") && role(a, "db").equals("followed"));
+
+    b.ok("db", "{drop: 'dropped'}");
+    b.ok("db", "{aggregate: 'moves', pipeline: [{$out: 'replaced'}], cursor: {}}");
+    b.ok("admin", "{renameCollection: 'db.leaves', to: 'off.c'}");
+    b.ok("admin", "{renameCollection: 'db.moves', to: 'new.c'}");
+    b.ok("two", "{dropDatabase: 1}");
+    failFirstTask(a, "off");
+    clusters.awaitEqual(b, a, "db", "two", "new");
+
+    assertThat(a.primary().rolledBack().stream().map(lost -> lost.get("n").string()))
+        .containsAll(names)
+        .containsOnlyOnce("gone");
+  }
+
+  private static void failFirstTask(TestSet set, String mode) {
+    set.ok(
+        "admin",
+        "{configureFailPoint: 'failReplicationTask', mode: '" + mode + "', data: {task: 1}}");
+  }
+
+  @Test
+  void aReplicaSaysWhyItDoesNotFollowAnEarlierGeneration() {
+    a.setParameter(REPLICAS, "2");
+    TestSet c = clusters.addReplica(1);
+    fill(a, "db.c", 1, 3);
+    turn(a, "db", true);
+    clusters.awaitEqual("db");
+    b.ok("admin", TAKE_OVER);
+    offer(b);
+    fill(b, "db.c", 4, 4, id -> "n: 'after the takeover'");
+    c.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.awaitEqual(b, c, "db");
+    assertThat(list(status(b), "databases").getFirst().toString())
+        .contains("\"generation\": 2", "\"originGeneration\": 1");
+
+    c.setParameter(ORIGIN, "'" + a.uri() + "'");
+    clusters.awaitState(c, "STOPPED");
+    String error = status(c).get("error").string();
+    assertThat(error).contains("offers generation 1 of the database db", "has generation 2");
+    assertThat(count(c, "db", "c")).isEqualTo(4);
+
+    fails(c, "admin", 72, "{setClusterReplication: 'db', enabled: false, generation: 1}");
+    c.ok("admin", error.substring(error.indexOf('{'), error.indexOf('}') + 1));
+    c.ok("admin", "{startClusterReplication: 1}");
+    clusters.awaitEqual(a, c, "db");
+    assertThat(c.primary().rolledBack()).singleElement().asString().contains("after the takeover");
   }
 
   @Test

@@ -29,7 +29,8 @@ final class Clusters implements AutoCloseable {
 
   /** Sets of those sizes. */
   Clusters(int ofOrigin, int ofReplica) {
-    origin = add(ofOrigin, Map.of(REPLICAS, "1", "ttlMonitorSleepSecs", "1"));
+    origin =
+        add(ofOrigin, Map.of(REPLICAS, "1", "enableTestCommands", "1", "ttlMonitorSleepSecs", "1"));
     replica = addReplica(ofReplica);
   }
 

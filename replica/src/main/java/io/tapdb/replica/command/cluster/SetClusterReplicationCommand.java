@@ -28,7 +28,7 @@ final class SetClusterReplicationCommand extends Command {
           .withoutTicket()
           .build();
 
-  private static final Set<String> FIELDS = Set.of("enabled", "follow");
+  private static final Set<String> FIELDS = Set.of("enabled", "follow", "generation");
 
   private final ClusterReplication replication;
   private final ClusterControl control;
@@ -55,6 +55,7 @@ final class SetClusterReplicationCommand extends Command {
             database(arguments, enabled),
             enabled,
             follow,
+            generation(arguments, follow),
             replication.sides(),
             Uuids.random(random));
     control.write(
@@ -64,6 +65,16 @@ final class SetClusterReplicationCommand extends Command {
             outcome.takenOver().isEmpty() && change.database() != null
                 ? new DocWriter()
                 : replication.describe(outcome));
+  }
+
+  private static long generation(Arguments arguments, boolean follow) {
+    long generation = arguments.number("generation", 0);
+    if (arguments.has("generation")
+        && (!follow || generation < 1 || generation > Integer.MAX_VALUE)) {
+      throw new TapdbException(
+          ErrorCode.INVALID_OPTIONS, "generation needs follow: true, and a number from 1 on");
+    }
+    return generation;
   }
 
   /** The database in the first field; null for all. */

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.cluster;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.catalog.RoleChange;
+import io.tapdb.engine.define.StoredDefinitions;
+import io.tapdb.engine.write.MemoryApplier;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/** A DDL operation of the origin, read and checked as input from outside. */
+sealed interface OriginCommand {
+  /** One that concerns an existing collection. */
+  sealed interface OfCollection extends OriginCommand {
+    UUID uuid();
+  }
+
+  record SetRoles(List<DatabaseRole> roles) implements OriginCommand {}
+
+  record DropDatabase(String database) implements OriginCommand {}
+
+  /** Creates or replaces a view. */
+  record DefineView(Namespace name, Doc options) implements OriginCommand {}
+
+  record DropView(Namespace name) implements OriginCommand {}
+
+  record Create(Namespace name, UUID uuid, Doc options) implements OriginCommand {}
+
+  /** A rename; {@code replaced} is the collection that had the new name, or null. */
+  record Rename(UUID uuid, Namespace to, UUID replaced) implements OriginCommand {}
+
+  record Drop(UUID uuid) implements OfCollection {}
+
+  /** The origin has lost the documents of a collection in memory. */
+  record Empty(UUID uuid) implements OfCollection {}
+
+  /** All new options, the new specification of an index, or both; null for what stays. */
+  record Modify(UUID uuid, Doc options, Doc index) implements OfCollection {}
+
+  /** An index that needs no build at the origin, because the collection is empty there. */
+  record AddIndex(UUID uuid, Doc spec) implements OfCollection {}
+
+  record BeginBuild(UUID uuid, List<Doc> specs) implements OfCollection {}
+
+  record EndBuild(UUID uuid, List<Doc> specs) implements OfCollection {}
+
+  record DropIndexes(UUID uuid, List<String> names) implements OfCollection {}
+
+  /**
+   * Reads an oplog entry of the kind {@code c}, or such an operation of a transaction.
+   *
+   * @throws TapdbException if it is malformed, or has something that this version does not know
+   */
+  static OriginCommand read(Doc operation, StoredDefinitions stored) {
+    OriginFields entry = new OriginFields(operation);
+    OriginFields command = new OriginFields(entry.doc("o"));
+    OriginFields.require(!command.document().isEmpty(), "o");
+    String name = command.document().firstName();
+    String database = entry.text("ns").split("\\.", 2)[0];
+    if (name.equals(RoleChange.COMMAND)) {
+      return new SetRoles(
+          command.has("roles") ? command.each("roles", OriginFields::role) : List.of());
+    }
+    if (!entry.has("ui")) {
+      return withoutCollection(database, command, stored);
+    }
+    UUID uuid = entry.uuid("ui");
+    return switch (name) {
+      case "create" -> {
+        stored.checkCollection(options(command));
+        yield new Create(command.name(database, name), uuid, options(command));
+      }
+      case "renameCollection" -> rename(uuid, command);
+      case "drop" -> new Drop(uuid);
+      case "collMod" ->
+          command.has(MemoryApplier.EMPTIED) ? new Empty(uuid) : modify(uuid, command, stored);
+      case "createIndexes" -> {
+        stored.checkIndex(options(command));
+        yield new AddIndex(uuid, options(command));
+      }
+      case "startIndexBuild" -> new BeginBuild(uuid, command.indexes(stored));
+      case "commitIndexBuild" ->
+          new EndBuild(uuid, new OriginFields(entry.doc("o2")).indexes(stored));
+      case "dropIndexes", "abortIndexBuild" -> {
+        OriginFields.require(!command.texts("names").contains(IndexEntry.ID_NAME), "names");
+        yield new DropIndexes(uuid, command.texts("names"));
+      }
+      default -> throw unknown(command);
+    };
+  }
+
+  private static OriginCommand withoutCollection(
+      String database, OriginFields command, StoredDefinitions stored) {
+    String name = command.document().firstName();
+    return switch (name) {
+      case "dropDatabase" -> new DropDatabase(database);
+      case "drop" -> new DropView(command.name(database, name));
+      case "create", "collMod" -> {
+        Namespace view = command.name(database, name);
+        stored.checkView(view, options(command));
+        yield new DefineView(view, options(command));
+      }
+      default -> throw unknown(command);
+    };
+  }
+
+  private static Rename rename(UUID uuid, OriginFields command) {
+    UUID replaced = command.has("dropTarget") ? command.uuid("dropTarget") : null;
+    OriginFields.require(!uuid.equals(replaced), "dropTarget");
+    return new Rename(
+        uuid, OriginFields.replicable(Namespace.parse(command.text("to")), "to"), replaced);
+  }
+
+  private static Modify modify(UUID uuid, OriginFields command, StoredDefinitions stored) {
+    Doc options = command.has("options") ? command.doc("options") : null;
+    Doc index = command.has("index") ? command.doc("index") : null;
+    if (options != null) {
+      stored.checkCollection(options);
+    }
+    if (index != null) {
+      stored.checkIndex(index);
+    }
+    return new Modify(uuid, options, index);
+  }
+
+  private static Doc options(OriginFields command) {
+    return WantedIndexes.without(command.document(), Set.of(command.document().firstName()));
+  }
+
+  private static TapdbException unknown(OriginFields command) {
+    return new TapdbException(
+        ErrorCode.NOT_IMPLEMENTED,
+        "this version cannot repeat the origin's command "
+            + command.document()
+            + "; upgrade this set");
+  }
+}
