@@ -298,6 +298,7 @@ class ClusterTakeoverTest {
     fill(a, "db.c", 1, 5);
     turn(a, "db", true);
     clusters.await(() -> count(b, "db", "copy") + count(b, "db", "all") == 10);
+    a.ok("db", "{update: 'all', updates: [{q: {}, u: {$set: {edited: true}}}]}");
     clusters.awaitEqual("db");
 
     b.ok("admin", TAKE_OVER);
