@@ -54,6 +54,9 @@ final class Clone implements CopyRounds.Owner {
   private volatile CloneProgress progress;
   private boolean hasEnded;
 
+  /** The options that the hidden collection is known to have, or null. */
+  private Doc shape;
+
   /** The owner of a clone. */
   interface Listener extends Cloner.Outcome {
     /** Whether a client gets the result from this node. */
@@ -133,7 +136,7 @@ final class Clone implements CopyRounds.Owner {
       CloneTasks.checkTarget(request, moment);
       origin.ask(
           FeedRequest.of(subject(), FeedPosition.BEGINNING),
-          first -> step(() -> raiseLevel(first)),
+          first -> step(() -> checkOrigin(first)),
           why -> step(() -> failed(why)));
     } else if (stored.request().relay().isEmpty()) {
       throw Clones.conflict(stored.request());
@@ -160,11 +163,19 @@ final class Clone implements CopyRounds.Owner {
     submit(task, (discarded, at) -> succeed(result, at));
   }
 
-  private void raiseLevel(FeedMessage first) {
+  private void checkOrigin(FeedMessage first) {
+    // only the answer shows whose address a URI is
+    if (first.origin().hasDataOf(node.feeds().origin())) {
+      request.checkNotItself();
+    }
     if (first.collection() == null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "there is no collection " + request.origin().address());
     }
+    raiseLevel(first);
+  }
+
+  private void raiseLevel(FeedMessage first) {
     node.levels()
         .require(
             FeatureLevel.LINKS,
@@ -188,6 +199,7 @@ final class Clone implements CopyRounds.Owner {
         },
         (begun, at) -> {
           record = begun;
+          shape = options;
           rounds.start(first);
         });
   }
@@ -203,6 +215,24 @@ final class Clone implements CopyRounds.Owner {
         FeedRequest.of(subject(), position),
         message -> step(() -> rounds.received(message)),
         why -> step(() -> rounds.refused(why)));
+  }
+
+  @Override
+  public void reshape(FeedCollection collection, Runnable then) {
+    Doc options = CloneShape.options(request, collection);
+    if (!record.isStaged() || (shape != null && shape.sameBytes(options))) {
+      then.run();
+      return;
+    }
+    this.<Boolean>write(
+        (engine, ended) -> {
+          Doc checked = engine.catalogChanges().checkedOptions(request.target(), options);
+          engine.links().submit(id(), CloneTasks.reshape(record, checked), ended);
+        },
+        (changed, at) -> {
+          shape = options;
+          then.run();
+        });
   }
 
   @Override

@@ -184,6 +184,14 @@ public record CloneRequest(
     return target.collection().isEmpty();
   }
 
+  /** Refuses the request if its origin has the target's name; for an origin in the same set. */
+  void checkNotItself() {
+    Namespace from = origin.namespace();
+    if (isDatabase() ? from.database().equals(target.database()) : from.equals(target)) {
+      throw new TapdbException(ErrorCode.INVALID_OPTIONS, "'from' names the target itself");
+    }
+  }
+
   /** The part of a request for a database that is about one of its collections. */
   CloneRequest forCollection(String name) {
     Namespace there = new Namespace(origin.namespace().database(), name);

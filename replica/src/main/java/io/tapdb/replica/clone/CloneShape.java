@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.clone;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -15,10 +17,12 @@ final class CloneShape {
   private static final List<String> OF_VALIDATOR =
       List.of("validator", "validationLevel", "validationAction");
 
+  private static final List<String> FIXED = List.of("collation", "clusteredIndex", "storage");
+
   private CloneShape() {}
 
   /** A clone follows nothing, and parts of documents need not be valid. */
-  static Doc options(CloneRequest request, Doc origin) {
+  private static Doc options(CloneRequest request, Doc origin) {
     DocWriter kept = new DocWriter();
     FieldCursor option = LinkOptions.without(origin).fields();
     while (option.next()) {
@@ -41,6 +45,16 @@ final class CloneShape {
     return request.expires() || !couldExpire
         ? options
         : new DocWriter().copyAll(options).put("expiry", false).build();
+  }
+
+  /** Refuses a change that no origin can have made; the rounds of a restore come from a client. */
+  static void checkChange(Doc before, Doc after) {
+    for (String option : FIXED) {
+      if (!before.get(option).sameBytes(after.get(option))) {
+        throw new TapdbException(
+            ErrorCode.PROTOCOL_ERROR, "the origin's option '" + option + "' has changed");
+      }
+    }
   }
 
   /** The indexes to build: not that on {@code _id}, and none on fields that are left out. */

@@ -69,6 +69,29 @@ final class CloneTasks {
   }
 
   /**
+   * Gives a staged collection other options, as after a {@code collMod} at its origin.
+   *
+   * @param options all of them, checked
+   */
+  static WriteTask<Boolean> reshape(CloneRecord record, Doc options) {
+    return moment -> {
+      CollectionEntry staged = moment.find(record.hidden());
+      if (staged == null || staged.options().sameBytes(options)) {
+        return new WriteTask.Planned<>(PlanBuilder.nothing(moment), false);
+      }
+      CloneShape.checkChange(staged.options(), options);
+      PlanBuilder plan = new PlanBuilder(moment);
+      Namespace hidden = record.hidden();
+      plan.define(
+          hidden.database(),
+          staged.uuid(),
+          new DocWriter().put("collMod", hidden.collection()).put("options", options).build(),
+          new DocWriter().put("options", staged.options()).build());
+      return new WriteTask.Planned<>(plan.build(), true);
+    };
+  }
+
+  /**
    * Gives a staged collection its name.
    *
    * @param end the row after the last round; a rollback may have taken that back

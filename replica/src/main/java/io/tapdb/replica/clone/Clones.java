@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.clone;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,6 +36,9 @@ public final class Clones implements Cloner {
   private static final long WATCH_MILLIS = 100;
   private static final long UNCLAIMED_NANOS = 300_000_000_000L;
   private static final int MOST_AT_ONCE = 32;
+  private static final long TURN_MILLIS = 500;
+  private static final Set<AnyErrorCode> BUSY =
+      Set.of(ErrorCode.RESOURCE_EXHAUSTED, ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS);
 
   private final NodeContext node;
   private final OwnWrites writes;
@@ -81,26 +86,38 @@ public final class Clones implements Cloner {
   @Override
   public void run(CloneRequest request, RunTimes times, Operation operation, Outcome outcome) {
     try {
-      checkNotItself(request);
-      if (request.isDatabase()) {
-        new DatabaseClone(node, this, request, times, new Waiter(operation, outcome))
-            .start(source(request));
-      } else {
-        join(request, times, new Waiter(operation, outcome), () -> source(request));
-      }
+      begin(request, times, new Waiter(operation, outcome), this);
     } catch (TapdbException refused) {
       node.workers().execute(() -> outcome.failed(refused));
     }
   }
 
-  private static void checkNotItself(CloneRequest request) {
-    Namespace from = request.origin().namespace();
-    boolean isSame =
-        request.isDatabase()
-            ? from.database().equals(request.target().database())
-            : from.equals(request.target());
-    if (isSame && !request.origin().isRemote()) {
-      throw new TapdbException(ErrorCode.INVALID_OPTIONS, "'from' names the target itself");
+  /** Like {@link #run}, but waits while the node has its most clones, or another has the target. */
+  public void runInTurn(
+      CloneRequest request, RunTimes times, Operation operation, Outcome outcome) {
+    try {
+      operation.checkForInterrupt();
+      if (stopped || !writes.leads()) {
+        throw Waiter.steppedDown();
+      }
+      begin(request, times, new Waiter(operation, outcome), this::runInTurn);
+    } catch (TapdbException refused) {
+      if (BUSY.contains(refused.code())) {
+        node.workers().schedule(TURN_MILLIS, () -> runInTurn(request, times, operation, outcome));
+      } else {
+        node.workers().execute(() -> outcome.failed(refused));
+      }
+    }
+  }
+
+  private void begin(CloneRequest request, RunTimes times, Waiter waiter, Cloner ofCollections) {
+    if (!request.origin().isRemote()) {
+      request.checkNotItself();
+    }
+    if (request.isDatabase()) {
+      new DatabaseClone(node, ofCollections, request, times, waiter).start(source(request));
+    } else {
+      join(request, times, waiter, () -> source(request));
     }
   }
 

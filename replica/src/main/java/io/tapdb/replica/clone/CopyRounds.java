@@ -38,6 +38,9 @@ final class CopyRounds {
     /** Fetches a round, and passes it to {@link #received} or its error to {@link #refused}. */
     void fetch(FeedPosition position);
 
+    /** Gives a new collection the options that its origin has now. */
+    void reshape(FeedCollection origin, Runnable then);
+
     /** Writes one task of a batch. */
     void write(OriginBatch batch, BiConsumer<TaskOutcome, OpTime> then);
 
@@ -133,7 +136,7 @@ final class CopyRounds {
     if (!isLast) {
       ask(reached);
     }
-    write(batch, message.collection(), isLast);
+    owner.reshape(message.collection(), () -> write(batch, message.collection(), isLast));
   }
 
   private void write(OriginBatch batch, FeedCollection origin, boolean isLast) {

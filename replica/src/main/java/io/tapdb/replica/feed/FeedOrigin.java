@@ -9,6 +9,7 @@ import java.util.List;
  *
  * @param setName empty for a standalone node
  * @param setId tells sets of the same name apart; empty for a standalone node
+ * @param process different at each start of the member
  * @param me its address in the configuration; empty for a standalone node
  * @param primary empty if none is known
  * @param members the addresses of the members that hold data
@@ -17,7 +18,14 @@ import java.util.List;
 public record FeedOrigin(
     String setName,
     String setId,
+    String process,
     String me,
     String primary,
     List<String> members,
-    OpTime committed) {}
+    OpTime committed) {
+
+  /** Whether both are members of one set, or the same standalone node. */
+  public boolean hasDataOf(FeedOrigin other) {
+    return setId.isEmpty() ? process.equals(other.process) : setId.equals(other.setId);
+  }
+}

@@ -32,6 +32,7 @@ public record FeedParts(
     return new FeedOrigin(
         config.map(SetConfig::name).orElse(""),
         config.flatMap(set -> set.settings().replicaSetId()).map(Object::toString).orElse(""),
+        view.processId().toString(),
         view.self().map(self -> self.host().toString()).orElse(""),
         view.primary().map(primary -> primary.host().toString()).orElse(""),
         config.map(SetConfig::members).orElse(List.of()).stream()

@@ -55,7 +55,7 @@ final class MessageFormat {
 
   private static DocWriter write(FeedOrigin origin, DocWriter into) {
     into.put("setName", origin.setName()).put("setId", origin.setId());
-    into.put("me", origin.me()).put("primary", origin.primary());
+    into.put("process", origin.process()).put("me", origin.me()).put("primary", origin.primary());
     Fields.putTexts(into, "members", origin.members());
     return Fields.put(into, "committed", origin.committed());
   }
@@ -102,6 +102,7 @@ final class MessageFormat {
     return new FeedOrigin(
         origin.text("setName"),
         origin.text("setId"),
+        origin.text("process"),
         origin.text("me"),
         origin.text("primary"),
         origin.texts("members"),

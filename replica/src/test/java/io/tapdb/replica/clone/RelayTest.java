@@ -37,6 +37,8 @@ class RelayTest {
 
   @BeforeEach
   void fill() {
+    // test nodes draw the same random numbers, and so begin with the same process id
+    source.restart();
     source.fill("c", 1, 3500, "n: #");
   }
 
@@ -105,6 +107,25 @@ class RelayTest {
     source.ok("{insert: 'c', documents: [{_id: 1, again: true}]}");
 
     assertThat(TestNode.show(finish("r", reply), "result.documents")).isEqualTo("3499");
+    assertEqual();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{collMod: 'c', validator: {n: {$gt: 3000}}, expireAfterSeconds: 500}",
+        "{convertToCapped: 'c', size: 1000000}"
+      })
+  void optionsThatChangeDuringTheCopyAreThoseOfTheClone(String change) {
+    Doc reply = twoRounds("r");
+    source.ok(change);
+
+    assertThat(finish("r", reply).has("result")).isTrue();
+    target.crash();
+
+    String options = "cursor.firstBatch.0.options";
+    assertThat(TestNode.show(target.ok("{listCollections: 1}"), options))
+        .isEqualTo(TestNode.show(source.ok("{listCollections: 1}"), options));
     assertEqual();
   }
 

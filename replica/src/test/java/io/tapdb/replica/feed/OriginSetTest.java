@@ -76,7 +76,13 @@ class OriginSetTest {
   private void answers(String host, String primary) {
     FeedOrigin origin =
         new FeedOrigin(
-            "rs", "ID", host + ":1", primary + ":1", List.of("a:1", "b:1", "c:1"), OpTime.NULL);
+            "rs",
+            "ID",
+            host,
+            host + ":1",
+            primary + ":1",
+            List.of("a:1", "b:1", "c:1"),
+            OpTime.NULL);
     FeedMessage.Definitions none = new FeedMessage.Definitions(List.of(), List.of(), false);
     FeedMessage message =
         new FeedMessage(origin, FeedPosition.BEGINNING, List.of(), null, 0, 0, none, Doc.EMPTY);

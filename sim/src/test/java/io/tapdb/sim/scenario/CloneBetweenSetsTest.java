@@ -84,6 +84,14 @@ class CloneBetweenSetsTest {
   }
 
   @Test
+  void setIsNotClonedOntoItselfByItsOwnAddress() {
+    Doc reply = a.primary().run("admin", clone + ", query: {_id: 1}, drop: true}");
+
+    assertThat(reply.toString()).contains("the target itself");
+    assertThat(a.primary().documents("db1", "mt")).hasSize(DOCUMENTS);
+  }
+
+  @Test
   void killedRequestTakesItsCloneWithIt() {
     Pending request = b.primary().begin("admin", clone + ", maxTimeMS: 20000}");
     midway();
