@@ -46,11 +46,11 @@ public final class InsertTarget {
     if (collection == null) {
       prepare();
     }
-    context.validate(collection, null, document);
+    Doc stored = context.admit(collection, null, document);
     if (capped == null) {
-      plan.insert(collection, document);
+      plan.insert(collection, stored);
     } else {
-      capped.insert(document);
+      capped.insert(stored);
     }
   }
 

@@ -95,8 +95,9 @@ final class ParsedUpdate {
 
   /** Adds the new version of a document, and to the log what the update did. */
   void update(PlanBuilder plan, CollectionEntry collection, long recordId, Doc before, Doc after) {
-    context.validate(collection, before, after);
-    plan.update(collection, recordId, before, after, update.diff(before, after));
+    Doc stored = context.admit(collection, before, after);
+    Doc diff = stored == after ? update.diff(before, after) : null;
+    plan.update(collection, recordId, before, stored, diff);
   }
 
   /** Adds the document to upsert when none matched, and returns it. */

@@ -97,6 +97,13 @@ public record WriteContext(
     return state;
   }
 
+  /** The document that is stored for one that a client inserts or updates; usually the same. */
+  Doc admit(CollectionEntry collection, Doc before, Doc after) {
+    Doc stored = validation.checkConfig(collection.namespace(), after);
+    validate(collection, before, stored);
+    return stored;
+  }
+
   /**
    * Checks the new version of a document against the validator of its collection.
    *
@@ -109,7 +116,6 @@ public record WriteContext(
 
   /** The same for a collection that users know by another name. */
   public void validate(CollectionEntry collection, Namespace shown, Doc before, Doc after) {
-    validation.checkConfig(shown, after);
     if (Validator.isActive(collection.options()) && !validation.bypasses()) {
       validators.check(collection, shown, before, after, this);
     }

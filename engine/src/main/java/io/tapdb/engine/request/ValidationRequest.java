@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 
 /**
  * How the writes of one request meet validators, and what they have to report. All reports of a
@@ -32,7 +32,7 @@ public final class ValidationRequest {
 
   private final boolean bypasses;
   private final boolean keepsEmptyTimestamps;
-  private BiConsumer<Namespace, Doc> ofConfig = (namespace, document) -> {};
+  private BiFunction<Namespace, Doc, Doc> ofConfig = (namespace, document) -> document;
   private int reported;
   private Map<Subject, Warning> warnings = Map.of();
 
@@ -56,19 +56,17 @@ public final class ValidationRequest {
   }
 
   /**
-   * Sets what checks the documents for the {@code config} database, before the first write. It
-   * cannot be bypassed.
+   * Sets what checks the documents for the {@code config} database and returns them as they are
+   * stored, before the first write. It cannot be bypassed.
    */
-  public ValidationRequest checkingConfig(BiConsumer<Namespace, Doc> check) {
+  public ValidationRequest checkingConfig(BiFunction<Namespace, Doc, Doc> check) {
     ofConfig = check;
     return this;
   }
 
-  /** Refuses a document that the node would act on, if it is wrong. */
-  public void checkConfig(Namespace namespace, Doc document) {
-    if (namespace.database().equals("config")) {
-      ofConfig.accept(namespace, document);
-    }
+  /** The document to store; one that the node would act on is refused if it is wrong. */
+  public Doc checkConfig(Namespace namespace, Doc document) {
+    return namespace.database().equals("config") ? ofConfig.apply(namespace, document) : document;
   }
 
   public boolean keepsEmptyTimestamps() {

@@ -3,18 +3,21 @@ package io.tapdb.replica.command;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.clone.CloneRequest;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Privilege;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.job.Authors;
 import io.tapdb.replica.job.Job;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The privileges that a clone needs. A job runs with none of its own, so they are demanded of
- * clients that write or run one.
+ * The privileges that a clone needs. Those of a job are demanded of clients that write or run it,
+ * and of its author during each scheduled run.
  */
 public final class CloneRights {
   private static final List<Action> OF_TARGET =
@@ -58,6 +61,12 @@ public final class CloneRights {
     }
   }
 
+  /** Refuses a command of a job unless that user could run it. */
+  public static void checkStep(CloneRequest step, Identity user) {
+    String name = step.isDatabase() ? "cloneDatabase" : "cloneCollection";
+    check(step, new AccessCheck(user, "admin", new DocWriter().put(name, 1).build()));
+  }
+
   /** Another set is read with the credentials that the node has stored. */
   private static void check(CloneRequest request, AccessCheck sender) {
     ofTarget(request, sender);
@@ -90,10 +99,13 @@ public final class CloneRights {
         : Resource.collection(namespace.database(), namespace.collection());
   }
 
-  /** Checks a document that a client writes to the {@code config} database. */
-  static void checkConfigWrite(Invocation invocation, Namespace namespace, Doc document) {
-    if (namespace.equals(Job.STORED)) {
-      checkJob(new Job(document, ZoneOffset.UTC).checkState(), invocation);
+  /** Checks a document that a client writes to {@code config}, and returns the one to store. */
+  static Doc checkConfigWrite(Invocation invocation, Namespace namespace, Doc document) {
+    if (!namespace.equals(Job.STORED)) {
+      return document;
     }
+    checkJob(new Job(document, ZoneOffset.UTC).checkState(), invocation);
+    return Authors.sign(
+        document, invocation.isRestricted() ? invocation.identity() : Identity.NOBODY);
   }
 }

@@ -34,7 +34,9 @@ public final class Job {
   private static final LocalDate LATEST = LocalDate.of(9999, 12, 31);
   private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-3]):[0-5]\\d(:[0-5]\\d)?");
   private static final Set<String> FIELDS =
-      Set.of("_id description at every timezone from until enabled run nextRun lastRun".split(" "));
+      Set.of(
+          "_id description at every timezone from until enabled run author nextRun lastRun"
+              .split(" "));
 
   private final Fields fields;
   private final String name;
@@ -126,6 +128,10 @@ public final class Job {
     var unused = nextRun();
     unused = lastBegun();
     return this;
+  }
+
+  Fields fields() {
+    return fields;
   }
 
   String name() {

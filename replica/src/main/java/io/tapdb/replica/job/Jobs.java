@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.modify.DocumentEdit;
+import io.tapdb.replica.clone.CloneRequest;
 import io.tapdb.replica.clone.Cloned;
 import io.tapdb.replica.clone.Cloner;
 import io.tapdb.replica.clone.Clones;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +42,7 @@ public final class Jobs {
   private final NodeContext node;
   private final Clones cloner;
   private final OwnWrites writes;
+  private final Authors authors;
 
   /** The jobs that run here, or whose document this node is changing. */
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
@@ -49,7 +52,8 @@ public final class Jobs {
 
   private volatile boolean stopped;
 
-  public Jobs(NodeContext node) {
+  public Jobs(NodeContext node, Authors authors) {
+    this.authors = authors;
     this.node = node;
     this.cloner = new Clones(node);
     this.writes = new OwnWrites(node);
@@ -171,15 +175,17 @@ public final class Jobs {
     return null;
   }
 
-  /** No client waits for it; deleting its job cancels it. */
+  /** No client waits for it. */
   private Run scheduled(Job job, Instant begun) {
-    Operation whileStored =
-        () -> {
-          if (!names.contains(job.name())) {
-            throw new TapdbException(ErrorCode.INTERRUPTED, "the job has been deleted");
-          }
-        };
-    return new Run(job, begun, whileStored, Cloner.Outcome.IGNORED);
+    return new Run(job, begun, step -> () -> checkWanted(job, step), Cloner.Outcome.IGNORED);
+  }
+
+  /** Cancels a command of a scheduled run, before it begins or while it copies. */
+  private void checkWanted(Job job, CloneRequest step) {
+    if (!names.contains(job.name())) {
+      throw new TapdbException(ErrorCode.INTERRUPTED, "the job has been deleted");
+    }
+    authors.check(job, step);
   }
 
   /**
@@ -206,7 +212,7 @@ public final class Jobs {
           check.accept(found.get());
           JobRecords.begin(edit, stored, now);
         },
-        at -> new Run(found.get(), now, operation, outcome).begin(),
+        at -> new Run(found.get(), now, step -> operation, outcome).begin(),
         failure -> {
           busy.remove(name);
           outcome.failed(failure);
@@ -217,26 +223,32 @@ public final class Jobs {
   private final class Run implements Cloner.Outcome {
     private final Job job;
     private final RunTimes times;
-    private final Operation operation;
+    private final Function<CloneRequest, Operation> operationOf;
     private final Cloner.Outcome outcome;
     private int step;
     private Cloned total = Cloned.NOTHING;
 
-    Run(Job job, Instant begun, Operation operation, Cloner.Outcome outcome) {
+    Run(
+        Job job,
+        Instant begun,
+        Function<CloneRequest, Operation> operationOf,
+        Cloner.Outcome outcome) {
       this.job = job;
       this.times = new RunTimes(begun.toEpochMilli(), job.schedule().zone());
-      this.operation = operation;
+      this.operationOf = operationOf;
       this.outcome = outcome;
     }
 
     void begin() {
       node.log().info(NodeLog.Component.COMMAND, LOG_BEGUN, "A job has begun", facts());
+      node.access().directory().refresh();
       next();
     }
 
     private void next() {
       if (step < job.steps().size()) {
-        cloner.run(job.steps().get(step++), times, operation, this);
+        CloneRequest request = job.steps().get(step++);
+        cloner.runInTurn(request, times, operationOf.apply(request), this);
         return;
       }
       node.log()

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,9 +181,71 @@ class JobsTest {
   }
 
   @Test
+  void jobsOfOneMomentWaitForAPlaceAndForTheirTarget() {
+    node.fill("c", 1, 2, "");
+    for (int id = 0; id < 40; id++) {
+      String run = "{cloneCollection: 'copy.c" + id % 36 + "', from: 'test.c', upsert: true";
+      String job = "{_id: '" + id + "', at: '15:07', run: " + run + ", fields: ['f" + id + "']}}";
+      node.ok("config", "{insert: 'jobs', documents: [" + job + "]}");
+    }
+    node.threads().advance(1000);
+
+    moveTo(Instant.parse("2025-06-15T15:07:00Z"));
+
+    Doc succeeded = node.ok("config", "{count: 'jobs', query: {'lastRun.ok': 1}}");
+    assertThat(succeeded.get("n").int32()).isEqualTo(40);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {dropUser: 'u'}                                                  | u@shop, has been dropped
+          {revokeRolesFromUser: 'u', roles: [{role: 'read', db: 'test'}]}  | lacks the action find
+          """)
+  void jobRunsOnlyWhileItsAuthorCouldRunIt(String change, String cause) {
+    try (TestNode secured = TestClient.secured().start()) {
+      TestClient admin = TestClient.member(secured);
+      String roles =
+          "[{role: 'readWrite', db: 'config'}, {role: 'readWrite', db: 'copy'},"
+              + " {role: 'read', db: 'test'}]";
+      admin.ok("shop", "{createUser: 'u', pwd: 'pw', roles: " + roles + "}");
+      admin.ok("shop", "{createUser: 'v', pwd: 'pw', roles: " + roles + "}");
+      admin.ok("test", "{create: 'c'}");
+      String job = insert("at: '15:07', author: {user: 'v', db: 'shop'}, " + RUN);
+      TestClient.of(secured, "u").ok("config", job);
+      secured.threads().advance(1000);
+      assertThat(nextRun(secured)).contains("\"user\": \"u\"", "\"ok\": 1");
+
+      admin.ok("shop", change);
+      assertThat(nextRun(secured)).contains("\"code\": 13", cause);
+
+      String edit = "{update: 'jobs', updates: [{q: {}, u: {$set: {description: 'mine'}}}]}";
+      TestClient.of(secured, "v").ok("config", edit);
+      TestClient.of(secured, "v")
+          .ok("config", edit.replace("$set: {description", "$unset: {author"));
+      secured.crash();
+      assertThat(nextRun(secured)).contains("\"user\": \"v\"", "\"ok\": 1");
+    }
+  }
+
+  /** Moves the clock to the next run of the one job, and returns the job after it. */
+  private static String nextRun(TestNode secured) {
+    Supplier<Value> job =
+        () ->
+            TestNode.at(
+                TestClient.member(secured).ok("config", "{find: 'jobs'}"), "cursor.firstBatch.0");
+    secured.clock().advance(job.get().doc().get("nextRun").int64() - secured.clock().millis());
+    secured.threads().advance(2000);
+    return job.get().toString();
+  }
+
+  @Test
   void noKindOfWriteGetsPastTheCheck() {
     schedule("at: '22:30', " + RUN);
-    node.ok("{insert: 'c', documents: [{_id: 'syncDB', at: 'never'}]}");
+    node.ok("{insert: 'c', documents: [{_id: 'syncDB', at: '6:00', " + RUN + "}]}");
 
     for (String write :
         List.of(
