@@ -12,6 +12,7 @@ import io.tapdb.replica.account.User;
 import io.tapdb.server.definitions.Endpoint;
 import io.tapdb.server.definitions.Selection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
  */
 final class Accounts {
   private static final int BATCH = 100;
+  private static final Namespace TEMP_USERS = new Namespace("admin", "tempusers");
+  private static final Namespace TEMP_ROLES = new Namespace("admin", "temproles");
 
   private final Endpoint source;
   private final Endpoint target;
@@ -63,10 +66,31 @@ final class Accounts {
         .collect(Collectors.toSet());
   }
 
+  /**
+   * Refuses the restore if a collection is in the way of those through which accounts pass.
+   *
+   * @param coming the collections that are restored first
+   */
+  void checkWayIsFree(Collection<Namespace> coming) {
+    Set<Namespace> taken = new HashSet<>(coming);
+    new Selection(List.of("admin")).list(target).forEach(each -> taken.add(each.namespace()));
+    for (Namespace each : List.of(TEMP_USERS, TEMP_ROLES)) {
+      if (taken.contains(each)) {
+        throw new TapdbException(
+            ErrorCode.NAMESPACE_EXISTS,
+            "--users needs the name \""
+                + each
+                + (coming.contains(each)
+                    ? "\", which is restored too; restore it afterwards, with --ns"
+                    : "\"; rename that collection, or drop it if an interrupted restore left it"));
+      }
+    }
+  }
+
   /** Adds those of the selected databases. No password or role that the set has is changed. */
   void restore(Selection selection) {
-    int roles = restore(Role.STORED, "temproles", "tempRolesCollection", selection);
-    int users = restore(User.STORED, "tempusers", "tempUsersCollection", selection);
+    int roles = restore(Role.STORED, TEMP_ROLES.collection(), "tempRolesCollection", selection);
+    int users = restore(User.STORED, TEMP_USERS.collection(), "tempUsersCollection", selection);
     terminal.say("Restored " + counted(users, roles));
   }
 
@@ -93,8 +117,6 @@ final class Accounts {
 
   /** The way of {@code mongorestore}, so that the role {@code restore} is enough. */
   private void merge(List<Doc> accounts, String temporary, String field) {
-    Doc drop = new DocWriter().put("drop", temporary).build();
-    target.write("admin", drop);
     try {
       for (int from = 0; from < accounts.size(); from += BATCH) {
         DocWriter insert = new DocWriter().put("insert", temporary).openArray("documents");
@@ -104,7 +126,7 @@ final class Accounts {
       DocWriter merge = new DocWriter().put("_mergeAuthzCollections", 1).put("db", "");
       target.write("admin", merge.put(field, "admin." + temporary).build());
     } finally {
-      target.write("admin", drop);
+      target.write("admin", new DocWriter().put("drop", temporary).build());
     }
   }
 }

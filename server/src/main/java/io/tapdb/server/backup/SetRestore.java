@@ -60,6 +60,9 @@ final class SetRestore {
     names.removeAll(wishes.users() ? accounts.databases() : Set.of());
     new Selection(names).requireAllIn(listed, origin);
     Set<Namespace> taken = checkNames(listed);
+    if (wishes.users()) {
+      accounts.checkWayIsFree(listed.stream().map(Listed::namespace).toList());
+    }
     Copies copies = new Copies(source, target, terminal, wishes.options(), Value.MISSING);
     for (Listed each : listed) {
       Namespace to = targetOf(each.namespace());

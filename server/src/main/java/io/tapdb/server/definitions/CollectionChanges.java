@@ -2,13 +2,17 @@
 package io.tapdb.server.definitions;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.define.CreateIndexes;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -35,6 +39,9 @@ final class CollectionChanges {
   private final Namespace namespace;
   private final boolean drops;
   private final List<Change> changes = new ArrayList<>();
+
+  /** The indexes that the file lacks, and that no change drops so far. */
+  private final Map<String, Doc> surplus = new LinkedHashMap<>();
 
   private CollectionChanges(Definition wanted, boolean drops) {
     this.wanted = wanted;
@@ -86,11 +93,21 @@ final class CollectionChanges {
     }
   }
 
+  /** Drops last, so that an index stays until those that take over its work are built. */
   private void indexes(Map<String, Doc> present) {
-    for (String name : present.keySet()) {
-      if (wanted.indexes().containsKey(name)) {
-        continue;
-      }
+    surplus.putAll(present);
+    surplus.keySet().removeAll(wanted.indexes().keySet());
+    wanted
+        .indexes()
+        .forEach(
+            (name, index) -> {
+              if (present.containsKey(name)) {
+                index(name, present.get(name), index);
+              } else {
+                newIndex(name, index);
+              }
+            });
+    for (String name : surplus.keySet()) {
       if (drops) {
         add("drop the index " + name, dropIndex(name));
       } else {
@@ -99,16 +116,49 @@ final class CollectionChanges {
                 namespace + ": the index " + name + " is not in the file; --drop drops it"));
       }
     }
-    wanted
-        .indexes()
-        .forEach(
-            (name, index) -> {
-              if (present.containsKey(name)) {
-                index(name, present.get(name), index);
-              } else {
-                add("create the index " + name, createIndex(index));
-              }
-            });
+  }
+
+  private void newIndex(String name, Doc index) {
+    String old =
+        surplus.keySet().stream()
+            .filter(each -> drops && IndexKeys.mayExclude(surplus.get(each), index))
+            .findFirst()
+            .orElse(null);
+    if (old != null) {
+      surplus.remove(old);
+      replace("replace the index " + old + " by " + name, old, index);
+    } else if (isValid(index)) {
+      add("create the index " + name, createIndex(index));
+    }
+  }
+
+  /**
+   * The two cannot exist together. A stand-in does their work in between, and its build fails
+   * before anything is dropped if the documents do not fit the new index.
+   */
+  private void replace(String text, String old, Doc index) {
+    if (!isValid(index)) {
+      return;
+    }
+    Optional<Doc> standIn = IndexKeys.standIn(index);
+    if (standIn.isEmpty()) {
+      add(text, dropIndex(old), createIndex(index));
+      return;
+    }
+    String passing = standIn.get().get("name").string();
+    // an interrupted run may have left it
+    surplus.remove(passing);
+    add(text, createIndex(standIn.get()), dropIndex(old), createIndex(index), dropIndex(passing));
+  }
+
+  private boolean isValid(Doc index) {
+    try {
+      var unused = new CreateIndexes(namespace, List.of(index), null);
+      return true;
+    } catch (TapdbException wrong) {
+      impossible("the index " + index.get("name").string() + " is wrong: " + wrong.getMessage());
+      return false;
+    }
   }
 
   private void index(String name, Doc present, Doc index) {
@@ -131,7 +181,7 @@ final class CollectionChanges {
       }
       add("change the index " + name + ": " + text, command.close());
     } else if (drops) {
-      add("rebuild the index " + name + ": " + text, dropIndex(name), createIndex(index));
+      replace("rebuild the index " + name + ": " + text, name, index);
     } else {
       impossible("the index " + name + " must be rebuilt for " + text + "; give --drop");
     }

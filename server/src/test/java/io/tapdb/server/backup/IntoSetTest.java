@@ -159,6 +159,20 @@ class IntoSetTest {
   }
 
   @Test
+  void usersAreNotRestoredOverACollectionOfTheTarget() {
+    ok(atB, "admin", "{insert: 'tempusers', documents: [{_id: 'mine'}]}");
+    try {
+      Outcome refused = run(List.of("restore", uri(b), "--from", uri(a), "--users"));
+
+      assertThat(refused.err()).contains("admin.tempusers", "rename that collection");
+      assertThat(count("admin", "tempusers", "{}")).isEqualTo(1);
+      assertThat(count("db1", "mt", "{}")).isZero();
+    } finally {
+      ok(atB, "admin", "{drop: 'tempusers'}");
+    }
+  }
+
+  @Test
   void usersOfADatabaseComeWithOneOfItsCollectionsOrAlone() {
     ok(atA, "admin", "{createRole: 'audit', privileges: [], roles: []}");
     ok(atA, "db1", "{createUser: 'trader', pwd: 'pw', roles: ['read']}");
@@ -177,6 +191,10 @@ class IntoSetTest {
     List<String> itself = List.of("restore", uri(b), "--from", uri(b), "--ns", "db2");
 
     assertThat(run(itself, "--query", "{_id: 1}", "--drop").err()).contains("the target itself");
+    assertThat(run(itself, "--query", "{_id: 1}", "--drop", "--as", "db2").err())
+        .contains("the target itself");
+    String clone = "{cloneDatabase: 'db2', from: '" + uri(b) + "', query: {_id: 1}, drop: true}";
+    assertThat(atB.run("admin", Json.parse(clone)).toString()).contains("the target itself");
     succeeded(run(itself, "--as", "db1"));
 
     assertThat(count("db1", "who@events://2024", "{}")).isEqualTo(2);
@@ -247,6 +265,22 @@ class IntoSetTest {
     Path path = dir.resolve("definitions").resolve(file);
     assertThat(Files.readString(path)).contains(before);
     Files.writeString(path, Files.readString(path).replace(before, after));
+  }
+
+  @Test
+  void indexStaysIfTheDocumentsDoNotFitItsReplacement() throws IOException {
+    backup("--definitions", "--ns", "db1.mt");
+    ok(atB, "db1", "{createIndexes: 'mt', indexes: [{key: {col1: 1}, name: 'col1'}]}");
+    ok(atB, "db1", "{insert: 'mt', documents: [{_id: 1, col1: 1}, {_id: 2, col1: 1}]}");
+
+    assertThat(tryRestore("--definitions", "--drop").err()).contains("E11000");
+    assertThat(ok(atB, "db1", "{listIndexes: 'mt'}").toString())
+        .contains("col1")
+        .doesNotContain("unique");
+
+    ok(atB, "db1", "{delete: 'mt', deletes: [{q: {_id: 2}, limit: 1}]}");
+    assertThat(restore("--definitions", "--drop")).contains("rebuild the index col1");
+    assertThat(restore("--definitions")).isEqualToIgnoringNewLines("Nothing to change");
   }
 
   @Test

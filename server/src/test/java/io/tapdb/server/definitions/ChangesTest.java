@@ -44,11 +44,45 @@ class ChangesTest {
           indexes: [{name: 'i'}]                  | indexes: []               | true  | [{dropIndexes: c, index: i}]
           indexes: [{name: 'i', hidden: true}]    | indexes: [{name: 'i'}]    | false | [{collMod: c, index: {name: i, hidden: false}}]
           indexes: [{name: 'i', unique: true}]    | indexes: [{name: 'i'}]    | false | IMPOSSIBLE
-          indexes: [{name: 'i', unique: true}]    | indexes: [{name: 'i'}]    | true  | [{dropIndexes: c, index: i}, {createIndexes: c, indexes: [{name: i}]}]
           """)
   void collection(String present, String wanted, boolean drops, String changes) {
     assertThat(shown(CollectionChanges.of(definition(wanted), definition(present), drops)))
         .isEqualTo(changes);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {name: 'i', key: {a: 1}}      | {name: 'j', key: {b: 1}}               | +j -i
+          {name: 'i', key: {a: 1}}      | {name: 'j', key: {a: 1}}               | +j_standIn -i +j -j_standIn
+          {name: 'i', key: {a: 1}}      | {name: 'i', key: {a: 1}, unique: true} | +i_standIn -i +i -i_standIn
+          {name: 'i', key: {a: 1}}, {name: 'i_standIn', key: {b: 1, _standIn: 1}} | {name: 'i', key: {b: 1}} | +i_standIn -i +i -i_standIn
+          {name: 'i', key: {a: 'text'}} | {name: 'j', key: {b: 'text'}}          | -i +j
+          {name: 'i', key: {a: 1}}      | {name: 'i', key: {a: 1}, uniqe: true}  | ""
+          """)
+  void indexIsDroppedAfterAnotherHasTakenItsPlace(String present, String wanted, String steps) {
+    List<Change> changes =
+        CollectionChanges.of(
+            definition("indexes: [" + wanted + "]"),
+            definition("indexes: [" + present + "]"),
+            true);
+
+    assertThat(
+            changes.stream()
+                .flatMap(change -> change.commands().stream())
+                .map(ChangesTest::step)
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(steps);
+    assertThat(shown(changes).equals("IMPOSSIBLE")).isEqualTo(steps.isEmpty());
+  }
+
+  private static String step(Doc command) {
+    return command.has("dropIndexes")
+        ? "-" + command.get("index").string()
+        : "+" + Endpoint.documents(command.get("indexes")).getFirst().get("name").string();
   }
 
   @Test
