@@ -14,6 +14,7 @@ import io.tapdb.server.port.ProtocolRouter;
 import io.tapdb.server.port.RepeatedWarnings;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLSession;
@@ -97,11 +98,19 @@ final class OutgoingLogin extends ByteToMessageDecoder {
             () -> {
               try {
                 Doc command = proof.next(reply);
-                context.executor().execute(() -> send(command));
+                onLoop(() -> send(command));
               } catch (RuntimeException failed) {
-                context.executor().execute(() -> refused(RepeatedWarnings.reason(failed)));
+                onLoop(() -> refused(RepeatedWarnings.reason(failed)));
               }
             });
+  }
+
+  private void onLoop(Runnable step) {
+    try {
+      context.executor().execute(step);
+    } catch (RejectedExecutionException closed) {
+      // the node is shutting down, and the connection is gone with its event loop
+    }
   }
 
   private void send(Doc command) {

@@ -23,6 +23,7 @@ import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.slow.Secrets;
+import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.peer.LinkNetwork;
@@ -184,6 +185,25 @@ class LinkLoginsTest {
     ok("vault", "{insert: 'c', documents: [{_id: 1}]}");
     assertRefused(call("reader", Json.parse("{_feedHold: {}}")), 13, "internal");
     assertRefused(call("reader", LOG), 13, "getLog");
+  }
+
+  @Test
+  void clonesAndJobsLogInWithStoredCredentials(@TempDir Path data) throws IOException {
+    String from = "from: 'tapdb://127.0.0.1:" + origin.port() + "/shop.c?credential=";
+    String clone = "{cloneCollection: 'copy.c', drop: true, " + from;
+    String job = "{insert: 'jobs', documents: [{_id: 'j', at: '0:00', enabled: false, run: ";
+    try (RunningServer copy =
+            RunningServer.start(data, Map.of("linkCredentialsFile", credentials()));
+        RawClient client = copy.client()) {
+      assertThat(client.run("admin", Json.parse(clone + "reader'}")).get("documents"))
+          .hasToString("1");
+      client.run("config", Json.parse(job + clone + "certificate'}}]}"));
+      assertThat(client.run("admin", Json.parse("{runJob: 'j'}")).get("documents"))
+          .hasToString("1");
+      String vault = clone.replace("shop.c", "vault.c") + "reader'}";
+      assertRefused(client.run("admin", Json.parse(vault)), 13, "find on vault.c");
+      assertRefused(client.run("admin", Json.parse(clone + "wrong'}")), 18, "cannot log in");
+    }
   }
 
   @Test
