@@ -66,6 +66,7 @@ class BackupPageTest {
         .containsSubsequence(
             "Starting backup of set \"rs0\"",
             "no damage",
+            "3 voters again",
             "1000 orders after the drill",
             "1000 orders before the mistake",
             "1 order in the new set");
