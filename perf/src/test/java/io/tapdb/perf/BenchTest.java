@@ -83,6 +83,7 @@ class BenchTest {
             "--documents=3001",
             "--loads=1",
             "--warm-up=0.2",
+            "--pairs=1",
             "--seconds=0.3",
             "--rounds=1");
     assertThat(findings)

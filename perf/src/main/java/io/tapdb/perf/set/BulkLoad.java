@@ -15,6 +15,8 @@ import org.bson.codecs.BsonDocumentCodec;
 
 /** Clients that insert market data in batches of a thousand documents. */
 final class BulkLoad {
+  static final String DATABASE = "bulk";
+
   private static final int BATCH = 1000;
 
   private final String uri;
@@ -48,7 +50,7 @@ final class BulkLoad {
   private void insert(int documents) {
     try (TapClient client = TapClient.connect(uri)) {
       TapCollection<BsonDocument> into =
-          client.database("bulk").collection(collection, new BsonDocumentCodec());
+          client.database(DATABASE).collection(collection, new BsonDocumentCodec());
       MarketData data = new MarketData(documents);
       List<BsonDocument> batch = new ArrayList<>(BATCH);
       while (data.hasNext()) {

@@ -3,21 +3,21 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
-import io.tapdb.driver.TapDatabase;
-import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.load.ClosedLoop;
-import io.tapdb.perf.load.LoadResult;
+import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.query.PostgresServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.bson.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +30,11 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class LinkBenchmark implements Callable<Integer> {
   private static final int MEMBERS = 3;
-  private static final int IN_FLIGHT = 64;
-  private static final String BULK = "bulk";
   private static final String TEST = "test";
+  private static final String KLINES = "klines";
+
+  /** The length of the last turn with a mirror: a lag that grows needs time to show. */
+  private static final int LAG_TURNS = 10;
 
   @Option(
       names = "--parts",
@@ -43,16 +45,19 @@ public final class LinkBenchmark implements Callable<Integer> {
   @Option(names = "--documents", description = "of a bulk load (default: ${DEFAULT-VALUE})")
   private int documents = 1_210_000;
 
-  @Option(names = "--loads", description = "repetitions, of which the last counts (default: 2)")
+  @Option(names = "--loads", description = "bulk loads after one to warm up (default: 2)")
   private int loads = 2;
 
-  @Option(names = "--warm-up", description = "seconds before measuring inserts (default: 12)")
-  private double warmUp = 12;
+  @Option(names = "--warm-up", description = "seconds before measuring inserts (default: 100)")
+  private double warmUp = 100;
 
-  @Option(names = "--seconds", description = "seconds of each round of inserts (default: 4)")
-  private double seconds = 4;
+  @Option(names = "--pairs", description = "turns of inserts with and without (default: 30)")
+  private int pairs = 30;
 
-  @Option(names = "--rounds", description = "rounds of inserts, and failovers (default: 5)")
+  @Option(names = "--seconds", description = "seconds of each turn of inserts (default: 1)")
+  private double seconds = 1;
+
+  @Option(names = "--rounds", description = "failovers, and comparisons (default: 5)")
   private int rounds = 5;
 
   @Mixin private final ReportOptions options = new ReportOptions();
@@ -77,7 +82,7 @@ public final class LinkBenchmark implements Callable<Integer> {
     for (Part part : parts) {
       try (TemporaryFolder folder = TemporaryFolder.of("links")) {
         switch (part) {
-          case BULK -> bulk();
+          case BULK -> bulk(folder.path());
           case MIRROR -> mirror(folder.path());
           case FAILOVER -> failover(folder.path());
           case COMPARE -> compare(folder.path());
@@ -93,60 +98,47 @@ public final class LinkBenchmark implements Callable<Integer> {
     return value;
   }
 
-  private void bulk() throws IOException, InterruptedException {
-    double alone = found("bulk load, one set", loadAlone(), "s");
-    double three = found("bulk load, with a replica of three", loadReplicated(MEMBERS), "s");
-    double one = found("bulk load, with a replica of one", loadReplicated(1), "s");
-    report.targets().atMost("replica of three, to one set", 2.2, three / alone, " x");
-    report.targets().atMost("replica of one, to one set", 1.5, one / alone, " x");
+  private void bulk(Path folder) throws IOException, InterruptedException {
     Optional<Path> programs = PostgresServer.installed();
-    if (programs.isEmpty()) {
-      report.line("PostgreSQL is not installed");
-      return;
-    }
-    double postgres = PostgresBulkLoad.seconds(programs.get(), documents, loads);
-    found("bulk load, PostgreSQL with two standbys", postgres, "s");
-    report.targets().atMost("replica of three, to PostgreSQL", 4.3, three / postgres, " x");
-    report.targets().atMost("replica of one, to PostgreSQL", 3, one / postgres, " x");
-  }
-
-  private double loadAlone() throws IOException, InterruptedException {
-    try (TemporaryFolder folder = TemporaryFolder.of("links");
-        TestCluster set = TestCluster.start(folder.path(), SetShape.of(MEMBERS))) {
-      set.awaitHealthy();
-      return load(set, collection -> {});
-    }
-  }
-
-  private double loadReplicated(int replicas) throws IOException, InterruptedException {
-    try (TemporaryFolder folder = TemporaryFolder.of("links");
-        LinkedSets sets = new LinkedSets(folder.path(), MEMBERS, replicas, true)) {
-      sets.awaitHealthy();
-      sets.toOrigin.database(BULK).collection("first").insertOne(new Document());
-      Document enable = new Document("setClusterReplication", BULK).append("enabled", true);
-      sets.origin.admin(sets.origin.primary(), enable);
-      sets.awaitCount(BULK, "first", 1);
-      double taken = load(sets.origin, collection -> sets.awaitCount(BULK, collection, documents));
-      requireEqual("replica of " + replicas, sets, BULK);
-      return taken;
+    try (BulkTarget alone = SetBulkTarget.start(newFolder(folder, "alone"), MEMBERS);
+        var three = new ReplicatedBulkTarget(newFolder(folder, "three"), MEMBERS, MEMBERS);
+        var one = new ReplicatedBulkTarget(newFolder(folder, "one"), MEMBERS, 1);
+        BulkTarget postgres = programs.isEmpty() ? null : new PostgresBulkTarget(programs.get())) {
+      BulkTurns turns =
+          loaded(Stream.of(three, alone, one, postgres).filter(Objects::nonNull).toList());
+      found("bulk load, one set", turns.seconds(alone), "s");
+      found("bulk load, with a replica of three", turns.seconds(three), "s");
+      found("bulk load, with a replica of one", turns.seconds(one), "s");
+      turns.ratio(three, alone).judgeAtMost(report.targets(), "replica of three, to one set", 2.2);
+      turns.ratio(one, alone).judgeAtMost(report.targets(), "replica of one, to one set", 1.5);
+      requireEqual("replicas", three.wereEqual() && one.wereEqual());
+      if (postgres == null) {
+        report.line("PostgreSQL is not installed");
+        return;
+      }
+      found("bulk load, PostgreSQL with two standbys", turns.seconds(postgres), "s");
+      turns
+          .ratio(three, postgres)
+          .judgeAtMost(report.targets(), "replica of three, to PostgreSQL", 4.3);
+      turns.ratio(one, postgres).judgeAtMost(report.targets(), "replica of one, to PostgreSQL", 3);
     }
   }
 
-  /** Returns the seconds of the last load, until all members and the replica have it. */
-  private double load(TestCluster set, Consumer<String> awaitReplica) throws InterruptedException {
-    long nanos = 0;
-    for (int load = 1; load <= loads; load++) {
-      long begun = System.nanoTime();
-      new BulkLoad(set.uri(""), "klines" + load, 2).run(documents);
-      set.awaitEqual();
-      awaitReplica.accept("klines" + load);
-      nanos = System.nanoTime() - begun;
-    }
-    return nanos / 1e9;
+  private static Path newFolder(Path in, String name) throws IOException {
+    return Files.createDirectory(in.resolve(name));
   }
 
-  private void requireEqual(String what, LinkedSets sets, String database) {
-    boolean equal = sets.areEqual(database);
+  private BulkTurns loaded(List<BulkTarget> targets) throws InterruptedException {
+    BulkTurns turns = new BulkTurns(targets);
+    turns.load(documents);
+    turns.forget();
+    for (int load = 0; load < loads; load++) {
+      turns.load(documents);
+    }
+    return turns;
+  }
+
+  private void requireEqual(String what, boolean equal) {
     report.targets().condition(what + ": equal hashes", equal, equal ? "equal" : "different");
   }
 
@@ -154,38 +146,27 @@ public final class LinkBenchmark implements Callable<Integer> {
     try (TestCluster set = TestCluster.start(folder, SetShape.of(MEMBERS));
         TapClient client = set.connect("")) {
       set.awaitHealthy();
-      TapDatabase test = client.database(TEST);
-      test.createCollection("origin");
-      test.createCollection("mirror", new Document("mirror", "origin"));
-      InsertLoad plain = new InsertLoad(client, TapWriteConcern.MAJORITY, "plain");
-      InsertLoad mirrored = new InsertLoad(client, TapWriteConcern.MAJORITY, "origin");
-      rate(test, mirrored, warmUp);
-      try (MirrorLag lag = new MirrorLag(test.collection("origin"), test.collection("mirror"))) {
-        double without = 0;
-        double with = 0;
-        for (int round = 0; round < rounds; round++) {
-          without += rate(test, plain, seconds) / rounds;
-          with += rate(test, mirrored, seconds) / rounds;
+      MirroredInserts inserts = new MirroredInserts(client);
+      for (double spent = 0; spent < warmUp; spent += 4 * seconds) {
+        inserts.rateWithout(seconds);
+        inserts.rateWith(3 * seconds);
+      }
+      double[] without = new double[pairs];
+      double[] with = new double[pairs];
+      PairedRatio ratio = new PairedRatio();
+      try (MirrorLag lag = new MirrorLag(inserts.origin, inserts.mirror)) {
+        for (int pair = 0; pair < pairs; pair++) {
+          without[pair] = inserts.rateWithout(seconds);
+          with[pair] = inserts.rateWith(seconds);
+          ratio.add(with[pair], without[pair]);
         }
-        found("inserts, w: majority, without a mirror", without, "/s");
-        found("inserts, w: majority, with a mirror in the set", with, "/s");
-        report.targets().atLeast("inserts with a mirror, to without", 0.5, with / without, " x");
+        found("inserts, w: majority, without a mirror", median(without), "/s");
+        found("inserts, w: majority, with a mirror in the set", median(with), "/s");
+        ratio.judgeAtLeast(report.targets(), "inserts with a mirror, to without", 0.5);
+        inserts.rateWith(LAG_TURNS * seconds);
         report.targets().atMost("longest lag of the mirror", 1, lag.longestSeconds(), " s");
       }
     }
-  }
-
-  /** Inserts per second; the time includes what the mirror needs to catch up. */
-  private static double rate(TapDatabase test, InsertLoad load, double span)
-      throws InterruptedException {
-    long begun = System.nanoTime();
-    LoadResult result =
-        new ClosedLoop(IN_FLIGHT, new ClosedLoop.Seconds(0), new ClosedLoop.Seconds(span))
-            .run("inserts", load::insert);
-    long inserted = test.collection("origin").estimatedDocumentCount();
-    TestCluster.await(
-        "the mirror", () -> test.collection("mirror").estimatedDocumentCount() == inserted);
-    return result.operations() * 1e9 / (System.nanoTime() - begun);
   }
 
   private void failover(Path folder) throws IOException {
@@ -223,22 +204,38 @@ public final class LinkBenchmark implements Callable<Integer> {
   /** The origin has one member, so that the bytes it sends are those of the link. */
   private void compare(Path folder) throws IOException, InterruptedException {
     try (LinkedSets sets = new LinkedSets(folder, 1, 1, false)) {
-      new BulkLoad(sets.origin.uri(""), "klines", 2).run(documents);
+      new BulkLoad(sets.origin.uri(""), KLINES, 2).run(documents);
+      List<Pass> copies = new ArrayList<>();
+      List<Pass> comparisons = new ArrayList<>();
+      PairedRatio time = new PairedRatio();
+      for (int round = 0; round < rounds; round++) {
+        sets.toTarget.database(BulkLoad.DATABASE).collection(KLINES).drop();
+        copies.add(Pass.of(sets, () -> copy(sets)));
+        comparisons.add(Pass.of(sets, () -> sets.compare(BulkLoad.DATABASE, KLINES)));
+        time.add(comparisons.getLast().seconds(), copies.getLast().seconds());
+      }
+      found("copying", median(copies.stream().mapToDouble(Pass::seconds).toArray()), "s");
+      found("comparing", median(comparisons.stream().mapToDouble(Pass::seconds).toArray()), "s");
+      double copied = found("copying, sent", copies.getLast().megabytes(), "MB");
+      double compared = found("comparing, sent", comparisons.getLast().megabytes(), "MB");
+      time.judgeAtMost(report.targets(), "comparing, time to copying", 0.2);
+      report.targets().atMost("comparing, bytes to copying", 1, 100 * compared / copied, " %");
+      requireEqual("mirror", sets.areEqual(BulkLoad.DATABASE));
+    }
+  }
+
+  private void copy(LinkedSets sets) {
+    sets.mirror(BulkLoad.DATABASE, KLINES);
+    sets.awaitCount(BulkLoad.DATABASE, KLINES, documents);
+  }
+
+  /** The time of a pass over a collection, and what the origin has sent for it. */
+  private record Pass(double seconds, double megabytes) {
+    static Pass of(LinkedSets sets, Runnable pass) {
       long before = sets.bytesSent();
       long begun = System.nanoTime();
-      sets.mirror(BULK, "klines");
-      sets.awaitCount(BULK, "klines", documents);
-      double copying = found("copying", (System.nanoTime() - begun) / 1e9, "s");
-      long between = sets.bytesSent();
-      begun = System.nanoTime();
-      Document compare = new Document("startReplication", "bulk.klines").append("compare", true);
-      sets.target.admin(sets.target.primary(), compare);
-      double comparing = found("comparing", (System.nanoTime() - begun) / 1e9, "s");
-      double copied = found("copying, sent", (between - before) / 1e6, "MB");
-      double compared = found("comparing, sent", (sets.bytesSent() - between) / 1e6, "MB");
-      report.targets().atMost("comparing, time to copying", 20, 100 * comparing / copying, " %");
-      report.targets().atMost("comparing, bytes to copying", 1, 100 * compared / copied, " %");
-      requireEqual("mirror", sets, BULK);
+      pass.run();
+      return new Pass((System.nanoTime() - begun) / 1e9, (sets.bytesSent() - before) / 1e6);
     }
   }
 }

@@ -63,6 +63,12 @@ final class LinkedSets implements AutoCloseable {
     toTarget.database(database).createCollection(collection, options);
   }
 
+  /** Compares a mirror with its origin, and returns when that is done. */
+  void compare(String database, String collection) {
+    Document command = new Document("startReplication", database + "." + collection);
+    target.admin(target.primary(), command.append("compare", true));
+  }
+
   /** Waits until all members of the target have that many documents. */
   void awaitCount(String database, String collection, long documents) {
     TapCollection<Document> copy = toTarget.database(database).collection(collection);

@@ -165,7 +165,11 @@ public final class TestCluster implements AutoCloseable {
         new Document("_id", SET_NAME)
             .append("members", members)
             .append("settings", shape.settings());
-    await("the first member to answer", () -> !hello(0).isEmpty());
+    // the first reply of a process is slow, on a busy machine too slow for a heartbeat
+    for (int i = 0; i < size(); i++) {
+      int member = i;
+      await("member " + i + " to answer", () -> !hello(member).isEmpty());
+    }
     admin(0, new Document("replSetInitiate", config));
     await("a primary that takes writes", () -> primary() >= 0);
     if (access.needsLogin()) {

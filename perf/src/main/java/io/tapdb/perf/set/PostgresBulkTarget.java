@@ -3,6 +3,7 @@ package io.tapdb.perf.set;
 
 import io.tapdb.perf.query.PostgresServer;
 import io.tapdb.shell.demo.MarketData;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -24,7 +27,7 @@ import org.postgresql.copy.CopyManager;
  * The work of {@link BulkLoad} for PostgreSQL with two standbys: two clients copy batches of a
  * thousand rows into a table with a primary key, and each batch waits for one standby.
  */
-final class PostgresBulkLoad {
+final class PostgresBulkTarget implements BulkTarget {
   private static final int BATCH = 1000;
   private static final int CLIENTS = 2;
   private static final String COLUMNS =
@@ -35,44 +38,76 @@ final class PostgresBulkLoad {
   private static final String STANDBYS_AT_END =
       "select count(*) from pg_stat_replication where replay_lsn >= pg_current_wal_flush_lsn()";
 
-  private PostgresBulkLoad() {}
+  /** What has to be closed, the last one first. */
+  private final Deque<Closeable> started = new ArrayDeque<>();
 
-  /** Runs that many loads; returns the seconds of the last until both standbys had all rows. */
-  @SuppressWarnings("try") // the standbys only have to run
-  static double seconds(Path programs, int documents, int loads) throws IOException {
-    try (TemporaryFolder first = TemporaryFolder.of("postgres");
-        TemporaryFolder second = TemporaryFolder.of("postgres");
-        TemporaryFolder third = TemporaryFolder.of("postgres");
-        PostgresServer primary = new PostgresServer(programs, first.path());
-        PostgresServer unusedOne = primary.standby(second.path());
-        PostgresServer unusedOther = primary.standby(third.path());
-        Connection connection = primary.connect();
-        Statement control = connection.createStatement()) {
-      control.execute("alter system set synchronous_standby_names = 'any 1 (*)'");
-      control.execute("select pg_reload_conf()");
-      double seconds = 0;
-      for (int load = 1; load <= loads; load++) {
-        seconds = load(primary, control, "klines" + load, documents);
-      }
-      return seconds;
-    } catch (SQLException failed) {
-      throw new IOException("PostgreSQL failed", failed);
+  private final PostgresServer primary;
+
+  /** Starts the three servers. */
+  PostgresBulkTarget(Path programs) throws IOException {
+    try {
+      this.primary = keep(new PostgresServer(programs, folder()));
+      keep(primary.standby(folder()));
+      keep(primary.standby(folder()));
+      execute("alter system set synchronous_standby_names = 'any 1 (*)'");
+      execute("select pg_reload_conf()");
+    } catch (IOException | RuntimeException failed) {
+      close();
+      throw failed;
     }
   }
 
-  private static double load(PostgresServer primary, Statement control, String table, int rows)
-      throws SQLException {
-    control.execute("create table " + table + TABLE);
-    long begun = System.nanoTime();
-    try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
+  private Path folder() throws IOException {
+    TemporaryFolder folder = TemporaryFolder.of("postgres");
+    started.push(folder::close);
+    return folder.path();
+  }
+
+  private PostgresServer keep(PostgresServer server) {
+    started.push(server::close);
+    return server;
+  }
+
+  @Override
+  public void create(String table) {
+    execute("create table " + table + TABLE);
+  }
+
+  @Override
+  public void load(String table, int rows) {
+    try (Connection control = primary.connect();
+        Statement statement = control.createStatement();
+        ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
       IntStream.range(0, CLIENTS)
           .map(client -> rows / CLIENTS + (client < rows % CLIENTS ? 1 : 0))
-          .mapToObj(share -> CompletableFuture.runAsync(() -> copy(primary, table, share), threads))
+          .mapToObj(share -> CompletableFuture.runAsync(() -> copy(table, share), threads))
           .toList()
           .forEach(CompletableFuture::join);
+      TestCluster.await("both standbys", () -> standbysAtEnd(statement) == 2);
+    } catch (SQLException failed) {
+      throw new IllegalStateException("PostgreSQL does not answer", failed);
     }
-    TestCluster.await("both standbys", () -> standbysAtEnd(control) == 2);
-    return (System.nanoTime() - begun) / 1e9;
+  }
+
+  @Override
+  public void drop(String table) {
+    execute("drop table " + table);
+  }
+
+  private void execute(String sql) {
+    try (Connection connection = primary.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    } catch (SQLException failed) {
+      throw new IllegalStateException(sql, failed);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    while (!started.isEmpty()) {
+      started.pop().close();
+    }
   }
 
   private static int standbysAtEnd(Statement control) {
@@ -83,7 +118,7 @@ final class PostgresBulkLoad {
     }
   }
 
-  private static void copy(PostgresServer primary, String table, int rows) {
+  private void copy(String table, int rows) {
     try (Connection connection = primary.connect()) {
       CopyManager copies = connection.unwrap(PGConnection.class).getCopyAPI();
       MarketData data = new MarketData(rows);
