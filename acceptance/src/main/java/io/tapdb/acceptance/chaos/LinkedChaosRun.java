@@ -11,6 +11,7 @@ import io.tapdb.acceptance.chaos.work.ClientThreads;
 import io.tapdb.acceptance.chaos.work.RollbackVisibility;
 import io.tapdb.acceptance.chaos.work.Workload;
 import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.perf.set.TestCluster;
@@ -91,17 +92,17 @@ final class LinkedChaosRun {
   }
 
   private static List<Workload> workloads(Side a, Side b) {
-    Orders ofA = new Orders(a);
-    Orders ofB = new Orders(b);
+    Orders ofA = Side.patiently(() -> new Orders(a));
+    Orders ofB = Side.patiently(() -> new Orders(b));
     return List.of(
         ofA,
         ofB,
-        new Copies(ofA, b),
-        new Copies(ofB, a),
+        Side.patiently(() -> new Copies(ofA, ofB)),
+        Side.patiently(() -> new Copies(ofB, ofA)),
         new Clones(ofB, a),
-        new Accounts(a.client()),
+        Side.patiently(() -> new Accounts(a.client())),
         new RollbackVisibility(a.client()),
-        new Replica(a, b));
+        Side.patiently(() -> new Replica(a, b)));
   }
 
   /** Injects faults into both sets until the time is over, or something is wrong. */
@@ -134,9 +135,9 @@ final class LinkedChaosRun {
   }
 
   private void check(Workload workload, Side a) {
+    TapDatabase end = a.client().withReadConcern(TapReadConcern.MAJORITY).database();
     try {
-      workload
-          .check(a.client().withReadConcern(TapReadConcern.MAJORITY).database())
+      Side.patiently(() -> workload.check(end))
           .forEach(problem -> problems.add(workload.name() + ": " + problem));
     } catch (IllegalStateException | TapException failed) {
       problems.add(workload.name() + ": " + failed.getMessage());

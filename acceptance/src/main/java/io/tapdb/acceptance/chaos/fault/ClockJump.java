@@ -22,6 +22,6 @@ public record ClockJump(long millis) implements Fault {
   }
 
   private static void offset(TestCluster set, int member, long by) {
-    set.admin(member, new Document("setParameter", 1).append("clockOffsetMillis", by));
+    Control.send(set, member, new Document("setParameter", 1).append("clockOffsetMillis", by));
   }
 }

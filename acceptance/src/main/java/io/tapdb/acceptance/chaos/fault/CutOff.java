@@ -24,7 +24,8 @@ public record CutOff(int others, boolean outgoingOnly) implements Fault {
   }
 
   static void drop(TestCluster set, int member, Document data) {
-    set.admin(
+    Control.send(
+        set,
         member,
         new Document("configureFailPoint", "dropConnections")
             .append("mode", "alwaysOn")
@@ -37,7 +38,8 @@ public record CutOff(int others, boolean outgoingOnly) implements Fault {
   }
 
   static void rejoin(TestCluster set, int member) {
-    set.admin(member, new Document("configureFailPoint", "dropConnections").append("mode", "off"));
+    Control.send(
+        set, member, new Document("configureFailPoint", "dropConnections").append("mode", "off"));
   }
 
   @Override

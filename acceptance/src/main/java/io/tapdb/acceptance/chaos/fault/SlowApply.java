@@ -14,7 +14,8 @@ public record SlowApply(int opsPerSecond) implements Fault {
 
   @Override
   public boolean begin(TestCluster set, int member) {
-    set.admin(
+    Control.send(
+        set,
         member,
         new Document("configureFailPoint", POINT)
             .append("mode", "alwaysOn")
@@ -24,6 +25,6 @@ public record SlowApply(int opsPerSecond) implements Fault {
 
   @Override
   public void end(TestCluster set, int member) {
-    set.admin(member, new Document("configureFailPoint", POINT).append("mode", "off"));
+    Control.send(set, member, new Document("configureFailPoint", POINT).append("mode", "off"));
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos.fault;
 
-import io.tapdb.driver.TapCommandException;
+import io.tapdb.driver.TapException;
 import io.tapdb.perf.set.TestCluster;
 import org.bson.Document;
 
@@ -18,7 +18,7 @@ public record StepDown(int seconds) implements Fault {
     try {
       set.admin(member, command);
       return true;
-    } catch (TapCommandException refused) {
+    } catch (TapException refusedOrUnknown) {
       return false;
     }
   }

@@ -30,16 +30,22 @@ public final class Copies implements Workload {
   private static final int LOOKS_BACK = 500;
 
   private final Orders origin;
+  private final Orders own;
   private final Side target;
   private final TapDatabase copies;
   private final Events ofOrigin;
   private final Events ofMirror;
   private long matched;
 
-  /** Creates the links; the archive also has the orders of its own set as a source. */
-  public Copies(Orders origin, Side target) {
+  /**
+   * Creates the links.
+   *
+   * @param own the orders of the set that has the copies, a second source of the archive
+   */
+  public Copies(Orders origin, Orders own) {
     this.origin = origin;
-    this.target = target;
+    this.own = own;
+    this.target = own.side();
     this.copies = target.client().database(DATABASE);
     String from = origin.side().uri() + "/" + Orders.NAMESPACE;
     copies.createCollection(MIRROR, new Document("mirror", from));
@@ -83,33 +89,35 @@ public final class Copies implements Workload {
     if (random.nextBoolean()) {
       Orders.lastIn(anyMember.collection(MIRROR), ALL);
     } else {
-      Orders.lastIn(anyMember.collection(ARCHIVE), from(origin.inserted() - LOOKS_BACK));
+      Orders source = random.nextBoolean() ? origin : own;
+      Orders.lastIn(anyMember.collection(ARCHIVE), source.from(source.inserted() - LOOKS_BACK));
     }
-  }
-
-  /** The filter of the origin's orders from that number on. */
-  private Document from(long number) {
-    return new Document("set", origin.side().name()).append("n", new Document("$gte", number));
   }
 
   @Override
   public List<String> check(TapDatabase end) {
     origin.insert();
     List<String> problems = new ArrayList<>();
-    List<Document> orders = origin.find(ALL);
-    compare(MIRROR, ALL, orders, problems);
+    compare(MIRROR, ALL, origin.find(ALL), problems);
     compare(FILTERED, ALL, origin.find(Orders.LARGE), problems);
-    compare(ARCHIVE, from(orders.getFirst().getLong("n")), orders, problems);
-    long archived = copies.collection(ARCHIVE).countDocuments(from(1));
-    if (archived != origin.inserted()) {
-      problems.add("the archive has " + archived + " of " + origin.inserted() + " orders");
-    }
+    checkArchive(origin, problems);
+    checkArchive(own, problems);
     if (readToEnd(ofOrigin, origin.side().set()) && readToEnd(ofMirror, target.set())) {
       matched += ofOrigin.match(ofMirror);
     } else {
       problems.add("a change stream does not show the last order");
     }
     return problems;
+  }
+
+  private void checkArchive(Orders source, List<String> problems) {
+    List<Document> orders = source.find(ALL);
+    compare(ARCHIVE, source.from(orders.getFirst().getLong("n")), orders, problems);
+    long archived = copies.collection(ARCHIVE).countDocuments(source.from(1));
+    long ever = orders.getLast().getLong("n");
+    if (archived != ever) {
+      problems.add("the archive has " + archived + " of " + ever + " " + source.name());
+    }
   }
 
   private void compare(
@@ -127,7 +135,7 @@ public final class Copies implements Workload {
     String last = origin.id(origin.inserted()).toJson();
     return Side.becomesTrue(
         () -> {
-          events.read(set.primary());
+          events.read(Math.max(0, set.primary()));
           return events.endsWith(last);
         });
   }

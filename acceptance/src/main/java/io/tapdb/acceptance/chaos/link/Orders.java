@@ -93,6 +93,11 @@ public final class Orders implements Workload {
     return new Document("_id", side.name() + number);
   }
 
+  /** The filter of these orders from that number on. */
+  Document from(long number) {
+    return new Document("set", side.name()).append("n", new Document("$gte", number));
+  }
+
   /** The orders that match, by number. */
   List<Document> find(Document filter) {
     return sorted(orders, filter);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.bson.Document;
 
@@ -19,6 +20,7 @@ import org.bson.Document;
  */
 public record Side(String name, TestCluster set, TapClient client) {
   private static final Duration CATCHING_UP = Duration.ofMinutes(2);
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
   /** The addresses of its members. */
   public List<String> hosts() {
@@ -32,13 +34,27 @@ public record Side(String name, TestCluster set, TapClient client) {
 
   /** Runs an administrator's command on the primary. */
   Document admin(Document command) {
-    TestCluster.await("a primary of " + name, () -> set.primary() >= 0);
-    return set.admin(set.primary(), command);
+    return client.database("admin").runCommand(command);
   }
 
   /** The links of this set with their states. */
   public List<Document> links() {
     return admin(new Document("replicationReport", 1)).getList("links", Document.class);
+  }
+
+  /** Repeats work that an election or a busy machine has interrupted; it must be idempotent. */
+  public static <T> T patiently(Supplier<T> work) {
+    long end = System.nanoTime() + CATCHING_UP.toNanos();
+    while (true) {
+      try {
+        return work.get();
+      } catch (TapException failed) {
+        if (System.nanoTime() > end) {
+          throw failed;
+        }
+        LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      }
+    }
   }
 
   /** Whether the condition holds once links have had time to catch up. */
@@ -48,7 +64,7 @@ public record Side(String name, TestCluster set, TapClient client) {
       if (System.nanoTime() > end) {
         return false;
       }
-      LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     }
     return true;
   }

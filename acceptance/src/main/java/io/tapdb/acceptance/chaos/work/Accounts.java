@@ -3,6 +3,7 @@ package io.tapdb.acceptance.chaos.work;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapDatabase;
+import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.driver.TapSession;
 import io.tapdb.perf.transaction.CommandSession;
@@ -41,7 +42,9 @@ public final class Accounts implements Workload {
     for (int account = 0; account < ACCOUNTS; account++) {
       creation.insert(home(account), id(account).append(BALANCE, EACH));
     }
-    creation.commit();
+    if (!creation.commitSurely(PATIENCE)) {
+      throw new TapException("the accounts were not created");
+    }
   }
 
   private static String home(int account) {
