@@ -6,6 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -66,6 +67,19 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     return specs.stream()
         .map(spec -> isClustered(spec) ? spec : IndexSpecs.check(spec, true))
         .toList();
+  }
+
+  /**
+   * What creates a stored index again in a collection with those options. It names the simple
+   * collation, which is not stored, where the index would otherwise inherit another, and lacks
+   * {@code prepareUnique}, which only {@code collMod} sets.
+   */
+  public static Doc repeating(Doc stored, Doc ofCollection) {
+    DocWriter spec = new DocWriter().copyAll(StoredDefinitions.withoutPreparation(stored));
+    if (ofCollection.has(Collation.FIELD) && !stored.has(Collation.FIELD)) {
+      spec.open(Collation.FIELD).put("locale", "simple").close();
+    }
+    return spec.build();
   }
 
   private static boolean isClustered(Doc spec) {

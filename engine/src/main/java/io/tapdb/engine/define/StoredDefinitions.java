@@ -75,7 +75,7 @@ public record StoredDefinitions(DefinitionParser parser) {
     }
   }
 
-  private static Doc withoutPreparation(Doc spec) {
+  static Doc withoutPreparation(Doc spec) {
     DocWriter rest = new DocWriter();
     FieldCursor field = spec.fields();
     while (field.next()) {

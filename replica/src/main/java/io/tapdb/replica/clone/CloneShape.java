@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.define.CreateIndexes;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.replica.feed.FeedCollection;
 import java.util.List;
@@ -59,7 +60,11 @@ final class CloneShape {
 
   /** The indexes to build: not that on {@code _id}, and none on fields that are left out. */
   static List<Doc> indexes(CloneRequest request, FeedCollection origin) {
-    return origin.indexes().stream().skip(1).filter(index -> isOnFields(index, request)).toList();
+    return origin.indexes().stream()
+        .skip(1)
+        .filter(index -> isOnFields(index, request))
+        .map(index -> CreateIndexes.repeating(index, origin.options()))
+        .toList();
   }
 
   private static boolean isOnFields(Doc index, CloneRequest request) {

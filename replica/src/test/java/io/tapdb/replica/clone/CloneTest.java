@@ -70,6 +70,29 @@ class CloneTest {
   }
 
   @Test
+  void indexesOfEveryKindKeepTheirOwnCollation() {
+    node.ok("{create: 'c', collation: {locale: 'en', strength: 2}}");
+    String simple = "collation: {locale: 'simple'}";
+    for (String index :
+        List.of(
+            "key: {a: 1}, name: 'exact', unique: true, " + simple,
+            "key: {b: 1}, name: 'prepared'",
+            "key: {t: 'text'}, name: 'text', " + simple,
+            "key: {g: '2dsphere'}, name: 'sphere'",
+            "key: {h: 'hashed'}, name: 'hashed', hidden: true",
+            "key: {'$**': 1}, name: 'all', wildcardProjection: {a: 1}")) {
+      node.ok("{createIndexes: 'c', indexes: [{" + index + "}]}");
+    }
+    node.ok("{insert: 'c', documents: [{a: 'x'}, {a: 'X'}]}");
+    String indexes = listed("test", "{listIndexes: 'c'}");
+    node.ok("{collMod: 'c', index: {name: 'prepared', prepareUnique: true}}");
+
+    clone("");
+
+    assertThat(listed("copy", "{listIndexes: 'c'}")).isEqualTo(indexes);
+  }
+
+  @Test
   void nameThatIsTakenNeedsDropOrUpsert() {
     node.fill("c", 1, 3, "v: 'new'");
     node.ok("copy", "{insert: 'c', documents: [{_id: 3, v: 'old'}, {_id: 4, v: 'old'}]}");

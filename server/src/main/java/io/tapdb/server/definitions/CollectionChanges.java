@@ -34,6 +34,7 @@ final class CollectionChanges {
       Map.of("size", "cappedSize", "max", "cappedMax");
   private static final Set<String> OFF_IF_MISSING = Set.of("capped", "unique", "sparse", "hidden");
   private static final String EXPIRY = "expireAfterSeconds";
+  private static final String COLLATION = "collation";
 
   private final Definition wanted;
   private final Namespace namespace;
@@ -162,8 +163,9 @@ final class CollectionChanges {
   }
 
   private void index(String name, Doc present, Doc index) {
-    Set<String> differences = Docs.differences(present, index);
-    differences.removeIf(option -> isImplied(option, present, index));
+    Doc inherited = index.has(COLLATION) ? index : withCollationOfCollection(index);
+    Set<String> differences = Docs.differences(present, inherited);
+    differences.removeIf(option -> isImplied(option, present, inherited));
     if (differences.isEmpty()) {
       return;
     }
@@ -187,11 +189,16 @@ final class CollectionChanges {
     }
   }
 
+  private Doc withCollationOfCollection(Doc index) {
+    Value collation = wanted.listed().options().get(COLLATION);
+    return new DocWriter().copyAll(index).put(COLLATION, collation).build();
+  }
+
   /** Whether a difference is only one between what people write and what a node stores for it. */
   private static boolean isImplied(String option, Doc present, Doc wanted) {
     Value stored = present.get(option);
     Value written = wanted.get(option);
-    if (option.equals("collation") && stored.isDocument() && written.isDocument()) {
+    if (option.equals(COLLATION) && stored.isDocument() && written.isDocument()) {
       return Docs.differences(stored.doc(), written.doc()).stream().noneMatch(written.doc()::has);
     }
     return option.equals("v")

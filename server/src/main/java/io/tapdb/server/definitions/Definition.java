@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.define.CreateIndexes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +28,7 @@ record Definition(Listed listed, Map<String, Doc> indexes) {
       for (Doc index : at.all(listed.namespace().database(), list)) {
         String name = index.get("name").string();
         if (!name.equals("_id_") && !index.has("clustered")) {
-          indexes.put(name, Docs.without(index, "v"));
+          indexes.put(name, CreateIndexes.repeating(Docs.without(index, "v"), listed.options()));
         }
       }
     }

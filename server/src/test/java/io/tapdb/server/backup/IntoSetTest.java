@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.server.definitions.Endpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -265,6 +267,28 @@ class IntoSetTest {
     Path path = dir.resolve("definitions").resolve(file);
     assertThat(Files.readString(path)).contains(before);
     Files.writeString(path, Files.readString(path).replace(before, after));
+  }
+
+  @Test
+  void definedIndexesKeepTheirOwnCollation() throws IOException {
+    ok(atA, "db2", "{create: 'c', collation: {locale: 'en', strength: 2}}");
+    String exact = "{key: {a: 1}, name: 'a', collation: {locale: 'simple'}}";
+    ok(atA, "db2", "{createIndexes: 'c', indexes: [" + exact + "]}");
+    backup("--definitions", "--ns", "db2");
+    String inheriting = "{key: {b: 1}, name: 'b'}";
+    edit("collections/db2.c.json", "\"indexes\": [", "\"indexes\": [" + inheriting + ",");
+    ok(atA, "db2", "{dropDatabase: 1}");
+
+    restore("--definitions");
+
+    assertThat(restore("--definitions")).isEqualToIgnoringNewLines("Nothing to change");
+    assertThat(Endpoint.documents(firstBatch("db2", "{listIndexes: 'c'}")))
+        .map(index -> index.get("name").string() + " " + index.has("collation"))
+        .containsExactly("_id_ true", "b true", "a false");
+  }
+
+  private static Value firstBatch(String database, String command) {
+    return ok(atB, database, command).get("cursor").doc().get("firstBatch");
   }
 
   @Test
