@@ -7,6 +7,7 @@ print(`clusterReplicationEnabled: ${db.stats().clusterReplicationEnabled}`);
 print(getDatabaseClusterReplicationStatus());
 
 db.createCollection('testTB');
+print('loading the prices; the replica shows them as they arrive');
 load('examples/cluster-replication/kline.js');
 
 print(getMasterReplicationStatus(5));
