@@ -45,6 +45,7 @@ public final class NamedStream implements QueryCursor, Signal {
     this.start = start;
     this.backlog = backlog;
     this.live = live;
+    live.endAlone();
     this.storedNanos = readers.nanos();
     // it has passed over a time without changes, which the oplog may no longer have
     this.hasMoved = backlog == null && !live.resumeToken().sameBytes(start.toDoc());
@@ -65,7 +66,7 @@ public final class NamedStream implements QueryCursor, Signal {
     }
     hasMoved |= count > 0;
     if (live.isExhausted()) {
-      // no request follows the event that ends the stream
+      // no request follows this batch, which holds nothing but the end
       acknowledge();
     }
     return count;

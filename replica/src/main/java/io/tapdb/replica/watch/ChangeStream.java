@@ -30,6 +30,8 @@ public final class ChangeStream implements QueryCursor, Signal {
   private final LeadingFilter filter;
   private Doc place;
   private boolean registered;
+  private boolean endsAlone;
+  private boolean isEndDue;
 
   /**
    * Creates the stream.
@@ -54,17 +56,27 @@ public final class ChangeStream implements QueryCursor, Signal {
     this.place = rows.place().toDoc();
   }
 
+  /** Gives the end of the stream a batch of its own, so that a request follows every change. */
+  public void endAlone() {
+    endsAlone = true;
+  }
+
   @Override
   public int fill(DocWriter array, Batch batch, Operation operation) {
     if (!rules.looks(registered)) {
       return 0;
     }
     rows.begin();
+    isEndDue = false;
     int start = array.size();
     int count = 0;
     while (count < batch.documents()) {
-      if (waiting.isEmpty()) {
+      if (waiting.isEmpty() && !rows.hasEnded()) {
         find(operation);
+        isEndDue = endsAlone && count > 0 && rows.hasEnded();
+        if (isEndDue) {
+          break;
+        }
       }
       Doc event = waiting.peek();
       if (event == null) {
@@ -141,7 +153,7 @@ public final class ChangeStream implements QueryCursor, Signal {
 
   @Override
   public boolean isExhausted() {
-    return rows.hasEnded() && waiting.isEmpty();
+    return rows.hasEnded() && waiting.isEmpty() && !isEndDue;
   }
 
   @Override

@@ -17,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Change streams whose place the set keeps. */
 class NamedReaderTest {
@@ -132,7 +134,7 @@ class NamedReaderTest {
   }
 
   @Test
-  void withoutTheOplogItIsToldSoAndGetsTheDocumentsInsertedSince() {
+  void withoutTheOplogItReportsTheGapAndGetsTheDocumentsInsertedSince() {
     node.clock().advance(5000);
     node.fill("other", 1, 1, "");
     open("NEW");
@@ -166,8 +168,23 @@ class NamedReaderTest {
     String cursor = open("NEW");
     node.ok("{drop: 'c'}");
     node.fill("c", 1, 1, "");
-    assertThat(next(cursor, 9)).containsExactly("drop", "invalidate");
+    assertThat(next(cursor, 9)).containsExactly("drop");
+    assertThat(next(cursor, 9)).containsExactly("invalidate");
     assertThat(next(open("NEW"), 9)).containsExactly("1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", {$match: {operationType: 'insert'}}"})
+  void theLastChangesBeforeADropComeAgainIfTheirBatchIsLost(String stages) {
+    String lost = show(node.ok(opening("NEW", stages)), "cursor.id");
+    node.fill("c", 1, 2, "");
+    node.ok("{drop: 'c'}");
+    next(lost, 9);
+
+    String cursor = show(node.ok(opening("NEW", stages)), "cursor.id");
+    assertThat(next(cursor, 9)).startsWith("1", "2");
+    assertThat(TestNode.at(more(cursor, 9), "cursor.id").int64()).isZero();
+    assertThat(next(open("NEW"), 9)).isEmpty();
   }
 
   @Test
