@@ -31,6 +31,10 @@ final class OutgoingLogin extends ByteToMessageDecoder {
   /** Begins the reason of a connection whose login was refused. */
   static final String FAILED = "the login failed: ";
 
+  /** Ends the reason of a connection that was closed before the login got any answer. */
+  static final String UNANSWERED =
+      "; it may require TLS, refuse this node's certificate, or be older than 0.5.0";
+
   private static final int LOG_FAILED = 7312220;
   private static final int LOG_WITHOUT_LOGIN = 7312221;
 
@@ -187,7 +191,7 @@ final class OutgoingLogin extends ByteToMessageDecoder {
     if (proof == null || answered) {
       fail(reason);
     } else if (peers.security().isLoginRequired()) {
-      fail(reason + "; it may require TLS, refuse this node's certificate, or be older than 0.5.0");
+      fail(reason + UNANSWERED);
     } else {
       skipsLogin.set(true);
       warnWithoutLogin(reason);

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.feed.FeedRequest;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.port.RepeatedWarnings;
 import java.net.InetAddress;
@@ -20,20 +21,33 @@ import javax.net.ssl.SSLSession;
  * comes back as the error reply that a client would get. Thread-safe.
  */
 public final class RemotePeers extends CallsOnly implements AutoCloseable {
+  private static final long PROBE_MILLIS = 2000;
+
+  /** Asks for nothing, and is unknown to versions without links. */
+  private static final Doc PROBE = new DocWriter().put(FeedRequest.COMMAND, 0).build();
+
+  private static final Doc TOO_OLD =
+      error(ErrorCode.COMMAND_NOT_FOUND, "this version of TapDB is too old; upgrade it");
+
   private final GrpcPeers peers;
+  private final GrpcPeers withoutLogin;
   private final RemoteLogin login;
   private final Runnable afterClose;
 
   RemotePeers(Network network, RemoteLogin login, RemoteTls tls, Runnable afterClose) {
     this.login = login;
     this.afterClose = afterClose;
-    this.peers =
-        new GrpcPeers(
-            network.threads(),
-            InetAddress::getAllByName,
-            network.partition(),
-            network.naming(),
-            new PeerContext.Guard(security(login, tls), network.warnings()));
+    this.peers = connections(network, login, tls);
+    this.withoutLogin = connections(network, null, tls);
+  }
+
+  private static GrpcPeers connections(Network network, RemoteLogin login, RemoteTls tls) {
+    return new GrpcPeers(
+        network.threads(),
+        InetAddress::getAllByName,
+        network.partition(),
+        network.naming(),
+        new PeerContext.Guard(security(login, tls), network.warnings()));
   }
 
   /** What the connections of a process to other sets share. */
@@ -99,11 +113,36 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
             // gRPC appends a line with its handlers
             String reason = details.lines().findFirst().orElse("");
             Doc refusal = refusal(reason);
-            if (refusal == null) {
-              listener.failed(reason);
-            } else {
+            if (refusal != null) {
               listener.replied(refusal);
+            } else if (reason.contains(OutgoingLogin.UNANSWERED)) {
+              checkAge(to, reason, listener);
+            } else {
+              listener.failed(reason);
             }
+          }
+        });
+  }
+
+  /** A version without logins drops a connection that begins with one, but answers on another. */
+  private void checkAge(HostPort to, String reason, ReplyListener listener) {
+    withoutLogin.call(
+        to,
+        PROBE,
+        PROBE_MILLIS,
+        new ReplyListener() {
+          @Override
+          public void replied(Doc reply) {
+            if (reply.get("code").sameBytes(TOO_OLD.get("code"))) {
+              listener.replied(TOO_OLD);
+            } else {
+              listener.failed(reason);
+            }
+          }
+
+          @Override
+          public void failed(String other) {
+            listener.failed(reason);
           }
         });
   }
@@ -112,7 +151,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
   private Doc refusal(String reason) {
     if (reason.contains(IncomingLogin.ONLY_MEMBERS)) {
       // what versions answer that have no logins for other sets
-      return error(ErrorCode.COMMAND_NOT_FOUND, "this version of TapDB is too old; upgrade it");
+      return TOO_OLD;
     }
     if (reason.contains(MembersOnly.REASON)) {
       return error(ErrorCode.UNAUTHORIZED, "a login is required, and no credential was given");
@@ -140,6 +179,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
   @Override
   public void close() {
     peers.close();
+    withoutLogin.close();
     afterClose.run();
   }
 }

@@ -4,9 +4,11 @@ package io.tapdb.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.ssl.SslHandler;
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.Limits;
@@ -23,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +65,7 @@ class OutgoingLoginTest {
     Dispatcher dispatcher =
         (from, database, bytes, sink) -> {
           calls.incrementAndGet();
-          sink.reply(Doc.EMPTY);
+          sink.reply(RemotePeers.error(ErrorCode.COMMAND_NOT_FOUND, "no such command"));
           return null;
         };
     AtomicLong ids = new AtomicLong();
@@ -90,12 +93,16 @@ class OutgoingLoginTest {
 
   /** Why a call fails; empty if it does not. */
   private String call() {
+    return call(ours.peers(), reply -> "");
+  }
+
+  private String call(Peers peers, Function<Doc, String> shown) {
     CompletableFuture<String> outcome = new CompletableFuture<>();
     Peers.ReplyListener listener =
         new Peers.ReplyListener() {
           @Override
           public void replied(Doc reply) {
-            outcome.complete("");
+            outcome.complete(shown.apply(reply));
           }
 
           @Override
@@ -103,7 +110,7 @@ class OutgoingLoginTest {
             outcome.complete(reason);
           }
         };
-    ours.peers().call(old, Doc.EMPTY, 60_000, listener);
+    peers.call(old, Doc.EMPTY, 60_000, listener);
     return outcome.join();
   }
 
@@ -126,5 +133,21 @@ class OutgoingLoginTest {
       LockSupport.parkNanos(10_000_000);
     }
     assertThat(calls).hasValue(0);
+  }
+
+  @Test
+  @Timeout(60)
+  void aLinkWithACredentialLearnsThatItsOriginIsTooOld() {
+    connect(true);
+    LinkNetwork.Way way = new LinkNetwork.Way(new RemoteLogin("u", "p", "admin"), RemoteTls.NONE);
+    try (LinkNetwork links = ours.otherSets(route -> way)) {
+      Peers origin = links.by(OtherSets.Route.DEFAULT);
+      String outcome = call(origin, Doc::toString);
+      // on a busy machine the first connection can outlast the wait for the second answer
+      for (int i = 0; i < 5 && !outcome.contains("too old"); i++) {
+        outcome = call(origin, Doc::toString);
+      }
+      assertThat(outcome).contains("this version of TapDB is too old", "59");
+    }
   }
 }
