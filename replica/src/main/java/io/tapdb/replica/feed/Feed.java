@@ -17,7 +17,10 @@ import java.util.function.Consumer;
  * over, and waits in between without occupying a thread.
  */
 public final class Feed {
-  /** The pause after a round that found only entries of others, so that many are read at once. */
+  /**
+   * The pause after a round that found only entries of others, so that many are read at once. It
+   * grows to about 30 ms while that goes on, which keeps quiet feeds cheap in a busy set.
+   */
   private static final long GATHER_MILLIS = 5;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -29,6 +32,7 @@ public final class Feed {
   private final long deadline;
   private FeedPosition position;
   private int passed;
+  private int pauses;
 
   /**
    * The request that a feed answers, and where its outcome goes. Exactly one of the last two is
@@ -95,7 +99,10 @@ public final class Feed {
     }
     if (round.looksAgain() || (message != null && message.passed() > 0)) {
       wait.cancel();
-      parts.ports().workers().schedule(GATHER_MILLIS, this::look);
+      parts
+          .ports()
+          .workers()
+          .schedule(GATHER_MILLIS + (round.looksAgain() ? 0 : pauses++ / 2), this::look);
     } else {
       wait.park();
     }

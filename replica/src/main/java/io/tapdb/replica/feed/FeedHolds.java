@@ -35,6 +35,7 @@ public final class FeedHolds {
 
   static final int MOST_READERS = 1000;
 
+  private static final int MOST_NAMESPACES = 1000;
   private static final long MOVE_MILLIS = 10_000;
   private static final long SEEN_MILLIS = 60_000;
   private static final long FORGET_MILLIS = 24 * 3_600_000;
@@ -59,7 +60,7 @@ public final class FeedHolds {
    * What the origin knows of one reader.
    *
    * @param target where its documents go
-   * @param namespaces the collection that it reads, or the names of its databases
+   * @param namespaces the collection that it reads, or the names of its first 1,000 databases
    * @param held the entry after which the oplog is kept for it, or {@link OpTime#NULL}
    */
   public record Row(
@@ -69,9 +70,18 @@ public final class FeedHolds {
       OpTime held,
       long lastSeenMillis,
       Doc note) {
+    public Row {
+      namespaces = namespaces.stream().limit(MOST_NAMESPACES).toList();
+    }
+
     /** Whether it is a named reader, whose name is the target, rather than a link. */
     public boolean isNamedReader() {
       return name.startsWith(NamedReader.PREFIX);
+    }
+
+    /** Whether it stands for a {@link FeedReader#leaving} reader; such a row is never stored. */
+    private boolean hasLeft() {
+      return target.isEmpty() && held.equals(OpTime.NULL);
     }
 
     Doc toDoc() {
@@ -127,7 +137,7 @@ public final class FeedHolds {
   public synchronized List<Row> readers() {
     Map<String, Row> all = new TreeMap<>(stored);
     reported.forEach((name, row) -> all.merge(name, row, FeedHolds::newer));
-    return List.copyOf(all.values());
+    return all.values().stream().filter(row -> !row.hasLeft()).toList();
   }
 
   private static Row newer(Row stored, Row reported) {
@@ -243,10 +253,13 @@ public final class FeedHolds {
   private void writeRows() {
     long now = now();
     List<Row> changed;
+    List<Row> left;
     List<String> forgotten;
     synchronized (this) {
       reported.values().removeIf(row -> now - row.lastSeenMillis() > 2 * SEEN_MILLIS);
-      changed = reported.values().stream().filter(row -> isDue(row, now)).toList();
+      changed =
+          reported.values().stream().filter(row -> !row.hasLeft() && isDue(row, now)).toList();
+      left = reported.values().stream().filter(this::endsStored).toList();
       forgotten =
           readers().stream()
               .filter(row -> !row.isNamedReader() && now - row.lastSeenMillis() > FORGET_MILLIS)
@@ -254,10 +267,17 @@ public final class FeedHolds {
               .toList();
     }
     if (writes.leads()) {
-      writes.write(changed, forgotten);
+      writes.write(
+          changed, Stream.concat(left.stream().map(Row::name), forgotten.stream()).toList());
     } else {
       changed.forEach(writes::forward);
+      left.forEach(writes::forward);
     }
+  }
+
+  private boolean endsStored(Row row) {
+    Row old = stored.get(row.name());
+    return row.hasLeft() && old != null && old.lastSeenMillis() <= row.lastSeenMillis();
   }
 
   /** The last word of a reader that has fallen silent is stored too. */

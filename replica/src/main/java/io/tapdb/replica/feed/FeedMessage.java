@@ -13,7 +13,7 @@ import java.util.List;
  * @param entries in order; with a filter, an update or delete may be of a document that the reader
  *     lacks
  * @param range null if the round has none
- * @param passed the number of entries that were passed over, without those that only record the
+ * @param passed above 0 if entries were passed over, other than those that only record the
  *     positions of readers
  * @param exactFrom 0, or the timestamp of a later state from which a document was taken, because
  *     that of its entry was no longer available; the reader is exact again from there on

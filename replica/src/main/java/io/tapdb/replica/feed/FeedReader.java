@@ -16,4 +16,9 @@ import io.tapdb.oplog.OpTime;
  */
 public record FeedReader(String name, String target, OpTime held, Doc note) {
   public static final FeedReader UNNAMED = new FeedReader("", "", OpTime.NULL, Doc.EMPTY);
+
+  /** A reader that has neither a target nor a position any more; the origin forgets it. */
+  public static FeedReader leaving(String name) {
+    return new FeedReader(name, "", OpTime.NULL, Doc.EMPTY);
+  }
 }

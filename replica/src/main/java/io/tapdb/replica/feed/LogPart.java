@@ -45,13 +45,14 @@ final class LogPart {
   }
 
   /**
-   * Reads entries up to a timestamp, or as far as the tail has come.
+   * Reads entries up to a stable one, or as far as the tail has come.
    *
+   * @param quietAfter the timestamp after which the sieve lets none of them through
    * @throws EntriesDroppedException if the oplog no longer has the next one
    */
-  void read(Tail tail, long upTo, int mostOperations) throws IOException {
+  void read(Tail tail, OpTime upTo, long quietAfter, int mostOperations) throws IOException {
     try (Tail.Reader reader = tail.open(last.timestamp())) {
-      while (Long.compareUnsigned(last.timestamp(), upTo) < 0
+      while (Long.compareUnsigned(last.timestamp(), upTo.timestamp()) < 0
           && operations < mostOperations
           && bytes < ROUND_BYTES
           && !hasReadMuch()) {
@@ -61,6 +62,10 @@ final class LogPart {
           return;
         }
         take(next);
+        // not before one has passed, for that makes the reader record its position
+        if (passed > 0 && Long.compareUnsigned(last.timestamp(), quietAfter) >= 0) {
+          last = upTo;
+        }
       }
     }
   }

@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.feed;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import java.util.List;
 
 /** A {@link FeedRequest} as a command. Fields that this version does not know are ignored. */
 final class RequestFormat {
   private static final int MOST_NAME_CHARS = 8192;
   private static final int MOST_NOTE_BYTES = 64 << 10;
+  private static final int MOST_DATABASES = 100_000;
 
   private RequestFormat() {}
 
@@ -57,15 +61,22 @@ final class RequestFormat {
     Fields.requireVersion(command.get(FeedRequest.COMMAND));
     Fields fields = new Fields(command);
     return new FeedRequest(
-        fields.has("databases")
-            ? new FeedSubject.Databases(
-                fields.texts("databases"), fields.has("ofReplica") && fields.flag("ofReplica"))
-            : collection(fields.in("collection")),
+        fields.has("databases") ? databases(fields) : collection(fields.in("collection")),
         position(fields),
         fields.choice("copy", FeedRequest.Copy.values()),
         fields.has("reader") ? reader(fields.in("reader")) : FeedReader.UNNAMED,
         fields.flag("definitions"),
         Math.min(fields.count("waitMillis"), FeedRequest.WAIT_MILLIS));
+  }
+
+  private static FeedSubject databases(Fields fields) {
+    if (fields.typed("databases", BsonTypes.ARRAY).doc().size() > MOST_DATABASES) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE, "a feed carries at most " + MOST_DATABASES + " databases");
+    }
+    // an answer would describe a database as often as it is named
+    List<String> names = fields.texts("databases").stream().distinct().toList();
+    return new FeedSubject.Databases(names, fields.has("ofReplica") && fields.flag("ofReplica"));
   }
 
   private static FeedSubject collection(Fields one) {

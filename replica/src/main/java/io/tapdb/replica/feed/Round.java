@@ -103,7 +103,11 @@ final class Round {
     selection = Selection.of(request.subject(), collation, engine.reads(), caller.operation());
     Sieve sieve = sieve(latest);
     LogPart log = new LogPart(position.after(), sieve, caller.operation());
-    log.read(parts.tail(), latest.timestamp(), parts.rules().roundDocuments());
+    log.read(
+        parts.tail(),
+        origin.committed(),
+        quietAfter(followed, latest),
+        parts.rules().roundDocuments());
     looksAgain = log.hasReadMuch();
     position =
         new FeedPosition(log.last(), position.collection(), position.floor(), position.copied());
@@ -114,6 +118,17 @@ final class Round {
     try (ReadView then = needsState ? engine.states().at(log.last().timestamp()) : null) {
       return message(log, sieve, then == null ? latest : then, then != null);
     }
+  }
+
+  /** The last entry that can concern the reader, so that it need not read those of all others. */
+  private long quietAfter(CollectionEntry followed, ReadView latest) {
+    // the oplog has changes of a collection in memory that a restart has taken from its totals
+    if (followed == null
+        || followed.isInMemory()
+        || request.subject() instanceof FeedSubject.Databases) {
+      return latest.timestamp();
+    }
+    return Math.max(followed.version(), latest.snapshot().totals(followed.recordTable()).changed());
   }
 
   /** Sets the position of a reader that begins at the commit point. */

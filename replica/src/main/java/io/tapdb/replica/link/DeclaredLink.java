@@ -6,7 +6,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Engine;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.follow.LinkTarget;
 import io.tapdb.engine.link.CollectionLink;
@@ -30,14 +29,18 @@ final class DeclaredLink implements LinkDefinition {
 
   private final CollectionLink link;
   private final LinkTarget target;
+  private final LinkHost host;
 
-  DeclaredLink(CollectionLink link) {
+  private DeclaredLink(CollectionLink link, LinkHost host) {
+    this.host = host;
     this.link = link;
     this.target = LinkTarget.of(link);
   }
 
-  static List<LinkDefinition> all(Engine engine) {
-    return engine.links().declared().stream().<LinkDefinition>map(DeclaredLink::new).toList();
+  static List<LinkDefinition> all(LinkHost host) {
+    return host.node().engine().links().declared().stream()
+        .<LinkDefinition>map(link -> new DeclaredLink(link, host))
+        .toList();
   }
 
   private boolean isMirror() {
@@ -91,7 +94,7 @@ final class DeclaredLink implements LinkDefinition {
 
   @Override
   public Next beforeRound(LinkRow row, FeedMessage round) {
-    return Upstream.includes(round, link.targetUuid())
+    return Upstream.includes(round, link.targetUuid(), host.identity())
         ? new Next.Stop(Upstream.cycle(link.target(), link.from()))
         : Next.PROCEED;
   }
@@ -116,7 +119,7 @@ final class DeclaredLink implements LinkDefinition {
     if (!isRemote()) {
       return Next.PROCEED;
     }
-    Value upstream = Upstream.of(round, link.from());
+    Value upstream = Upstream.of(round);
     return upstream.sameBytes(row.notes().get(Upstream.NOTE))
         ? Next.PROCEED
         : new Next.Edit(stored -> LinkNotes.with(stored, Upstream.NOTE, upstream));

@@ -61,6 +61,10 @@ final class Link {
     return definition.equals(current) && host.tenure(id) == tenure;
   }
 
+  LinkDefinition definition() {
+    return definition;
+  }
+
   void start() {
     log.runs();
     thread.restart();

@@ -14,7 +14,9 @@ import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.node.NodeContext;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -186,7 +188,7 @@ public final class LinkControl {
       WriteListener<Doc> listener,
       Function<List<LinkStatus>, Doc> reply) {
     operation.checkForInterrupt();
-    Doc fields = reply.apply(chosen.stream().map(this::current).toList());
+    Doc fields = reply.apply(current(chosen));
     if (fields == null) {
       later(POLL_MILLIS, listener, () -> await(chosen, operation, listener, reply));
     } else {
@@ -195,17 +197,20 @@ public final class LinkControl {
     }
   }
 
-  private LinkStatus current(LinkStatus earlier) {
-    LinkId id = earlier.row().id();
-    if (links.host().tenure(id) == LinkHost.IDLE) {
+  private List<LinkStatus> current(List<LinkStatus> earlier) {
+    if (links.host().tenure(earlier.getFirst().row().id()) == LinkHost.IDLE) {
       throw new TapdbException(
           ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
           "this member no longer runs the link, which goes on at the next primary");
     }
-    LinkStatus now = links.status(id);
-    if (now == null) {
+    Map<LinkId, LinkStatus> missing = new LinkedHashMap<>();
+    earlier.forEach(status -> missing.put(status.row().id(), status));
+    List<LinkStatus> now = links.statuses(missing.keySet());
+    now.forEach(status -> missing.remove(status.row().id()));
+    if (!missing.isEmpty()) {
+      String origin = missing.values().iterator().next().label().origin();
       throw new TapdbException(
-          ErrorCode.NO_SUCH_KEY, "the link from " + earlier.label().origin() + " has been removed");
+          ErrorCode.NO_SUCH_KEY, "the link from " + origin + " has been removed");
     }
     return now;
   }

@@ -49,6 +49,12 @@ record LinkHost(NodeContext node, LinkRules rules) {
         .orElse("");
   }
 
+  /** The id of this set, or the address of a standalone node. */
+  String identity() {
+    String setId = setId();
+    return setId.isEmpty() ? node.process().hostAndPort() : setId;
+  }
+
   /** The timestamp of the newest entry that cannot be lost. */
   long committed() {
     return node.member().isInSet()
@@ -72,10 +78,14 @@ record LinkHost(NodeContext node, LinkRules rules) {
     String set = node.member().view().config().map(SetConfig::name).orElse("");
     String where = set.isEmpty() || id.local() ? node.process().hostAndPort() : set;
     return new FeedReader(
-        (setId().isEmpty() ? where : setId()) + "/" + id.name(),
+        readerName(id),
         where + "/" + status.label().target(),
         held(id),
         status.definition().note(status));
+  }
+
+  String readerName(LinkId id) {
+    return identity() + "/" + id.name();
   }
 
   /** Whether a write was refused only because this member cannot write at the moment. */

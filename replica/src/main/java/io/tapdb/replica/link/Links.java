@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -33,7 +34,7 @@ public final class Links {
     this.node = node;
     this.host = new LinkHost(node, rules);
     this.turns = new Turns(node.workers());
-    providers.add(DeclaredLink::all);
+    providers.add(engine -> DeclaredLink.all(host));
   }
 
   /** Adds a kind of links. */
@@ -83,8 +84,10 @@ public final class Links {
   private void reconcile() {
     Map<LinkId, Link> before = new LinkedHashMap<>(running);
     Map<LinkId, Link> now = new LinkedHashMap<>();
+    Map<LinkId, Link> removed = new LinkedHashMap<>(stopped ? Map.of() : running);
     for (LinkDefinition definition : stopped ? List.<LinkDefinition>of() : definitions()) {
       LinkId id = definition.target().id();
+      removed.remove(id);
       long tenure = host.tenure(id);
       if (before.containsKey(id) && before.get(id).isFor(definition)) {
         now.put(id, before.remove(id));
@@ -96,6 +99,7 @@ public final class Links {
     }
     running = now;
     before.values().forEach(Link::close);
+    removed.values().forEach(link -> Departure.of(link.definition(), host));
   }
 
   private List<LinkDefinition> definitions() {
@@ -123,7 +127,7 @@ public final class Links {
 
   /** The mirror or the sources of a collection. The data must be open. */
   public List<LinkStatus> into(Namespace target) {
-    return DeclaredLink.all(node.engine()).stream()
+    return DeclaredLink.all(host).stream()
         .filter(definition -> definition.label().target().equals(target.toString()))
         .map(this::status)
         .toList();
@@ -131,11 +135,15 @@ public final class Links {
 
   /** One link; null if there is no such. The data must be open. */
   public LinkStatus status(LinkId id) {
+    return statuses(Set.of(id)).stream().findFirst().orElse(null);
+  }
+
+  /** Those of some links that still exist. The data must be open. */
+  List<LinkStatus> statuses(Set<LinkId> ids) {
     return definitions().stream()
-        .filter(definition -> definition.target().id().equals(id))
+        .filter(definition -> ids.contains(definition.target().id()))
         .map(this::status)
-        .findFirst()
-        .orElse(null);
+        .toList();
   }
 
   private LinkStatus status(LinkDefinition definition) {

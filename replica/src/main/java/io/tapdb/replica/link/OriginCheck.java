@@ -71,7 +71,7 @@ public final class OriginCheck {
         new FeedSource.Listener() {
           @Override
           public void received(FeedMessage round) {
-            boolean isCycle = Upstream.includes(round, from, target, host.setId(), addresses());
+            boolean isCycle = Upstream.includes(round, target, host.setId(), addresses());
             answered(isCycle ? Upstream.cycle(target, from) : null);
           }
 

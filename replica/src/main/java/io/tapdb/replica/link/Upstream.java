@@ -29,8 +29,8 @@ import java.util.UUID;
 
 /**
  * Finds links that lead back to their own target, also through other sets. With each round an
- * origin names the collections from which its documents come, directly or not; a link from another
- * set keeps that list in its row, for those who read from it in turn.
+ * origin names itself and the collections from which its documents come, directly or not; a link
+ * from another set keeps that list in its row, for those who read from it in turn.
  */
 final class Upstream implements FeedGate {
   /** The field with the list, in the answers of feeds and in the notes of rows. */
@@ -48,9 +48,11 @@ final class Upstream implements FeedGate {
   public void describe(FeedRequest request, ReadView view, DocWriter about) {
     if (request.subject() instanceof FeedSubject.OneCollection one) {
       CollectionEntry read = find(view, request.position().collection(), one.namespace());
+      List<Doc> found = new ArrayList<>(List.of(here(one.namespace(), read, view)));
       if (read != null && LinkOptions.areIn(read.options())) {
-        about.put(NOTE, above(read, view));
+        addAbove(read, view, found);
       }
+      about.put(NOTE, array(found));
     }
   }
 
@@ -59,8 +61,7 @@ final class Upstream implements FeedGate {
     return followed == null ? view.catalog().find(name) : followed;
   }
 
-  private Value above(CollectionEntry read, ReadView view) {
-    List<Doc> found = new ArrayList<>();
+  private void addAbove(CollectionEntry read, ReadView view, List<Doc> found) {
     Set<UUID> visited = new HashSet<>(Set.of(read.uuid()));
     Deque<CollectionLink> links = new ArrayDeque<>(LinkOptions.of(read));
     while (!links.isEmpty() && found.size() < MOST) {
@@ -68,28 +69,36 @@ final class Upstream implements FeedGate {
       LinkRow row = LinkRows.read(view.snapshot(), link.id());
       Namespace name = link.from().namespace();
       if (link.from().isRemote()) {
-        found.add(place("", name, null, link.from().hosts()));
+        found.add(elsewhere(link.from()));
         found.addAll(row == null ? List.of() : list(row.notes()));
         continue;
       }
       CollectionEntry origin = find(view, row == null ? null : row.origin(), name);
-      found.add(place(host.setId(), name, origin == null ? null : origin.uuid(), List.of()));
+      found.add(here(name, origin, view));
       if (origin != null && visited.add(origin.uuid())) {
         links.addAll(LinkOptions.of(origin));
       }
     }
-    return array(found);
   }
 
-  /** A collection, by whatever is known of it. */
-  private static Doc place(String setId, Namespace name, UUID uuid, List<String> hosts) {
-    DocWriter place =
-        new DocWriter()
-            .put("set", setId)
-            .put("ns", name.toString())
-            .put("uuid", CollectionEntry.valueOf(uuid))
-            .openArray("hosts");
-    hosts.forEach(place::add);
+  /**
+   * A collection of this set. A restore copies its UUID to another set, where it stands for another
+   * collection; only in a replica's database does it stand for the same documents.
+   */
+  private Doc here(Namespace name, CollectionEntry found, ReadView view) {
+    String database = (found == null ? name : found.namespace()).database();
+    return new DocWriter()
+        .put("set", host.identity())
+        .put("ns", name.toString())
+        .put("uuid", CollectionEntry.valueOf(found == null ? null : found.uuid()))
+        .put("replica", view.catalog().cluster().isReadOnly(database))
+        .build();
+  }
+
+  /** A collection of another set, as a link names it. */
+  private static Doc elsewhere(OriginName from) {
+    DocWriter place = new DocWriter().put("ns", from.namespace().toString()).openArray("hosts");
+    from.hosts().forEach(place::add);
     return place.close().build();
   }
 
@@ -111,26 +120,28 @@ final class Upstream implements FeedGate {
   }
 
   /** The origin of a round, and all that is above it. */
-  static Value of(FeedMessage round, OriginName from) {
-    List<Doc> places = new ArrayList<>();
-    UUID uuid = round.position().collection();
-    places.add(place(round.origin().setId(), from.namespace(), uuid, List.of()));
-    places.addAll(list(round.about()));
-    return array(places);
+  static Value of(FeedMessage round) {
+    return array(list(round.about()));
   }
 
-  /** Whether documents of that collection flow into the origin of a round. */
-  static boolean includes(FeedMessage round, UUID target) {
+  /**
+   * Whether documents of that collection flow into the origin of a round.
+   *
+   * @param identity the {@link LinkHost#identity} of the collection's set
+   */
+  static boolean includes(FeedMessage round, UUID target, String identity) {
     Value uuid = CollectionEntry.valueOf(target);
-    return target.equals(round.position().collection())
-        || list(round.about()).stream().anyMatch(place -> place.get("uuid").sameBytes(uuid));
+    return list(round.about()).stream()
+        .filter(place -> place.get("uuid").sameBytes(uuid))
+        .anyMatch(
+            place ->
+                place.get("set").sameBytes(Value.of(identity))
+                    || place.get("replica").sameBytes(Value.TRUE));
   }
 
   /** The same for a target that may not exist yet, in the set with that id and those members. */
-  static boolean includes(
-      FeedMessage round, OriginName from, Namespace target, String setId, Set<String> hosts) {
-    Doc all = new DocWriter().put(NOTE, of(round, from)).build();
-    return list(all).stream()
+  static boolean includes(FeedMessage round, Namespace target, String setId, Set<String> hosts) {
+    return list(round.about()).stream()
         .filter(place -> place.get("ns").sameBytes(Value.of(target.toString())))
         .anyMatch(
             place ->

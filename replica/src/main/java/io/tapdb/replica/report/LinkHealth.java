@@ -3,6 +3,7 @@ package io.tapdb.replica.report;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.election.config.Member;
 import io.tapdb.engine.link.LinkState;
 import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.link.LinkLabel;
@@ -37,6 +38,11 @@ public final class LinkHealth {
 
   /** Passes on the findings, on any thread. */
   public void find(Consumer<List<Finding>> done) {
+    if (node.member().view().self().filter(Member::isArbiter).isPresent()) {
+      // it has no links, and its parameters never count
+      done.accept(List.of());
+      return;
+    }
     DocWriter command = new DocWriter().put("getParameter", 1);
     PARAMETERS.forEach(name -> command.put(name, 1));
     MemberPoll.ask(

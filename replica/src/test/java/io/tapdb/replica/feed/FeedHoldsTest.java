@@ -8,6 +8,8 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.TestNode;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +82,39 @@ class FeedHoldsTest {
 
     assertThat(message.position().after()).isGreaterThan(before);
     assertThat(message.passed()).isZero();
+  }
+
+  @Test
+  void aReaderThatLeavesFreesTheOplog() {
+    Origin.Copy copy = reader("b");
+    origin.ask(copy.request.by(FeedReader.leaving("b")));
+    origin.ask(copy.request.by(FeedReader.leaving("unknown")));
+
+    node.threads().advance(2000);
+    assertThat(rows()).isEmpty();
+    origin.writeElsewhere(350);
+    assertThat(origin.reply(copy.request).get("code").int32()).isEqualTo(286);
+    node.ok("{drop: 'c'}");
+    reader("b");
+    assertThat(rows()).hasSize(1);
+  }
+
+  @Test
+  void aListOfDatabasesIsBounded() {
+    node.fill("c", 1, 1, "");
+    FeedReader reader = new FeedReader("b", "b/(databases)", OpTime.NULL, Doc.EMPTY);
+    IntFunction<FeedRequest> naming =
+        count -> {
+          List<String> names =
+              IntStream.range(0, count).mapToObj(i -> i % 2 == 0 ? "test" : "db" + i).toList();
+          return FeedRequest.of(new FeedSubject.Databases(names), FeedPosition.BEGINNING);
+        };
+
+    FeedMessage message = origin.ask(naming.apply(3000).withDefinitions().by(reader));
+
+    assertThat(message.definitions().collections()).hasSize(1);
+    assertThat(node.feeds().holds().readers().getFirst().namespaces()).hasSize(1000);
+    assertThat(origin.reply(naming.apply(100_001)).get("code").int32()).isEqualTo(2);
   }
 
   @Test

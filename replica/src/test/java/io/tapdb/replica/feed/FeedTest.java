@@ -76,6 +76,21 @@ class FeedTest {
   }
 
   @Test
+  void theEntriesAfterTheLastChangeOfItsCollectionAreNotRead() {
+    node.fill("c", 1, 1, "");
+    Origin.Copy copy = origin.copy(MIRROR).catchUp();
+    node.fill("other", 1, 10, "");
+    origin.update(1, "{n: 1}");
+    node.fill("other", 11, 500, "");
+
+    FeedMessage message = copy.round();
+
+    assertThat(copy.documents()).isEqualTo(origin.found("{}"));
+    assertThat(message.isAtCommitPoint()).isTrue();
+    assertThat(message.passed()).isBetween(1, 11);
+  }
+
+  @Test
   void anUpdateThatCrossesTheFilterIsADocumentOrADelete() {
     node.fill("c", 1, 3, "n: #, text: '" + "x".repeat(200) + "'");
     Origin.Copy copy =

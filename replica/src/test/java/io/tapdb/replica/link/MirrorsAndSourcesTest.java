@@ -71,6 +71,8 @@ class MirrorsAndSourcesTest {
             "{findAndModify: 'REPORT', remove: true}")) {
       assertThat(node.run("test", write).toString()).as(write).contains("371");
     }
+    String bulk = "{bulkWrite: 1, nsInfo: [{ns: 'test.REPORT'}], ops: [{insert: 0, document: {}}]}";
+    assertThat(db.admin(bulk).toString()).contains("\"code\": 371");
     assertThat(db.documents("REPORT")).hasSize(201);
     db.ok("{collMod: 'REPORT', mirror: null}", "{insert: 'REPORT', documents: [{}]}");
     db.ok("{insert: 'ARCHIVE', documents: [{}, {}]}");

@@ -5,9 +5,13 @@ import static io.tapdb.sim.scenario.Pending.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Links in sets that fail over, lose their network or fill their disks. */
@@ -41,26 +45,65 @@ class LinksInSetsTest {
     sets.b().ok("test", "{create: 'c', mirror: '" + sets.a().uri() + "/test.c'}");
   }
 
+  /** Some fields of each row in an array of a report, without quotes. */
+  private static List<String> rows(Doc report, String array, String... fields) {
+    return IntStream.range(0, at(report, array).doc().size())
+        .mapToObj(
+            row ->
+                Stream.of(fields)
+                    .map(field -> at(report, array + "." + row + "." + field))
+                    .map(value -> value.isNumber() ? "" + Numbers.toLong(value) : value.toString())
+                    .collect(Collectors.joining(" "))
+                    .replace("\"", ""))
+        .toList();
+  }
+
+  private static void assertReports(TestSet set, TestMember owner, int each) {
+    String all = set.members() + " " + set.primary();
+    for (TestMember member : set.members()) {
+      Doc report = member.ok("admin", REPORT);
+      assertThat(
+              rows(
+                  report,
+                  "collections",
+                  "ns",
+                  "storage",
+                  "replication",
+                  "readers",
+                  "documents",
+                  "members",
+                  "writer"))
+          .containsExactly(
+              "local.REPORT File Mirror 0 " + 2 * each + " [" + owner + "] " + owner,
+              "test.ARCHIVE File Sourced 1 " + 2 * each + " " + all,
+              "test.ORDERS Memory  1 " + each + " " + all,
+              "test.RETURNS Memory  1 " + each + " " + all);
+      assertThat(rows(report, "links", "target", "kind", "origin", "lag", "error"))
+          .containsExactly(
+              "local.REPORT Mirror test.ARCHIVE 0 ",
+              "test.ARCHIVE Source test.ORDERS 0 ",
+              "test.ARCHIVE Source test.RETURNS 0 ");
+      assertThat(rows(report, "links", "activeMillis"))
+          .allMatch(active -> active.equals("null") == (each == 0));
+    }
+  }
+
   @Test
   void everyMemberReportsTheWholeSetWithTheMirrorOfOneMember() {
     try (TestSet set = TestSet.of(3).initiate()) {
-      set.ok("test", "{create: 'ORDERS'}");
-      set.ok("test", "{create: 'ARCHIVE', sources: ['ORDERS']}");
+      set.ok("test", "{create: 'ORDERS', storage: 'memory'}");
+      set.ok("test", "{create: 'RETURNS', storage: 'memory'}");
+      set.ok("test", "{create: 'ARCHIVE', sources: ['ORDERS', 'RETURNS']}");
       TestMember owner = secondary(set);
       owner.ok("local", "{create: 'REPORT', mirror: 'test.ARCHIVE'}");
-      insert(set, "ORDERS", 1, 100);
       set.advance(1500);
-      for (TestMember member : set.members()) {
-        Doc report = member.ok("admin", REPORT);
-        assertThat(at(report, "collections.0.ns").string()).isEqualTo("local.REPORT");
-        assertThat(at(report, "collections.0.members").toString()).isEqualTo("[\"" + owner + "\"]");
-        assertThat(at(report, "collections.0.documents").int32()).isEqualTo(100);
-        assertThat(at(report, "collections.1.members").doc().size()).isEqualTo(3);
-        assertThat(at(report, "collections.1.writer").string()).isEqualTo(set.primary().toString());
-        assertThat(at(report, "collections.1.readers").int32()).isEqualTo(1);
-        assertThat(at(report, "links.0.lag").int64()).isZero();
-        assertThat(at(report, "links.1.lag").int64()).isZero();
-      }
+      assertReports(set, owner, 0);
+
+      insert(set, "ORDERS", 1, 100);
+      insert(set, "RETURNS", 1001, 100);
+      set.advance(1500);
+      assertReports(set, owner, 100);
+
       owner.ok("admin", "{stopReplication: 'local.REPORT'}");
       owner.kill();
       insert(set, "ORDERS", 101, 10);
@@ -71,7 +114,7 @@ class LinksInSetsTest {
       set.advance(5000);
       owner.ok("admin", "{startReplication: 'local.REPORT'}");
       set.advance(100);
-      assertThat(owner.documents("local", "REPORT")).hasSize(110);
+      assertThat(owner.documents("local", "REPORT")).hasSize(210);
     }
   }
 
@@ -179,6 +222,65 @@ class LinksInSetsTest {
       odd.ok("admin", "{setParameter: 1, clusterReplicationSlaveNum: 0}");
       assertThat(set.ok("admin", "{replSetHealth: 1}").toString())
           .doesNotContain("parameterDiffers");
+    }
+  }
+
+  @Test
+  void theParametersOfAnArbiterDoNotCount() {
+    try (TestSet set = TestSet.of(3).initiate("arbiterOnly: true")) {
+      set.advance(3000);
+      set.member(2).ok("admin", "{setParameter: 1, clusterReplicationSlaveNum: 2}");
+
+      for (TestMember member : set.members()) {
+        assertThat(member.ok("admin", "{replSetHealth: 1}").toString())
+            .doesNotContain("parameterDiffers");
+      }
+    }
+  }
+
+  @Test
+  void anOriginForgetsALinkThatIsRemovedAtItsTarget() {
+    try (TwoSets sets = TwoSets.of(3, 3)) {
+      insert(sets.a(), "c", 1, 1);
+      String direct = "tapdb://" + secondary(sets.a()).host() + "/test.c?directConnection=true";
+      sets.b().ok("test", "{create: 'promoted', mirror: '" + direct + "'}");
+      for (String target : List.of("dropped", "kept")) {
+        sets.b()
+            .ok("test", "{create: '" + target + "', sources: ['" + sets.a().uri() + "/test.c']}");
+      }
+      sets.advance(5000);
+      assertThat(sets.a().primary().documents("config", "feeds")).hasSize(3);
+
+      sets.b().ok("test", "{collMod: 'promoted', mirror: null}");
+      sets.b().ok("test", "{drop: 'dropped'}");
+      sets.advance(8000);
+      sets.b().ok("admin", "{replSetStepDown: 10, secondaryCatchUpPeriodSecs: 1}");
+      sets.advance(20_000);
+
+      assertThat(sets.a().primary().documents("config", "feeds"))
+          .singleElement()
+          .asString()
+          .contains("b/test.kept");
+    }
+  }
+
+  @Test
+  void aUuidThatTwoSetsShareIsACycleOnlyWhileOneReplicatesTheOther() {
+    try (TwoSets sets = new TwoSets(1, Map.of("clusterReplicationSlaveNum", "1"), 1, Map.of())) {
+      insert(sets.a(), "c", 1, 1);
+      insert(sets.a(), "d", 1, 1);
+      sets.a().ok("admin", "{setClusterReplication: 'test', enabled: true}");
+      sets.b().setParameter("clusterReplicationMasterCtl", "'" + sets.a().primary().host() + "'");
+      sets.advance(5000);
+
+      sets.a().ok("test", "{collMod: 'd', sources: ['" + sets.b().uri() + "/test.d']}");
+      sets.advance(3000);
+      assertThat(link(sets.a().primary(), "failedTask.code").int32()).isEqualTo(5);
+
+      sets.b().ok("admin", "{setClusterReplication: 1, enabled: false}");
+      sets.b().ok("test", "{collMod: 'c', sources: ['" + sets.a().uri() + "/test.c']}");
+      insert(sets.a(), "c", 2, 1);
+      assertThat(sets.awaitEqual("test", "c")).hasSize(2);
     }
   }
 
