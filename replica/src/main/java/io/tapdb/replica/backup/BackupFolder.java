@@ -20,9 +20,14 @@ import java.util.regex.Pattern;
 
 /**
  * A folder of backups: a description for each, the files that they share, and the oplog that was
- * followed. A backup exists from the moment at which its description does. Confined to one thread.
+ * followed. A backup exists from the moment at which its description does. All are of one source,
+ * and none has an earlier moment than those before it. Confined to one thread.
  */
 public final class BackupFolder {
+  /** Ends the messages that refuse a source. */
+  static final String OWN_FOLDER =
+      "; give each source, also one that was restored, a folder of its own";
+
   private static final String SUFFIX = ".json";
   private static final String UNFINISHED = "UNFINISHED";
   private static final Pattern NAME =
@@ -84,14 +89,21 @@ public final class BackupFolder {
 
   /** The newest backup whose description can be read. */
   Optional<Description> newestReadable() throws IOException {
-    for (String name : names().reversed()) {
+    return newestReadable(1).stream().findFirst();
+  }
+
+  /** At most that many, newest first. */
+  private List<Description> newestReadable(int count) throws IOException {
+    List<Description> found = new ArrayList<>();
+    List<String> names = names();
+    for (int i = names.size() - 1; i >= 0 && found.size() < count; i--) {
       try {
-        return Optional.of(description(name));
+        found.add(description(names.get(i)));
       } catch (TapdbException unreadable) {
         // a check of the folder reports it; it must not prevent new backups
       }
     }
-    return Optional.empty();
+    return found;
   }
 
   /** Whether a backup was begun after the newest one, and is still running or was interrupted. */
@@ -137,19 +149,23 @@ public final class BackupFolder {
       draft.finish(description.name() + SUFFIX);
     }
     disk.settle();
-    disk.delete(UNFINISHED);
   }
 
   /**
-   * Drops old backups, and all files that no other backup needs; files that no backup has written
-   * stay. No backup may be under way.
+   * Ends a backup that is published: drops old backups, and all files that no other backup needs;
+   * files that no backup has written stay.
    *
-   * @param keep how many stay, 0 for all
+   * @param keep how many stay, 0 for all; those whose description cannot be read do not count
    * @return how many were dropped
    */
-  public int prune(int keep) throws IOException {
+  int prune(int keep) throws IOException {
+    disk.delete(UNFINISHED);
     List<String> names = names();
-    List<String> dropped = names.subList(0, keep == 0 ? 0 : Math.max(0, names.size() - keep));
+    List<Description> newest = newestReadable(keep);
+    List<String> dropped =
+        names.subList(
+            0,
+            newest.isEmpty() || newest.size() < keep ? 0 : names.indexOf(newest.getLast().name()));
     for (String name : dropped) {
       disk.delete(name + SUFFIX);
     }
@@ -167,12 +183,7 @@ public final class BackupFolder {
       disk.delete(StoredFile.FOLDER + "/" + file);
     }
     if (keep > 0 && !kept.isEmpty()) {
-      // a later backup from a member that lags has an earlier moment
-      dropLogBefore(
-          kept.stream()
-              .map(each -> each.end().entry())
-              .reduce((one, other) -> LogSegment.isLater(one, other) ? other : one)
-              .orElseThrow());
+      dropLogBefore(kept.getFirst().end().entry());
     }
     return dropped.size();
   }

@@ -21,6 +21,7 @@ public final class BackupRequests {
   public static final String OFFSET = "offset";
   public static final String BYTES = "bytes";
   public static final String UP_TO = "upTo";
+  public static final String HISTORY = "history";
 
   /** The version of these requests, which {@link #OPEN} names. */
   public static final int VERSION = 1;
@@ -73,10 +74,14 @@ public final class BackupRequests {
     return command().put(request, id).put(PART, file.part()).put(FILE, file.name());
   }
 
-  /** Asks for the committed entries after one, and up to another unless that is null. */
+  /** Asks for the committed entries after one and up to another. */
   static Doc log(OpTime after, OpTime upTo) {
-    DocWriter request = OpTimeField.put(command(), LOG, after);
-    return (upTo == null ? request : OpTimeField.put(request, UP_TO, upTo)).build();
+    return OpTimeField.put(OpTimeField.put(command(), LOG, after), UP_TO, upTo).build();
+  }
+
+  /** Asks for the committed entries after one, if the source has that history. */
+  static Doc follow(OpTime after, String history) {
+    return OpTimeField.put(command(), LOG, after).put(HISTORY, history).build();
   }
 
   /** A reply with bytes and their checksum. */

@@ -5,14 +5,16 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.sync.PeerCalls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * Takes one backup. If the source fails, it begins again, perhaps at another member and always with
- * a new moment; the files that are complete by then are not fetched again. Confined to the loop.
+ * Takes one backup. If the source fails, it begins again, perhaps at another member and never with
+ * an earlier moment; the files that are complete by then are not fetched again. Confined to the
+ * loop.
  */
 public final class BackupRun {
   private static final long PAUSE_MILLIS = 500;
@@ -45,8 +47,9 @@ public final class BackupRun {
    * @param received bytes transferred, in that many chunks
    * @param shared bytes of the backup that the folder had already
    * @param dropped the number of old backups that were removed
+   * @param leftOver why what is no longer needed could not be removed; empty if it was
    */
-  public record Totals(long received, long chunks, long shared, int dropped) {}
+  public record Totals(long received, long chunks, long shared, int dropped, String leftOver) {}
 
   private final BackupParts parts;
   private final SourceAddress address;
@@ -62,6 +65,7 @@ public final class BackupRun {
   private String name;
   private FileFetch fetch;
   private Description.End firstEnd;
+  private OpTime earliest = OpTime.NULL;
   private long movedNanos;
   private long done;
   private long received;
@@ -85,6 +89,11 @@ public final class BackupRun {
   public BackupRun keeping(int backups) {
     keep = backups;
     return this;
+  }
+
+  /** Has further attempts pass over members that have not reached that entry; on the loop. */
+  void notBefore(OpTime entry) {
+    earliest = LogSegment.isLater(entry, earliest) ? entry : earliest;
   }
 
   /** Begins; on any thread. */
@@ -126,12 +135,24 @@ public final class BackupRun {
       calls.breakOff(0, source + " is no longer the primary");
       return;
     }
+    Description previous = parts.folder().newestReadable().orElse(null);
+    if (previous != null) {
+      SameSource.check(previous, wanted.source(), partial, parts.folder().disk().show(""));
+      notBefore(previous.isPartial() ? OpTime.NULL : previous.end().entry());
+    }
+    if (LogSegment.isLater(earliest, wanted.end().entry())) {
+      calls.breakOff(0, source + ": it is behind what the folder has already");
+      return;
+    }
+    notBefore(wanted.end().entry());
+    fetch(wanted, previous);
+  }
+
+  private void fetch(Description wanted, Description previous) throws IOException {
     firstEnd = firstEnd == null ? wanted.end() : firstEnd;
     if (!parts.rules().takesEndAgain()) {
       opened = new BackupRequests.Opened(opened.id(), wanted.withEnd(firstEnd));
     }
-    Description previous = parts.folder().newestReadable().orElse(null);
-    checkSameSource(previous, wanted);
     parts.folder().begin();
     name = parts.folder().nameFor(wanted.end().millis());
     if (!parts.rules().describesLast()) {
@@ -143,29 +164,6 @@ public final class BackupRun {
     listener.opened(opened.description());
     fetch = new FileFetch(parts, calls, source, opened, new Fetching());
     fetch.start(previous);
-  }
-
-  /** Otherwise the newest backup, and those that are dropped, would be of either source or kind. */
-  private void checkSameSource(Description previous, Description wanted) {
-    if (previous == null) {
-      return;
-    }
-    if (previous.isPartial() == partial.isEmpty()) {
-      throw new TapdbException(
-          ErrorCode.BAD_VALUE,
-          parts.folder().disk().show("")
-              + (previous.isPartial() ? " has partial backups" : " has whole backups")
-              + "; give whole and partial ones separate folders");
-    }
-    if (!previous.source().set().equals(wanted.source().set())) {
-      String set = previous.source().set();
-      throw new TapdbException(
-          ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
-          parts.folder().disk().show("")
-              + " has backups of "
-              + (set.isEmpty() ? "a standalone node" : "the set '" + set + "'")
-              + "; give each source a folder of its own");
-    }
   }
 
   private final class Fetching implements FileFetch.Listener {
@@ -185,12 +183,21 @@ public final class BackupRun {
       Description backup = opened.description().completed(name, files, partial);
       folder.disk().settle();
       folder.publish(backup);
-      Totals totals = new Totals(received, chunks, shared, folder.prune(keep));
+      Totals totals = prune();
       leave(
           () -> {
             unlock();
             listener.done(backup, totals);
           });
+    }
+  }
+
+  /** The backup is complete, whatever happens here. */
+  private Totals prune() {
+    try {
+      return new Totals(received, chunks, shared, parts.folder().prune(keep), "");
+    } catch (IOException refused) {
+      return new Totals(received, chunks, shared, 0, String.valueOf(refused.getMessage()));
     }
   }
 

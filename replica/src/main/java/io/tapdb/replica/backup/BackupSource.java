@@ -71,6 +71,7 @@ public final class BackupSource {
     volatile OpTime sealed;
 
     private final long begun = node.clock().nanos();
+    private final PrimaryProof proof = new PrimaryProof(node);
     private final OpTime written;
     private final OpTime committed;
     private final Consumer<DocWriter> reply;
@@ -91,9 +92,11 @@ public final class BackupSource {
       long waited = node.clock().nanos() - begun;
       boolean flushed =
           sealed != null && !sealed.isAfter(node.engine().flushed()) && !written.isAfter(log.end());
-      if ((flushed || waited > FLUSH_NANOS) && hasAllAcknowledged()) {
-        answer();
-      } else if (waited > COMMIT_NANOS) {
+      boolean primary = log.isPrimary();
+      boolean proven = !primary || proof.holds(log.end(), POLL_MILLIS);
+      if (proven && (flushed || waited > FLUSH_NANOS) && (!primary || hasAllAcknowledged())) {
+        answer(primary);
+      } else if (proven && waited > COMMIT_NANOS) {
         refused.accept(
             new TapdbException(
                 ErrorCode.READ_CONCERN_MAJORITY_NOT_AVAILABLE_YET,
@@ -112,16 +115,16 @@ public final class BackupSource {
 
     /** Writes of earlier terms are known to be committed once one of this term is. */
     private boolean hasAllAcknowledged() {
-      if (!node.member().isInSet() || !log.isPrimary()) {
+      if (!node.member().isInSet()) {
         return true;
       }
       OpTime end = log.end();
       return !committed.isAfter(end) && end.term() == node.member().view().term();
     }
 
-    private void answer() {
+    private void answer(boolean primary) {
       try {
-        reply.accept(prepare().fields());
+        reply.accept(prepare(primary).fields());
       } catch (IOException failed) {
         refused.accept(unreadable(failed));
       } catch (TapdbException failed) {
@@ -131,7 +134,7 @@ public final class BackupSource {
   }
 
   /** The local data come first, so that no mirror in them is ahead of the end. */
-  private BackupRequests.Opened prepare() throws IOException {
+  private BackupRequests.Opened prepare(boolean primary) throws IOException {
     // checkpoints with a negative id are deleted at the next start
     long id = node.random().nextLong() | Long.MIN_VALUE;
     Engine engine = node.engine();
@@ -148,7 +151,7 @@ public final class BackupSource {
       }
       OpTime end = log.end();
       Description.End moment = log.moment(end, log.writtenMillis(end));
-      Description description = SourceContents.describe(node, source(), moment, parts);
+      Description description = SourceContents.describe(node, source(primary), moment, parts);
       register(id, backup.used(node.clock().nanos()));
       report(LOG_OPENED, "A backup of this node has begun", id);
       return new BackupRequests.Opened(id, description);
@@ -167,7 +170,7 @@ public final class BackupSource {
     return image;
   }
 
-  private synchronized Description.Source source() {
+  private synchronized Description.Source source(boolean primary) throws IOException {
     if (storeOf != node.oplog()) {
       // the data were reopened, perhaps with the files of another member
       storeOf = node.oplog();
@@ -177,7 +180,8 @@ public final class BackupSource {
     return new Description.Source(
         view.config().map(SetConfig::name).orElse(""),
         view.self().map(self -> self.host().toString()).orElse(""),
-        log.isPrimary(),
+        log.history(),
+        primary,
         store,
         node.data().levels().data());
   }
@@ -235,8 +239,14 @@ public final class BackupSource {
    * Committed entries, as a reply.
    *
    * @param upTo the last one that is wanted, null for any
+   * @param history the one that the entries must belong to, empty for any
    */
-  public DocWriter log(OpTime after, OpTime upTo) throws IOException {
+  public DocWriter log(OpTime after, OpTime upTo, String history) throws IOException {
+    if (!history.isEmpty() && !history.equals(log.history())) {
+      throw new TapdbException(
+          ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
+          "the backups in the folder are of another set or node" + BackupFolder.OWN_FOLDER);
+    }
     return log.after(after, upTo).fields();
   }
 

@@ -24,6 +24,19 @@ final class CommittedLog {
     this.node = node;
   }
 
+  /** Tells it from the oplogs of other sets and nodes, in which the same optimes may occur. */
+  String history() throws IOException {
+    if (!node.member().isInSet()) {
+      return node.data().folderId().get();
+    }
+    return node.member()
+        .view()
+        .config()
+        .flatMap(config -> config.settings().replicaSetId())
+        .map(id -> id.toHexString())
+        .orElse("");
+  }
+
   /** Its last entry. */
   OpTime end() {
     OpTime stable =

@@ -35,15 +35,20 @@ public record Description(
   /** The field of the details that says what a partial backup selects. */
   public static final String PARTIAL = "partial";
 
+  /** The field in that one with the name of the set, which is empty for a standalone node. */
+  public static final String PARTIAL_SET = "set";
+
   /**
    * The member that a backup was taken from.
    *
    * @param set empty for a standalone node
+   * @param history equal for two sources only if they have the same oplog; empty if unknown
    * @param primary whether it took writes, and so knew all that were committed
    * @param store equal for two backups only if table files of the same name are the same
    * @param featureLevel what a version must support to read the data
    */
-  public record Source(String set, String host, boolean primary, long store, int featureLevel) {}
+  public record Source(
+      String set, String host, String history, boolean primary, long store, int featureLevel) {}
 
   /**
    * The moment of a backup.
@@ -97,7 +102,8 @@ public record Description(
   /** All but the name and the details, as a document. */
   Doc fields() {
     DocWriter all = new DocWriter().open("source");
-    all.put("set", source.set).put("host", source.host).put("primary", source.primary);
+    all.put("set", source.set).put("host", source.host).put("history", source.history);
+    all.put("primary", source.primary);
     all.put("store", source.store).put("featureLevel", source.featureLevel).close();
     OpTimeField.put(all.open("end"), "entry", end.entry);
     all.putDate("written", end.writtenMillis).putDate("time", end.millis).close();
@@ -129,6 +135,7 @@ public record Description(
         new Source(
             source.get("set").string(),
             source.get("host").string(),
+            source.has("history") ? source.get("history").string() : "",
             source.get("primary").bool(),
             Numbers.toLong(source.get("store")),
             (int) Numbers.toLong(source.get("featureLevel"))),

@@ -64,6 +64,11 @@ public final class Following {
   private SourceCalls calls;
   private FollowedLog log;
   private BackupRun run;
+  private String history = "";
+
+  /** A backup that ends before this entry would not be continued by the oplog that follows. */
+  private OpTime needed = OpTime.NULL;
+
   private boolean wantsBackup;
   private boolean stopped;
 
@@ -114,19 +119,17 @@ public final class Following {
           "another process follows the oplog into " + folder.disk().show(""));
     }
     movedNanos = parts.clock().nanos();
-    OpTime newest = newestEnd();
+    Description newest = folder.newestReadable().orElse(null);
     List<LogSegment> segments = LogSegment.list(folder.disk());
+    needed = segments.isEmpty() ? OpTime.NULL : segments.getLast().after();
+    history = newest == null ? "" : newest.source().history();
     if (newest == null) {
       takeBackup();
     } else if (segments.isEmpty()) {
-      follow(newest, true);
+      follow(newest.end().entry(), true);
     } else {
-      resume(segments, newest);
+      resume(segments, newest.end().entry());
     }
-  }
-
-  private OpTime newestEnd() throws IOException {
-    return parts.folder().newestReadable().map(backup -> backup.end().entry()).orElse(null);
   }
 
   private void resume(List<LogSegment> segments, OpTime newest) throws IOException {
@@ -157,7 +160,7 @@ public final class Following {
   private void poll(HostPort source) {
     calls.ask(
         source,
-        BackupRequests.log(log.at(), null),
+        BackupRequests.follow(log.at(), history),
         SourceCalls.ANSWER_MILLIS,
         reply -> received(source, BackupRequests.Entries.read(reply, log.at())));
   }
@@ -213,6 +216,8 @@ public final class Following {
   private void broken(PeerCalls.Failure failure) {
     if (failure.code() == ErrorCode.CHANGE_STREAM_HISTORY_LOST.code()) {
       newCalls().run(this::beginAgain);
+    } else if (!established && failure.code() == ErrorCode.INCONSISTENT_REPLICA_SET_NAMES.code()) {
+      fail(new TapdbException(ErrorCode.INCONSISTENT_REPLICA_SET_NAMES, failure.reason()));
     } else if (!established
         && parts.clock().nanos() - movedNanos > address.patienceMillis() * 1_000_000) {
       fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
@@ -223,24 +228,28 @@ public final class Following {
   }
 
   private void beginAgain() throws IOException {
-    OpTime at = log.at();
+    needed = log.at();
     log.close();
     log = null;
-    listener.lost(at);
-    OpTime newest = newestEnd();
-    if (newest != null && LogSegment.isLater(newest, at)) {
-      follow(newest, true);
+    listener.lost(needed);
+    Description newest = parts.folder().newestReadable().orElse(null);
+    if (newest != null && LogSegment.isLater(newest.end().entry(), needed)) {
+      follow(newest.end().entry(), true);
     } else {
       takeBackup();
     }
   }
 
   private void takeBackup() {
+    if (stopped) {
+      return;
+    }
     wantsBackup = true;
-    if (run == null && !stopped) {
+    if (run == null) {
       run = new BackupRun(parts, address, Doc.EMPTY, new Taking()).keeping(limits.keep());
       run.start();
     }
+    run.notBefore(log == null ? needed : log.at());
   }
 
   private final class Taking implements BackupRun.Listener {
@@ -249,6 +258,7 @@ public final class Following {
     public void opened(Description backup) {
       established = true;
       wantsBackup = false;
+      history = backup.source().history();
       listener.opened(backup);
       if (log == null) {
         follow(backup.end().entry(), true);

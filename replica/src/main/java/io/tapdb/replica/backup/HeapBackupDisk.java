@@ -4,6 +4,7 @@ package io.tapdb.replica.backup;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,6 +20,8 @@ public final class HeapBackupDisk implements BackupDisk {
   private final Map<String, Content> files = new TreeMap<>();
   private final Set<String> unsettled = new TreeSet<>();
   private final Map<String, Object> locks = new HashMap<>();
+
+  private boolean refusesDeletes;
 
   private static final class Content {
     final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -38,6 +41,11 @@ public final class HeapBackupDisk implements BackupDisk {
       int kept = random.nextInt(content.forced, content.bytes.size() + 1);
       put(name, Arrays.copyOf(content.bytes.toByteArray(), kept));
     }
+  }
+
+  /** Has deleting fail, as in a folder that may only be added to. */
+  public void refuseDeletes(boolean refuses) {
+    refusesDeletes = refuses;
   }
 
   /** Creates or replaces a file, durably. */
@@ -85,7 +93,10 @@ public final class HeapBackupDisk implements BackupDisk {
   }
 
   @Override
-  public void delete(String name) {
+  public void delete(String name) throws IOException {
+    if (refusesDeletes) {
+      throw new IOException(show(name) + ": permission denied");
+    }
     files.remove(name);
   }
 

@@ -37,6 +37,9 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
   private static final int ENTRIES_CRC_AT = 48;
   private static final int HEADER_CRC_AT = 52;
 
+  /** Entries end with a few zeros anyway. */
+  private static final int LEAST_UNWRITTEN = 16;
+
   boolean isEmpty() {
     return !entries.hasRemaining();
   }
@@ -82,14 +85,16 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
       return null;
     }
     if (header.getInt(HEADER_CRC_AT) != FileSum.crc32c(header.array(), 0, HEADER_CRC_AT)) {
-      throw BackupFolder.damaged(shown, "the checksum of a batch of entries is wrong");
+      requireUnwritten(header.array(), in, shown);
+      return null;
     }
     byte[] entries = new byte[header.getInt()];
     if (in.readNBytes(entries, 0, entries.length) < entries.length) {
       return null;
     }
     if (header.getInt(ENTRIES_CRC_AT) != FileSum.crc32c(entries, 0, entries.length)) {
-      throw BackupFolder.damaged(shown, "the checksum of a batch of entries is wrong");
+      requireUnwritten(entries, in, shown);
+      return null;
     }
     return new LogBatch(
         new OpTime(header.getLong(), header.getLong()),
@@ -97,5 +102,30 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
         header.getLong(),
         header.getInt(),
         ByteBuffer.wrap(entries));
+  }
+
+  /**
+   * After a power failure a file may have its new length without its new content. So a wrong
+   * checksum is no damage if there are only zeros from within those bytes to the end of the file.
+   */
+  private static void requireUnwritten(byte[] wrong, InputStream rest, String shown)
+      throws IOException {
+    long zeros = zerosAtEnd(wrong);
+    byte[] piece = rest.readNBytes(1 << 16);
+    while (zeros > 0 && piece.length > 0) {
+      zeros = zerosAtEnd(piece) == piece.length ? zeros + piece.length : 0;
+      piece = rest.readNBytes(1 << 16);
+    }
+    if (zeros < LEAST_UNWRITTEN) {
+      throw BackupFolder.damaged(shown, "the checksum of a batch of entries is wrong");
+    }
+  }
+
+  private static int zerosAtEnd(byte[] bytes) {
+    int end = bytes.length;
+    while (end > 0 && bytes[end - 1] == 0) {
+      end--;
+    }
+    return bytes.length - end;
   }
 }

@@ -9,6 +9,7 @@ import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 
 /**
@@ -32,6 +33,7 @@ public final class MemberFiles {
   private static final String DELAY = "DELAY";
   private static final String PLACE = "PLACE";
   private static final String READ_ONLY = "READ_ONLY";
+  private static final String FOLDER_ID = "FOLDER_ID";
   private static final int CHECKSUM_BYTES = 4;
 
   private final LogDisk disk;
@@ -152,6 +154,16 @@ public final class MemberFiles {
   /** Records that the data are those of a backup, and must stay as they are. */
   public void storeReadOnlyBackup(String name) throws IOException {
     write(READ_ONLY, new DocWriter().put("backup", name).build());
+  }
+
+  /** A random number that identifies these data; drawn and stored when it is first needed. */
+  long folderId(RandomGenerator random) throws IOException {
+    Doc stored = read(FOLDER_ID);
+    if (stored == null) {
+      stored = new DocWriter().put("id", random.nextLong()).build();
+      write(FOLDER_ID, stored);
+    }
+    return stored.get("id").int64();
   }
 
   private Doc read(String name) throws IOException {

@@ -45,6 +45,7 @@ public final class NodeData {
   private final DurableWaiters waiters = new DurableWaiters(OpTime.NULL);
   private final UseCount uses = new UseCount();
   private final MemberFiles files;
+  private final FolderId folderId;
   private final TransactionRules rules;
   private final RequiredLevels levels;
   private final MemoryTables memory;
@@ -78,6 +79,7 @@ public final class NodeData {
     this.ports = ports;
     this.settings = settings;
     this.files = files;
+    this.folderId = new FolderId(ports.oplogDisk(), ports.random());
     this.rules = rules;
     this.memory = new MemoryTables(settings.heapBytes() / 8);
     this.levels = new RequiredLevels(ports.stores().mark());
@@ -218,6 +220,10 @@ public final class NodeData {
   /** The size of the heap. */
   public long heapBytes() {
     return settings.heapBytes();
+  }
+
+  public FolderId folderId() {
+    return folderId;
   }
 
   /** Appends to the oplog: used by the commit lane on a primary, by replication on a secondary. */

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.backup.Description;
 import io.tapdb.server.definitions.Definitions;
 import io.tapdb.server.definitions.Endpoint;
 import io.tapdb.server.definitions.Listed;
@@ -47,7 +48,8 @@ final class PartialBackup {
       throws IOException {
     List<Listed> listed = selection.list(source);
     selection.requireAllIn(listed, "The set");
-    Value begun = source.admin("hello").get("localTime");
+    Doc hello = source.admin("hello");
+    Value begun = hello.get("localTime");
     Value zone = parts.needZone() ? zoneOf(source) : Value.MISSING;
     Doc options = new DocWriter().copyAll(given).put("timezone", zone).build();
     try (ToolNode node = ToolNode.empty(dir)) {
@@ -58,6 +60,8 @@ final class PartialBackup {
       DocWriter partial = new DocWriter().openArray("ns");
       selection.names().forEach(partial::add);
       partial.close().copyAll(options).put("begun", begun);
+      partial.put(
+          Description.PARTIAL_SET, hello.has("setName") ? hello.get("setName").string() : "");
       taking.once(node.peers(), node.address(), partial.build());
     }
   }

@@ -143,6 +143,10 @@ public final class Taking {
     public void done(Description backup, BackupRun.Totals totals) {
       begun = false;
       bar.finish();
+      if (!totals.leftOver().isEmpty()) {
+        endLine();
+        terminal.warn("old backups and files were not all removed: " + totals.leftOver());
+      }
       say(
           "Backup "
               + backup.name()

@@ -214,6 +214,12 @@ class BackupToolsTest {
     assertThat(Tool.fails(1, "backup", uri, "--dir", part)).contains("has partial backups");
     assertThat(Tool.ok("restore", "--dir", part, "--dbpath", folder.resolve("data")).getFirst())
         .startsWith("Starting restore of a part");
+
+    try (ToolNode node = ToolNode.empty(part)) {
+      new Taking(part, quiet).once(node.peers(), node.address(), Json.parse("{set: 'rs7'}"));
+    }
+    assertThat(Tool.fails(1, "backup", uri, "--dir", part, "--ns", "test.capped"))
+        .contains("has backups of the set 'rs7'");
   }
 
   @Test
@@ -281,6 +287,8 @@ class BackupToolsTest {
     }
     assertThat(FolderDisk.existing(dir).names()).hasSize(2);
     Tool.ok("restore", "--dir", dir, "--check");
+    assertThat(Tool.fails(1, "backup", uri, "--dir", dir))
+        .contains("has backups of another standalone node");
   }
 
   private static void insertRandom(RawClient writer, String collection, int bytes, Random random) {

@@ -9,10 +9,11 @@ import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.SourceAddress.Preference;
 import io.tapdb.replica.backup.StoredFile;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Backups from members that lag, or that cannot send a file. */
+/** Backups from members that lag, have been deposed, or cannot send a file. */
 class BackupFromPoorSourceTest {
   private final TestSet set = TestSet.of(3).initiate();
   private final BackupTool tool = new BackupTool(set);
@@ -34,25 +35,95 @@ class BackupFromPoorSourceTest {
     assertThat(tool.folder.names()).isEmpty();
   }
 
-  @Test
-  void theOplogIsKeptSinceTheEarliestMomentOfAllBackups() throws IOException {
+  private void insert(TestMember primary, int id) {
+    primary.ok("{insert: 'c', documents: [{_id: " + id + "}], writeConcern: {w: 'majority'}}");
+  }
+
+  private List<TestMember> secondaries() {
+    return set.members().stream().filter(each -> !each.isWritable()).toList();
+  }
+
+  /** A secondary that has the document 0, and lacks the document 1. */
+  private TestMember lagging() {
     TestMember primary = set.primary();
-    primary.ok("{insert: 'c', documents: [{_id: 0}]}");
-    tool.follow(new Following.Limits(0, 1000, 1 << 30));
-    tool.catchUp();
+    insert(primary, 0);
     set.advance(3000);
-    TestMember lagging = set.members().stream().filter(each -> each != primary).toList().getFirst();
+    TestMember lagging = secondaries().getFirst();
     set.isolate(lagging, true);
-    for (int id = 1; id <= 3; id++) {
-      primary.ok("{insert: 'c', documents: [{_id: " + id + ", s: '" + "x".repeat(1000) + "'}]}");
-      tool.catchUp();
-    }
+    insert(primary, 1);
+    return lagging;
+  }
+
+  private List<Integer> newest() throws IOException {
+    return tool.restore(RestorePlan.newest(tool.folder));
+  }
+
+  @Test
+  void aMemberThatLagsDoesNotReplaceALaterBackup() throws IOException {
+    TestMember lagging = lagging();
     tool.backup();
 
-    tool.start(lagging, 2);
+    tool.start(lagging, 1);
+    tool.until(() -> tool.failure != null || tool.done.size() > 1);
 
-    assertThat(tool.awaitBackup().source().primary()).isFalse();
-    assertThat(tool.restore(RestorePlan.newest(tool.folder))).containsExactly(0, 1, 2, 3);
+    assertThat(newest()).containsExactly(0, 1);
+    assertThat(tool.failure).hasMessageContaining("it is behind");
+    set.isolate(lagging, false);
+    tool.start(lagging, 1);
+    String later = tool.awaitBackup().name();
+    assertThat(tool.folder.names()).containsExactly(later);
+  }
+
+  @Test
+  void aFollowerDoesNotBeginAgainAtAMemberThatIsBehindItsOplog() throws IOException {
+    TestMember lagging = lagging();
+    tool.slow = request -> request.has("read");
+    tool.follow(Following.Limits.keeping(0), Preference.PRIMARY_PREFERRED);
+    tool.until(() -> !tool.opened.isEmpty());
+    List<TestMember> others = set.members().stream().filter(each -> each != lagging).toList();
+    others.forEach(TestMember::kill);
+    tool.slow = request -> false;
+    tool.advance(5000);
+
+    others.forEach(TestMember::restart);
+    insert(set.primary(), 2);
+    tool.catchUp();
+
+    assertThat(newest()).containsExactly(0, 1, 2);
     assertThat(BackupCheck.run(tool.folder).problems()).isEmpty();
+  }
+
+  @Test
+  void aPrimaryThatHasASuccessorIsNotTheSource() throws IOException {
+    TestMember deposed = set.primary();
+    insert(deposed, 0);
+    set.advance(3000);
+    TestMember successor = secondaries().getFirst();
+    set.isolate(deposed, true);
+    successor.ok("admin", "{replSetStepUp: 1}");
+    set.until(successor::isWritable, 5000);
+    insert(successor, 1);
+    assertThat(deposed.isWritable()).isTrue();
+
+    tool.start(List.of(deposed.host()), Preference.PRIMARY, 0);
+    tool.awaitBackup();
+
+    assertThat(newest()).containsExactly(0, 1);
+  }
+
+  @Test
+  void aPrimaryWithOnlyAnArbiterLeftIsTheSource() throws IOException {
+    TestSet small = TestSet.of(3).initiate("arbiterOnly: true");
+    try {
+      TestMember primary = small.primary();
+      insert(primary, 0);
+      small.member(primary == small.member(0) ? 1 : 0).kill();
+      BackupTool there = new BackupTool(small);
+
+      assertThat(there.backup().source().primary()).isTrue();
+      assertThat(there.restore(RestorePlan.newest(there.folder))).containsExactly(0);
+    } finally {
+      small.close();
+    }
   }
 }

@@ -102,7 +102,8 @@ class BackupOfSetTest {
     set.isolate(primary, true);
     primary.ok("{insert: 'c', documents: [{_id: 99}], writeConcern: {w: 1}}");
 
-    Description backup = tool.backup();
+    tool.start(primary, 0);
+    Description backup = tool.awaitBackup();
 
     assertThat(backup.end().entry()).isEqualTo(primary.committed());
     assertThat(backup.filesOf(StoredFile.LOG)).hasSize(1);
@@ -345,7 +346,7 @@ class BackupOfSetTest {
     set.members().forEach(TestMember::kill);
     restarted.restartAlone();
 
-    tool.disk.list("").keySet().forEach(tool.disk::delete);
+    tool.disk.delete(tool.done.getFirst().name() + ".json");
 
     assertThat(tool.backup().omitted()).anyMatch(each -> each.contains("documents of test.c"));
     assertThat(newest()).isEmpty();

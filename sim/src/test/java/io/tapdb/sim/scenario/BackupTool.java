@@ -44,8 +44,8 @@ import java.util.function.Predicate;
 
 /** The backup tool next to a {@link TestSet}, on its time; each call takes a millisecond. */
 final class BackupTool implements Following.Listener {
-  final HeapBackupDisk disk = new HeapBackupDisk();
-  final BackupFolder folder = new BackupFolder(disk);
+  final HeapBackupDisk disk;
+  final BackupFolder folder;
   final List<Description> opened = new ArrayList<>();
   final List<Description> done = new ArrayList<>();
   final List<OpTime> lost = new ArrayList<>();
@@ -66,7 +66,13 @@ final class BackupTool implements Following.Listener {
   private Run process = new Run();
 
   BackupTool(TestSet set) {
+    this(set, new HeapBackupDisk());
+  }
+
+  BackupTool(TestSet set, HeapBackupDisk disk) {
     this.set = set;
+    this.disk = disk;
+    this.folder = new BackupFolder(disk);
   }
 
   SourceAddress address(SourceAddress.Preference preference) {
@@ -79,14 +85,17 @@ final class BackupTool implements Following.Listener {
   }
 
   void start(SourceAddress.Preference preference, int keep) {
-    failure = null;
-    new BackupRun(parts(), address(preference), Doc.EMPTY, this).keeping(keep).start();
+    start(address(preference).seeds(), preference, keep);
   }
 
   void start(TestMember source, int keep) {
-    SourceAddress direct =
-        new SourceAddress(List.of(source.host()), "", SourceAddress.Preference.DIRECT, 30_000);
-    new BackupRun(parts(), direct, Doc.EMPTY, this).keeping(keep).start();
+    start(List.of(source.host()), SourceAddress.Preference.DIRECT, keep);
+  }
+
+  void start(List<HostPort> seeds, SourceAddress.Preference preference, int keep) {
+    failure = null;
+    SourceAddress address = new SourceAddress(seeds, "", preference, 30_000);
+    new BackupRun(parts(), address, Doc.EMPTY, this).keeping(keep).start();
   }
 
   /** Takes a backup from the primary. */
@@ -103,13 +112,19 @@ final class BackupTool implements Following.Listener {
   }
 
   void follow(Following.Limits limits) {
-    new Following(parts(), address(SourceAddress.Preference.PRIMARY), limits, this).start();
+    follow(limits, SourceAddress.Preference.PRIMARY);
   }
 
-  /** Lets time pass until the folder covers the present, and returns that time. */
+  void follow(Following.Limits limits, SourceAddress.Preference preference) {
+    failure = null;
+    new Following(parts(), address(preference), limits, this).start();
+  }
+
+  /** Lets time pass until the folder has a backup and covers the present, and returns that time. */
   long catchUp() {
+    until(() -> !done.isEmpty());
     long now = set.clock().millis();
-    until(() -> reachedMillis >= now && !done.isEmpty());
+    until(() -> reachedMillis >= now);
     return now;
   }
 

@@ -39,7 +39,8 @@ public final class BackupCommand extends Command {
           BackupRequests.FILE,
           BackupRequests.OFFSET,
           BackupRequests.BYTES,
-          BackupRequests.UP_TO);
+          BackupRequests.UP_TO,
+          BackupRequests.HISTORY);
 
   private final BackupSource source;
 
@@ -71,7 +72,10 @@ public final class BackupCommand extends Command {
     if (arguments.has(BackupRequests.LOG)) {
       return source.log(
           opTime(arguments, BackupRequests.LOG),
-          arguments.has(BackupRequests.UP_TO) ? opTime(arguments, BackupRequests.UP_TO) : null);
+          arguments.has(BackupRequests.UP_TO) ? opTime(arguments, BackupRequests.UP_TO) : null,
+          arguments.has(BackupRequests.HISTORY)
+              ? arguments.requiredString(BackupRequests.HISTORY)
+              : "");
     }
     if (arguments.has(BackupRequests.CLOSE)) {
       source.close(arguments.number(BackupRequests.CLOSE, 0));

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+
+/**
+ * Keeps the backups of a folder to one source and one kind. Otherwise the newest backup, and those
+ * that are dropped, would be of either.
+ */
+final class SameSource {
+  private SameSource() {}
+
+  /**
+   * Refuses a backup that does not continue the previous one.
+   *
+   * @param partial what the new one selects; empty for a whole one
+   * @param folder how messages refer to the folder
+   */
+  static void check(Description previous, Description.Source next, Doc partial, String folder) {
+    if (previous.isPartial() == partial.isEmpty()) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE,
+          folder
+              + (previous.isPartial() ? " has partial backups" : " has whole backups")
+              + "; give whole and partial ones separate folders");
+    }
+    Description.Source source = previous.source();
+    if (previous.isPartial()) {
+      // its source is a node inside the tool, a new one each time
+      Value set = previous.details().get(Description.PARTIAL).doc().get(Description.PARTIAL_SET);
+      if (set.isString() && !set.sameBytes(partial.get(Description.PARTIAL_SET))) {
+        throw refused(folder, named(set.string()));
+      }
+    } else if (!source.set().equals(next.set())) {
+      throw refused(folder, named(source.set()));
+    } else if (!source.history().isEmpty() && !source.history().equals(next.history())) {
+      throw refused(
+          folder,
+          source.set().isEmpty()
+              ? "another standalone node"
+              : "another set named '" + source.set() + "'");
+    }
+  }
+
+  private static String named(String set) {
+    return set.isEmpty() ? "a standalone node" : "the set '" + set + "'";
+  }
+
+  private static TapdbException refused(String folder, String source) {
+    return new TapdbException(
+        ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
+        folder + " has backups of " + source + BackupFolder.OWN_FOLDER);
+  }
+}
