@@ -12,6 +12,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.random.RandomGenerator;
 import org.bson.Document;
 
@@ -26,6 +28,7 @@ final class ChangingLoad implements AutoCloseable {
   private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
   private final AtomicInteger numbers = new AtomicInteger();
   private final AtomicInteger acknowledged = new AtomicInteger();
+  private final ReadWriteLock running = new ReentrantReadWriteLock();
   private volatile boolean closed;
 
   ChangingLoad(TapClient client, RandomGenerator random) {
@@ -44,16 +47,33 @@ final class ChangingLoad implements AutoCloseable {
     return acknowledged.get();
   }
 
+  interface Task {
+    void run() throws Exception;
+  }
+
+  /** Waits for the writes that are under way, and runs a task while there are none. */
+  void pausedFor(Task task) throws Exception {
+    running.writeLock().lock();
+    try {
+      task.run();
+    } finally {
+      running.writeLock().unlock();
+    }
+  }
+
   private TapCollection<Document> collection(String name) {
     return client.database("test").collection(name);
   }
 
   private void work(Random random) {
     while (!closed) {
+      running.readLock().lock();
       try {
         write(random);
       } catch (TapException sourceIsDown) {
         LockSupport.parkNanos(20_000_000);
+      } finally {
+        running.readLock().unlock();
       }
     }
   }

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.oplog.OpTime;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.TreeMap;
 import org.bson.BsonDocument;
 import org.bson.BsonTimestamp;
 import org.bson.BsonValue;
 import org.bson.Document;
+import org.bson.RawBsonDocument;
 import org.bson.codecs.BsonDocumentCodec;
 
 /**
@@ -59,8 +64,20 @@ final class FoldedOplog {
     }
   }
 
-  /** The documents of a collection, by {@code _id}. */
-  Map<Integer, BsonDocument> documents(String namespace) {
-    return collections.computeIfAbsent(namespace, any -> new HashMap<>());
+  /** What {@code dbHash} has to say of each collection: the MD5 of its documents by {@code _id}. */
+  Document hashes() throws NoSuchAlgorithmException {
+    Document hashes = new Document();
+    for (String name : ChangingLoad.COLLECTIONS) {
+      MessageDigest md5 = MessageDigest.getInstance("MD5");
+      for (BsonDocument each : documents("test." + name).values()) {
+        md5.update(new RawBsonDocument(each, new BsonDocumentCodec()).getByteBuffer().asNIO());
+      }
+      hashes.append(name, HexFormat.of().formatHex(md5.digest()));
+    }
+    return hashes;
+  }
+
+  private Map<Integer, BsonDocument> documents(String namespace) {
+    return collections.computeIfAbsent(namespace, any -> new TreeMap<>());
   }
 }

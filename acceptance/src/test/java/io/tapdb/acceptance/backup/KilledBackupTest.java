@@ -3,20 +3,11 @@ package io.tapdb.acceptance.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.document.Namespace;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.driver.TapClient;
-import io.tapdb.engine.StoredData;
-import io.tapdb.engine.store.io.RocksStableStore;
-import io.tapdb.oplog.LogEntries;
-import io.tapdb.oplog.LogInspection;
-import io.tapdb.oplog.OpTime;
-import io.tapdb.oplog.io.ReadOnlyDisk;
 import io.tapdb.perf.backup.BackupTool;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
-import io.tapdb.replica.sync.OpTimeField;
 import io.tapdb.server.backup.FolderDisk;
 import io.tapdb.server.config.DataFolder;
 import io.tapdb.server.config.ServerOptions;
@@ -24,30 +15,44 @@ import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.bson.BsonDocument;
-import org.bson.RawBsonDocument;
+import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Goal: a backup that is called complete restores to exactly the committed state of its moment, and
- * any other says that it is not complete. Method: under full load the source, the backup tool and
- * the restore are killed at random moments; what is restored is compared with the set's oplog.
+ * any other says that it is not complete. Method: each round takes a backup under full load and
+ * restores it, and kills the source, the backup tool or the restore at a random moment.
+ *
+ * <p>The restored node must have the {@code dbHash} that the set had at that optime. A set cannot
+ * be asked for an earlier one, so it is computed from the oplog; after each round that computation
+ * must agree with the {@code dbHash} of the set itself.
  */
 class KilledBackupTest {
+  private static final int WRITES_BEFORE_BACKUP = 100;
+  private static final int ROUNDS_OF_FOLDER = 4;
+  private static final int ROUNDS_OF_FOLLOWER = 5;
+
+  private enum Victim {
+    SOURCE,
+    TOOL,
+    TARGET
+  }
+
   @TempDir private Path folder;
 
   private final RandomGenerator random = Seeds.random();
@@ -58,13 +63,13 @@ class KilledBackupTest {
   private BackupTool follower;
 
   @Test
-  void twoRounds() throws Exception {
-    run(1, 2, false);
+  void eachVictimOnce() throws Exception {
+    run(1, Victim.values().length, false);
   }
 
   @Test
   @Tag("soak")
-  @org.junit.jupiter.api.Timeout(3600)
+  @Timeout(3600)
   void fiftyRoundsWhileTheOplogIsFollowed() throws Exception {
     run(3, Integer.getInteger("rounds", 50), true);
   }
@@ -78,13 +83,18 @@ class KilledBackupTest {
       set = started;
       load = changes;
       history = new FoldedOplog(client);
-      TestCluster.await("the first write", () -> load.acknowledged() > 0);
-      for (int round = 0; round < rounds; round++) {
-        if (follows) {
-          restartFollower();
+      FoldedOplog followed = new FoldedOplog(client);
+      for (int round = 1; round <= rounds; round++) {
+        if (follows && follower == null) {
+          follower = start(followedDir(), "follow.lock", "--follow");
         }
         // a new folder makes the backup long, an old one has it share files
-        round(folder.resolve("backup" + round / 4), round % 2 == 0);
+        round(
+            folder.resolve("backup" + round / ROUNDS_OF_FOLDER),
+            Victim.values()[round % Victim.values().length]);
+        if (follows && (round % ROUNDS_OF_FOLLOWER == 0 || round == rounds)) {
+          killFollower(followed);
+        }
       }
     } finally {
       if (follower != null) {
@@ -98,52 +108,94 @@ class KilledBackupTest {
     outcomes.merge(outcome, 1, Integer::sum);
   }
 
-  private void restartFollower() throws IOException {
-    if (follower != null) {
-      assertThat(follower.isAlive()).as("%s", follower.lines()).isTrue();
-      follower.close();
-    }
-    follower =
-        BackupTool.start("backup", set.uri(""), "--dir", folder.resolve("followed"), "--follow");
+  private Path followedDir() {
+    return folder.resolve("followed");
   }
 
-  private void round(Path dir, boolean killsSource) throws Exception {
+  private void round(Path dir, Victim victim) throws Exception {
+    int enough = load.acknowledged() + WRITES_BEFORE_BACKUP;
+    TestCluster.await("writes", () -> load.acknowledged() > enough);
     List<String> before = names(dir);
     int acknowledged = load.acknowledged();
-    boolean complete;
-    try (BackupTool tool = BackupTool.start("backup", set.uri(""), "--dir", dir, "--keep", 2)) {
-      pauseAfter(tool, "Starting backup", 400);
-      if (killsSource) {
-        killPrimary();
-        assertThat(tool.exitCode()).as("%s", tool.lines()).isZero();
-      } else {
-        kill(tool);
-      }
-      complete = tool.hasSaid("Backup ");
-      note(
-          (killsSource ? "source killed" : "tool killed")
-              + (tool.hasSaid("tapdb: ") ? ", begun again" : complete ? ", complete" : ""));
-    }
-    List<String> after = names(dir);
-    boolean exists = !before.containsAll(after);
-    if (complete) {
-      assertThat(exists).isTrue();
-    } else if (!exists) {
-      assertThat(tool("restore", "--dir", dir, "--check"))
-          .containsAnyOf("is not complete", "has no backup");
-    }
-    List<Path> restorable = new ArrayList<>(exists ? List.of(dir) : List.of());
-    if (!names(folder.resolve("followed")).isEmpty()) {
-      restorable.add(folder.resolve("followed"));
-    }
-    restoreAndCompare(restorable, exists ? dir : null, acknowledged);
+    boolean complete = victim == Victim.TOOL ? backUpAndKillTool(dir) : backUp(dir, victim);
+    boolean exists = !before.containsAll(names(dir));
+    assertThat(exists || !complete).as("a complete backup exists").isTrue();
+    load.pausedFor(
+        () -> {
+          startMembers();
+          if (exists) {
+            RestoredState restored = restore(dir, victim == Victim.TARGET, acknowledged);
+            assertThat(restored.hasWrite()).as("a write before the backup began").isTrue();
+            compare(restored, history);
+          } else {
+            assertThat(tool("restore", "--dir", dir, "--check")).contains("is not complete");
+          }
+          compareWithSet();
+        });
   }
 
-  private void killPrimary() throws IOException {
-    int primary = set.primary();
-    set.process(primary).kill();
-    set.startMember(primary);
+  /** The load waits while Java starts, until the tool has locked the folder. */
+  private BackupTool start(Path dir, String lock, String option) throws Exception {
+    Files.deleteIfExists(dir.resolve(lock));
+    BackupTool tool = BackupTool.start("backup", set.uri(""), "--dir", dir, option);
+    load.pausedFor(() -> pauseAfter(() -> Files.exists(dir.resolve(lock)) || !tool.isAlive(), 1));
+    return tool;
+  }
+
+  /** Returns whether it has called the backup complete. */
+  private boolean backUpAndKillTool(Path dir) throws Exception {
+    try (BackupTool tool = start(dir, "backup.lock", "--keep=2")) {
+      pauseAfter(() -> tool.hasSaid("Starting backup") || !tool.isAlive(), 400);
+      kill(tool);
+      assertThat(tool.hasSaid("Starting backup")).as("%s", tool.lines()).isTrue();
+      note(tool.hasSaid("Backup ") ? "tool killed after the end" : "tool killed");
+      return tool.hasSaid("Backup ");
+    }
+  }
+
+  private boolean backUp(Path dir, Victim victim) throws IOException {
+    StringWriter said = new StringWriter();
+    int source = set.primary();
+    CompletableFuture<Integer> code =
+        CompletableFuture.supplyAsync(
+            () -> execute(said, "backup", set.uri(""), "--dir", dir, "--keep", 2),
+            task -> Thread.ofPlatform().daemon().start(task));
+    if (victim == Victim.SOURCE) {
+      boolean early = random.nextInt(4) == 0;
+      pauseAfter(() -> early || said.toString().contains("Starting backup") || code.isDone(), 200);
+      set.process(source).kill();
+      if (set.size() == 1) {
+        startMembers();
+      }
+    }
+    assertThat(code.join()).as("%s", said).isZero();
+    if (victim == Victim.SOURCE) {
+      note(
+          said.toString().contains("trying again")
+              ? "source killed"
+              : "source killed after the end");
+    }
+    return true;
+  }
+
+  private void startMembers() throws IOException {
+    for (int member = 0; member < set.size(); member++) {
+      if (!set.isAlive(member)) {
+        set.startMember(member);
+      }
+    }
+    set.awaitHealthy();
     TestCluster.await("a primary", () -> set.primary() >= 0);
+  }
+
+  private void killFollower(FoldedOplog followed) throws Exception {
+    pauseAfter(() -> follower.hasSaid("Following") || !follower.isAlive(), 1000);
+    TestCluster.await("its backup", () -> !names(followedDir()).isEmpty() || !follower.isAlive());
+    assertThat(follower.isAlive()).as("%s", follower.lines()).isTrue();
+    kill(follower);
+    follower = null;
+    note("follower killed");
+    load.pausedFor(() -> compare(restore(followedDir(), false, 0), followed));
   }
 
   private static void kill(BackupTool tool) throws InterruptedException {
@@ -151,96 +203,75 @@ class KilledBackupTest {
     var unused = tool.exitCode();
   }
 
-  private void pauseAfter(BackupTool tool, String line, int mostMillis) {
-    try {
-      TestCluster.await(line, Duration.ofMinutes(5), () -> tool.hasSaid(line) || !tool.isAlive());
-    } catch (IllegalStateException late) {
-      throw new AssertionError("the tool has said only " + tool.lines(), late);
-    }
+  private void pauseAfter(BooleanSupplier begun, int mostMillis) {
+    TestCluster.await("the tool", Duration.ofMinutes(5), begun);
     // short pauses are more likely, since small backups are over soon
     LockSupport.parkNanos(random.nextLong(1 + random.nextLong(mostMillis * 1_000_000L)));
   }
 
-  private static List<String> names(Path dir) throws IOException {
-    return Files.exists(dir) ? FolderDisk.existing(dir).names() : List.of();
-  }
-
-  /** In the order of their moments, because the history is folded only forwards. */
-  private void restoreAndCompare(List<Path> dirs, Path fresh, int acknowledged) throws Exception {
-    NavigableMap<OpTime, Path> restored = new TreeMap<>();
-    for (Path dir : dirs) {
-      Path dbpath = folder.resolve("restored-" + dir.getFileName());
-      if (dir.equals(fresh)) {
-        killRestore(dir, dbpath);
-      } else {
-        assertThat(tool("restore", "--dir", dir, "--dbpath", dbpath)).contains("Restored ");
-      }
-      Map<Integer, BsonDocument> journal = documents(dbpath, "journal");
-      assertThat(!dir.equals(fresh) || journal.containsKey(acknowledged))
-          .as("the write %s, acknowledged before the backup began", acknowledged)
-          .isTrue();
-      Path same = restored.put(restoredUpTo(dbpath), dbpath);
-      if (same != null) {
-        NodeUnderTest.delete(same);
-      }
-    }
-    for (Map.Entry<OpTime, Path> each : restored.entrySet()) {
-      compare(each.getValue(), each.getKey());
-      NodeUnderTest.delete(each.getValue());
+  private static List<String> names(Path dir) {
+    try {
+      return Files.exists(dir) ? FolderDisk.existing(dir).names() : List.of();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
     }
   }
 
-  private void killRestore(Path dir, Path dbpath) throws Exception {
+  private RestoredState restore(Path dir, boolean kills, int write) throws Exception {
+    Path dbpath = folder.resolve("restored");
+    if (!kills || !survivesKill(dir, dbpath)) {
+      assertThat(tool("restore", "--dir", dir, "--dbpath", dbpath, "--drop")).contains("Restored ");
+    }
+    RestoredState state = RestoredState.of(dbpath, write);
+    NodeUnderTest.delete(dbpath);
+    return state;
+  }
+
+  /** Returns whether a node would start on the folder. */
+  private boolean survivesKill(Path dir, Path dbpath) throws Exception {
     try (BackupTool tool = BackupTool.start("restore", "--dir", dir, "--dbpath", dbpath)) {
-      pauseAfter(tool, "Starting restore", 2000);
+      pauseAfter(() -> tool.hasSaid("Starting restore") || !tool.isAlive(), 3000);
       kill(tool);
     }
     try {
       DataFolder.open(dbpath, ServerOptions.ROCKSDB).close();
-      note("restore complete");
+      note("target killed after the end");
+      return true;
     } catch (IOException refused) {
       assertThat(refused).hasMessageContaining("is not complete");
-      assertThat(tool("restore", "--dir", dir, "--dbpath", dbpath, "--drop")).contains("Restored ");
-      note("restore killed");
+      note("target killed");
+      return false;
     }
   }
 
-  /** What the first entry of the new history says. */
-  private static OpTime restoredUpTo(Path dbpath) throws IOException {
-    try (ReadOnlyDisk disk = new ReadOnlyDisk(dbpath.resolve("oplog"))) {
-      LogEntries entries = LogInspection.open(disk, OpTime.NULL, false).entriesFrom(0);
-      assertThat(entries.next()).isTrue();
-      return OpTimeField.read(new Doc(entries.entry()).get("o").doc().get("upTo"));
-    }
-  }
-
-  private void compare(Path dbpath, OpTime upTo) throws IOException {
-    history.advanceTo(upTo);
-    for (String name : ChangingLoad.COLLECTIONS) {
-      assertThat(documents(dbpath, name).equals(history.documents("test." + name)))
-          .as("%s of %s as of %s", name, dbpath, upTo)
-          .isTrue();
-    }
+  private void compare(RestoredState restored, FoldedOplog fold) throws Exception {
+    fold.advanceTo(restored.upTo());
+    assertThat(restored.hashes()).as("dbHash as of %s", restored.upTo()).isEqualTo(fold.hashes());
     note("compared");
   }
 
-  private static Map<Integer, BsonDocument> documents(Path dbpath, String name) throws IOException {
-    Map<Integer, BsonDocument> found = new HashMap<>();
-    StoredData.documents(
-        RocksStableStore.openReadOnly(dbpath.resolve("base")),
-        new Namespace("test", name),
-        each ->
-            found.put(each.get("_id").int32(), new RawBsonDocument(each.toByteArray())) == null);
-    return found;
+  /** The load is paused, so at most a no-op can follow the entry. */
+  private void compareWithSet() throws Exception {
+    int primary = set.primary();
+    Document applied =
+        set.status(primary).getEmbedded(List.of("optimes", "appliedOpTime"), Document.class);
+    history.advanceTo(RestoredState.opTime(applied));
+    assertThat(RestoredState.hashes(set.direct(primary).database("test")))
+        .as("dbHash of the set")
+        .isEqualTo(history.hashes());
   }
 
   /** Runs a tool in this process, and returns all that it has written. */
   static String tool(Object... arguments) {
     StringWriter text = new StringWriter();
-    io.tapdb.server.backup.Main.commandLine()
+    var unused = execute(text, arguments);
+    return text.toString();
+  }
+
+  private static int execute(StringWriter text, Object... arguments) {
+    return io.tapdb.server.backup.Main.commandLine()
         .setOut(new PrintWriter(text))
         .setErr(new PrintWriter(text))
         .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
-    return text.toString();
   }
 }
