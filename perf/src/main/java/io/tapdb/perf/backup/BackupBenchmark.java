@@ -43,6 +43,7 @@ public final class BackupBenchmark implements Callable<Integer> {
   private static final double NATS_REPETITIVE_BACKUP = 0.33;
   private static final double NATS_RESTORE = 3.1;
   private static final int CLIENTS = 16;
+  private static final String NS = Orders.DATABASE + "." + Orders.COLLECTION;
 
   @Option(names = "--documents", description = "of 4,096 bytes each (default: 208128)")
   private int documents = 208_128;
@@ -66,7 +67,7 @@ public final class BackupBenchmark implements Callable<Integer> {
     RANDOM,
     /** The same for documents that are all the same. */
     REPETITIVE,
-    /** With either: a restore into the running set. */
+    /** With either: a restore into a running set, and the online and the offline way. */
     RUNNING,
     /** With the random documents: inserts during a backup. */
     INSERTS
@@ -158,6 +159,7 @@ public final class BackupBenchmark implements Callable<Integer> {
     private final Path folder;
     private final Path dir;
     private final TestCluster set;
+    private double wholeSeconds;
 
     Run(String data, Path folder, TestCluster set) {
       this.data = data;
@@ -182,11 +184,11 @@ public final class BackupBenchmark implements Callable<Integer> {
           };
       double seconds = median(data + "backup", fresh);
       Collections.sort(whole);
-      double withStart = note(data + "backup, with the start of the tool", whole.get(rounds / 2));
+      wholeSeconds = note(data + "backup, with the start of the tool", whole.get(rounds / 2));
       String peer = repetitive ? "NATS" : "the faster peer";
       report.targets().atMost(data + "backup / " + peer, 1, seconds / anchor, "");
       if (repetitive) {
-        report.targets().atMost(data + "the same with the start", 2.5, withStart / anchor, "");
+        report.targets().atMost(data + "the same with the start", 2.5, wholeSeconds / anchor, "");
       }
       return seconds;
     }
@@ -212,37 +214,50 @@ public final class BackupBenchmark implements Callable<Integer> {
       double seconds = BackupTool.run("restore", "--dir", dir, "--dbpath", dbpath).seconds();
       try (NodeUnderTest node = NodeUnderTest.start(dbpath)) {
         seconds += node.readyAfter().toNanos() / 1e9;
-        String hash =
+        requireEqual(
             node.client()
                 .database(Orders.DATABASE)
                 .runCommand(new Document("dbHash", 1))
-                .getString("md5");
-        if (!hash.equals(set.hash(set.primary(), Orders.DATABASE))) {
-          throw new IllegalStateException("the restored data differ from those of the set");
-        }
+                .getString("md5"));
       }
       NodeUnderTest.delete(dbpath);
       return seconds;
     }
 
+    /** Also the figures that compare the online and the offline way. */
     void intoSet() throws IOException, InterruptedException {
-      String ns = Orders.DATABASE + "." + Orders.COLLECTION;
       try (TestCluster other = TestCluster.start(folder.resolve("other"), SetShape.of(3))) {
         other.awaitHealthy();
-        long begun = System.nanoTime();
-        BackupTool.run("restore", other.uri(""), "--dir", dir, "--ns", ns);
-        other.awaitEqual();
-        double seconds =
-            note(data + "restore into a running set", (System.nanoTime() - begun) / 1e9);
+        double seconds = note(data + "restore into a running set", copy(other, "--dir", dir));
         report
             .targets()
             .atMost(data + "restore into a running set / NATS", 4, seconds / NATS_RESTORE, "");
-        begun = System.nanoTime();
-        BackupTool.run("restore", other.uri(""), "--from", set.uri(""), "--ns", ns, "--drop");
-        other.awaitEqual();
-        note(data + "online copy from the running set", (System.nanoTime() - begun) / 1e9);
+        note(data + "online: restore --from", copy(other, "--from", set.uri("")));
+        note(data + "offline: whole backup and restore", wholeSeconds + seconds);
+        report.line(data + "offline: the folder has " + (bytes(dir) >> 20) + " MiB");
+        Path part = folder.resolve("part");
+        double partial = BackupTool.run("backup", set.uri(""), "--dir", part, "--ns", NS).seconds();
+        note(data + "offline: a backup with --ns, instead of a whole one", partial);
+        NodeUnderTest.delete(part);
       }
       NodeUnderTest.delete(folder.resolve("other"));
+    }
+
+    /** Seconds until all members have the collection. */
+    private double copy(TestCluster to, String option, Object source)
+        throws IOException, InterruptedException {
+      long begun = System.nanoTime();
+      BackupTool.run("restore", to.uri(""), option, source, "--ns", NS, "--drop");
+      to.awaitEqual();
+      double seconds = (System.nanoTime() - begun) / 1e9;
+      requireEqual(to.hash(to.primary(), Orders.DATABASE));
+      return seconds;
+    }
+
+    private void requireEqual(String hash) {
+      if (!hash.equals(set.hash(set.primary(), Orders.DATABASE))) {
+        throw new IllegalStateException("the restored data differ from those of the set");
+      }
     }
 
     void inserts(TapClient client) throws IOException, InterruptedException {
