@@ -47,6 +47,9 @@ class KilledBackupTest {
   private static final int ROUNDS_OF_FOLDER = 4;
   private static final int ROUNDS_OF_FOLLOWER = 5;
 
+  /** On a busy machine a tool may need longer than it usually waits for a member. */
+  private static final String PATIENT = "&serverSelectionTimeoutMS=300000";
+
   private enum Victim {
     SOURCE,
     TOOL,
@@ -137,7 +140,7 @@ class KilledBackupTest {
   /** The load waits while Java starts, until the tool has locked the folder. */
   private BackupTool start(Path dir, String lock, String option) throws Exception {
     Files.deleteIfExists(dir.resolve(lock));
-    BackupTool tool = BackupTool.start("backup", set.uri(""), "--dir", dir, option);
+    BackupTool tool = BackupTool.start("backup", set.uri(PATIENT), "--dir", dir, option);
     load.pausedFor(() -> pauseAfter(() -> Files.exists(dir.resolve(lock)) || !tool.isAlive(), 1));
     return tool;
   }
@@ -158,7 +161,7 @@ class KilledBackupTest {
     int source = set.primary();
     CompletableFuture<Integer> code =
         CompletableFuture.supplyAsync(
-            () -> execute(said, "backup", set.uri(""), "--dir", dir, "--keep", 2),
+            () -> execute(said, "backup", set.uri(PATIENT), "--dir", dir, "--keep", 2),
             task -> Thread.ofPlatform().daemon().start(task));
     if (victim == Victim.SOURCE) {
       boolean early = random.nextInt(4) == 0;

@@ -11,29 +11,31 @@ import java.nio.file.attribute.PosixFilePermissions;
  * {@code -Dtapdb.installed=FILE}, the installed launcher in that file.
  */
 public final class Launcher {
+  /** Keeps a node small, unless its sizes are given, as {@code tapdb cluster} does. */
+  private static final String START =
+      """
+      #!/bin/sh
+      case "$*" in start*--oplogSize*) ;; start*) set -- "$@" --oplogSize 990 ;; esac
+      case "$*" in start*--cacheSizeMB*) ;; start*) set -- "$@" --cacheSizeMB 64 ;; esac
+      """;
+
   private Launcher() {}
 
   /** Writes the script. */
   public static void write(Path file) throws IOException {
     String installed = System.getProperty("tapdb.installed");
-    Files.writeString(file, installed == null ? ofClasses() : ofInstalled(installed));
+    Files.writeString(file, START + (installed == null ? ofClasses() : ofInstalled(installed)));
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
   private static String ofInstalled(String launcher) {
-    return """
-        #!/bin/sh
-        case $1 in start) set -- "$@" --oplogSize 990 --cacheSizeMB 64 ;; esac
-        exec '%s' "$@"
-        """
-        .replace("%s", launcher);
+    return "exec '" + launcher + "' \"$@\"\n";
   }
 
   private static String ofClasses() {
     return """
-        #!/bin/sh
         case $1 in
-          start) shift; main=io.tapdb.server.Main; set -- "$@" --oplogSize 990 --cacheSizeMB 64 ;;
+          start) shift; main=io.tapdb.server.Main ;;
           backup | restore) main=io.tapdb.server.backup.Main ;;
           *) main=io.tapdb.shell.Main ;;
         esac

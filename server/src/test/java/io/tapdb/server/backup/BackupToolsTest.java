@@ -57,6 +57,7 @@ class BackupToolsTest {
     client.ok("{createUser: 'ann', pwd: 'secret', roles: ['read']}");
     client.run("local", Json.parse("{insert: 'mine', documents: [{_id: 'kept'}]}"));
     hashes = client.ok("{dbHash: 1}").get("collections").doc();
+    flush(client);
     backup = shared.resolve("backup");
     printed = Tool.ok("backup", uri, "--dir", backup, "--no-progress");
   }
@@ -296,6 +297,12 @@ class BackupToolsTest {
     random.nextBytes(noise);
     DocWriter insert = new DocWriter().put("insert", collection).openArray("documents");
     writer.ok(insert.addOpen().put("noise", Value.binary(0, noise)).close().close().build());
+    flush(writer);
+  }
+
+  /** A backup waits only a second for that, and then takes the oplog instead of files. */
+  private static void flush(RawClient node) {
+    assertThat(node.run("admin", Json.parse("{fsync: 1}")).get("ok").float64()).isEqualTo(1);
   }
 
   @Test
