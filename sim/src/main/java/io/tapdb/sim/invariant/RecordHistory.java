@@ -7,9 +7,11 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.update.DocDiff;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.write.ParsedLogEntry;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -34,6 +36,9 @@ public final class RecordHistory {
     /** By timestamp; empty for a deletion. */
     private final NavigableMap<Long, Optional<Doc>> byTime = new TreeMap<>();
 
+    /** Also those that the same transaction has replaced or deleted, which no state has. */
+    private final List<Doc> written = new ArrayList<>();
+
     private final Doc first;
     private boolean expired;
 
@@ -52,6 +57,11 @@ public final class RecordHistory {
       return condition.test(at(state))
           || byTime.tailMap(state, false).values().stream()
               .anyMatch(version -> condition.test(version.orElse(null)));
+    }
+
+    /** Whether any operation has left that document. */
+    public boolean wasEver(Doc document) {
+      return written.stream().anyMatch(document::sameBytes);
     }
 
     /** Whether retention had removed it in that state. */
@@ -153,7 +163,9 @@ public final class RecordHistory {
     } else if ("$v".equals(document.firstName())) {
       document = DocDiff.apply(versions.at(state), document.get("diff").doc());
     }
-    versions.byTime.put(state, Optional.ofNullable(document));
+    Optional<Doc> version = Optional.ofNullable(document);
+    versions.byTime.put(state, version);
+    version.ifPresent(versions.written::add);
     versions.expired = operation.has(ParsedLogEntry.EXPIRED);
     records.changes.add(state);
   }

@@ -66,9 +66,7 @@ record Copy(Records origin, LinkRow row, NavigableMap<Long, Doc> shown, Set<Long
   }
 
   private boolean isKept(long id, Versions versions, Doc document) {
-    return document == null
-        ? !earlier.contains(id)
-        : versions.anyFrom(0, version -> same(version, document));
+    return document == null ? !earlier.contains(id) : versions.wasEver(document);
   }
 
   private Optional<String> check(Rule rule) {
