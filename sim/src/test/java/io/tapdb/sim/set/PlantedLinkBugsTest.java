@@ -83,7 +83,8 @@ class PlantedLinkBugsTest {
             return false;
           }
         };
-    assertFound(SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory");
+    assertFound(
+        SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
   }
 
   /** Both ends leave expiry out, so both have to be broken. */
