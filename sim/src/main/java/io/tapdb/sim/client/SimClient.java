@@ -33,10 +33,6 @@ public final class SimClient {
   private int primary = NOBODY;
   private int lastPrimary = NOBODY;
   private int formerPrimary = NOBODY;
-
-  /** Whether the primary has changed and has not been given any new work yet. */
-  private boolean switched;
-
   private boolean resting;
   private boolean waiting;
 
@@ -112,12 +108,7 @@ public final class SimClient {
       return;
     }
     int choice = world.random().nextInt(100);
-    // the moment in which a former primary may be asked about a transaction that it has missed
-    boolean tempted = switched && choice % 2 == 0;
-    switched = false;
-    if (tempted) {
-      transactions.begin();
-    } else if (choice < RETRIED_PERCENT) {
+    if (choice < RETRIED_PERCENT) {
       retried.begin();
     } else if (choice < RETRIED_PERCENT + CAUSAL_PERCENT) {
       session.next();
@@ -178,7 +169,6 @@ public final class SimClient {
           HostPort.parse(reply.get("primary").string()).map(world.network()::place).orElse(-1);
     }
     if (primary != NOBODY && primary != lastPrimary) {
-      switched = lastPrimary != NOBODY;
       formerPrimary = lastPrimary;
       lastPrimary = primary;
     }

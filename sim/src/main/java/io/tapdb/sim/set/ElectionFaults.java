@@ -154,7 +154,7 @@ final class ElectionFaults {
    * Makes a member run for election while no member reaches the primary. Clients reach both, so for
    * a while there are two primaries for them; those that lose their connection find the new one.
    */
-  private boolean replaceUnnoticed() {
+  boolean replaceUnnoticed() {
     SimMember primary = set.primary();
     SimMember rival = anySecondary();
     if (primary == null || rival == null) {

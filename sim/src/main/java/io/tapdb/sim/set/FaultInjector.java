@@ -18,13 +18,18 @@ final class FaultInjector {
   private boolean over;
   private int injected;
 
-  FaultInjector(SimSet set) {
+  FaultInjector(SimSet set, SetSimulation.Settings settings) {
     this.set = set;
     this.processes = new ProcessFaults(set, this);
     NetworkFaults networks = new NetworkFaults(set, this);
+    ElectionFaults elections = new ElectionFaults(set, this, networks, processes);
+    if (settings.has(SetSimulation.Feature.TWO_PRIMARIES)) {
+      faults.add(elections::replaceUnnoticed);
+      return;
+    }
     faults.addAll(networks.all());
     faults.addAll(processes.all());
-    faults.addAll(new ElectionFaults(set, this, networks, processes).all());
+    faults.addAll(elections.all());
     faults.addAll(new ConfigFaults(set).all());
     faults.add(new MajorityLoss(set, this, processes)::inject);
   }

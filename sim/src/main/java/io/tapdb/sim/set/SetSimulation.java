@@ -46,7 +46,9 @@ public final class SetSimulation {
     /** A second set, with links and clones between the two. */
     LINKS,
     /** A host that takes backups, which are restored. */
-    BACKUPS
+    BACKUPS,
+    /** Every fault replaces the primary without its noticing, which is otherwise rare. */
+    TWO_PRIMARIES
   }
 
   /**

@@ -124,7 +124,7 @@ final class SimSet {
     this.watchers =
         new Watchers(new WatchWorld(timeline, network, watching, coverage, hosts), committed);
     this.logins = world.settings.auth() ? requireLogins() : null;
-    this.injector = new FaultInjector(this);
+    this.injector = new FaultInjector(this, world.settings);
   }
 
   private NodeSettings nodeSettings(Map<String, String> parameters, boolean auth) {

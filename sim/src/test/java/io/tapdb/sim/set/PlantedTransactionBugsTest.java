@@ -74,13 +74,18 @@ class PlantedTransactionBugsTest {
 
   @Test
   void answersOfAReplacedPrimaryAboutATransactionAreFound() {
-    assertFound(
+    TransactionRules trusting =
         new TransactionRules() {
           @Override
           public boolean provesLeadership() {
             return false;
           }
-        },
+        };
+    PlantedBugsTest.assertFound(
+        settings ->
+            settings
+                .with(SetSimulation.Feature.TWO_PRIMARIES)
+                .withStrategies(Strategies.HONEST.transacting(reader -> trusting)),
         "Snapshots");
   }
 

@@ -49,6 +49,14 @@ class SetSimulationTest {
   }
 
   @Test
+  void aSetKeepsThemWhileItsPrimaryIsReplacedAgainAndAgain() throws Exception {
+    LongFunction<SetSimulation.Settings> replacing =
+        seed -> SetSimulation.Settings.of(seed).with(SetSimulation.Feature.TWO_PRIMARIES);
+    assertThat(run(List.of(1L, 2L, 3L, 4L), replacing))
+        .allSatisfy(outcome -> assertThat(outcome.faults()).isGreaterThanOrEqualTo(LEAST_FAULTS));
+  }
+
+  @Test
   @Tag("soak")
   void aSetKeepsItsPromisesForAnHour() throws Exception {
     runForAnHour(SetSimulationTest::settings);
