@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class LinkSimulationTest {
   private static final int SEEDS = Integer.getInteger("seeds", 4);
+  private static final int MOST_FURTHER_SEEDS = 20;
 
   private static SetSimulation.Settings settings(long seed) {
     return SetSimulationTest.settings(seed)
@@ -22,13 +23,25 @@ class LinkSimulationTest {
         .with(SetSimulation.Feature.BACKUPS);
   }
 
-  @Test
-  void copiesAreTheHistoryOfTheirOrigins() throws Exception {
-    List<Long> seeds = LongStream.rangeClosed(1, SEEDS).boxed().toList();
-    Coverage total = new Coverage();
+  private static void run(List<Long> seeds, Coverage total) throws InterruptedException {
     SetSimulationTest.run(seeds, LinkSimulationTest::settings)
         .forEach(outcome -> total.add(outcome.coverage()));
-    System.out.printf("sim: %d seeds of two sets: %s%n", seeds.size(), total);
+  }
+
+  @Test
+  void copiesAreTheHistoryOfTheirOrigins() throws Exception {
+    Coverage total = new Coverage();
+    run(LongStream.rangeClosed(1, SEEDS).boxed().toList(), total);
+    // a link rarely falls off the oplog, and never off a long one
+    long[] further =
+        LongStream.iterate(SEEDS + 1, seed -> seed + 1)
+            .filter(seed -> SetPlan.draw(World.random(seed), 0).shortLog())
+            .limit(MOST_FURTHER_SEEDS)
+            .toArray();
+    for (int i = 0; i < further.length && !total.missing(Coverage.Event.OF_LINKS).isEmpty(); i++) {
+      run(List.of(further[i]), total);
+    }
+    System.out.printf("sim: seeds of two sets: %s%n", total);
     assertThat(total.missing(Coverage.Event.OF_LINKS)).as("what never happened").isEmpty();
     assertThat(total.missing(Coverage.Event.OF_BACKUPS)).as("what never happened").isEmpty();
   }
