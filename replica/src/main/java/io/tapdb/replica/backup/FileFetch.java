@@ -208,8 +208,8 @@ final class FileFetch implements Closeable {
     if (writing == null) {
       writing = new StoringFile(parts.folder().disk());
     }
-    int start = chunk.content.arrayOffset() + chunk.content.position();
-    writing.write(chunk.content.array(), start, chunk.bytes);
+    ByteBuffer content = chunk.content;
+    writing.write(content.array(), content.arrayOffset() + content.position(), chunk.bytes);
     if (chunk.isLast()) {
       finish(chunk.file.part(), chunk.file.name());
     }

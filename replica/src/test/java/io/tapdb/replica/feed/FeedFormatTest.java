@@ -32,8 +32,8 @@ class FeedFormatTest {
       parse(
           """
           {feed: 1,
-           origin: {setName: 'rs', setId: 'ab', me: 'a:1', primary: 'b:1', members: ['a:1', 'b:1'],
-                    committed: {ts: {$timestamp: {t: 9, i: 5}}, t: L3}},
+           origin: {setName: 'rs', setId: 'ab', process: 'cd', me: 'a:1', primary: 'b:1',
+                    members: ['a:1', 'b:1'], committed: {ts: {$timestamp: {t: 9, i: 5}}, t: L3}},
            POSITION,
            entries: [{ts: {$timestamp: {t: 9, i: 2}}, t: L3, wall: {$date: L9000},
                       ops: [{rid: L5, op: 'd', ns: 'shop.c', ui: UUID, o: {_id: 5}}]}],
