@@ -194,7 +194,7 @@ public final class Commands {
     commands.addAll(all.settings());
     commands.add(new ReplSetCheckpointCommand(checkpoints));
     commands.add(new MemoryDocumentsCommand(node.data()));
-    commands.add(new FeedCommand(node.feeds()));
+    commands.add(new FeedCommand(node));
     commands.add(new FeedHoldCommand(node.feeds().holds()));
     commands.add(new BackupCommand(new BackupSource(node)));
     commands.addAll(ReaderCommand.all(node.feeds().readers(), all.acknowledgement));

@@ -3,6 +3,7 @@ package io.tapdb.replica.clone;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.feed.FeedMessage;
 import io.tapdb.replica.feed.FeedRequest;
 import io.tapdb.replica.feed.FeedSource;
@@ -33,7 +34,8 @@ final class OriginReader {
     askedNanos = clock.nanos();
     silence = "no answer";
     source.ask(
-        request.waiting(WAIT_MILLIS),
+        // later rounds continue the first, so only that can be out of date
+        request.waiting(WAIT_MILLIS).current(request.position().after().equals(OpTime.NULL)),
         new FeedSource.Listener() {
           @Override
           public void received(FeedMessage message) {

@@ -24,6 +24,11 @@ public record FeedOrigin(
     List<String> members,
     OpTime committed) {
 
+  /** Whether it takes itself for the primary, or is a standalone node. */
+  public boolean leads() {
+    return primary.equals(me) && (setId.isEmpty() || !me.isEmpty());
+  }
+
   /** Whether both are members of one set, or the same standalone node. */
   public boolean hasDataOf(FeedOrigin other) {
     return setId.isEmpty() ? process.equals(other.process) : setId.equals(other.setId);

@@ -10,6 +10,8 @@ import io.tapdb.document.bson.Doc;
  * @param copy what is sent of the records that are not copied yet
  * @param definitions whether the answer is to describe the databases as of its position; one that
  *     is not at the commit point may be unable to
+ * @param current whether the answer has to include everything that was acknowledged before. A
+ *     primary then proves that it is one; {@link OriginSet} ignores the answers of other members
  * @param waitMillis how long the origin waits if there is nothing to send
  */
 public record FeedRequest(
@@ -18,6 +20,7 @@ public record FeedRequest(
     Copy copy,
     FeedReader reader,
     boolean definitions,
+    boolean current,
     long waitMillis) {
   /** The command that carries a request. */
   public static final String COMMAND = "_feed";
@@ -35,27 +38,31 @@ public record FeedRequest(
   /** A request for entries and documents by an unnamed reader. */
   public static FeedRequest of(FeedSubject subject, FeedPosition position) {
     return new FeedRequest(
-        subject, position, Copy.DOCUMENTS, FeedReader.UNNAMED, false, WAIT_MILLIS);
+        subject, position, Copy.DOCUMENTS, FeedReader.UNNAMED, false, false, WAIT_MILLIS);
   }
 
   public FeedRequest at(FeedPosition other) {
-    return new FeedRequest(subject, other, copy, reader, definitions, waitMillis);
+    return new FeedRequest(subject, other, copy, reader, definitions, current, waitMillis);
   }
 
   public FeedRequest with(Copy other) {
-    return new FeedRequest(subject, position, other, reader, definitions, waitMillis);
+    return new FeedRequest(subject, position, other, reader, definitions, current, waitMillis);
   }
 
   public FeedRequest by(FeedReader other) {
-    return new FeedRequest(subject, position, copy, other, definitions, waitMillis);
+    return new FeedRequest(subject, position, copy, other, definitions, current, waitMillis);
   }
 
   public FeedRequest withDefinitions() {
-    return new FeedRequest(subject, position, copy, reader, true, waitMillis);
+    return new FeedRequest(subject, position, copy, reader, true, current, waitMillis);
+  }
+
+  public FeedRequest current(boolean isCurrent) {
+    return new FeedRequest(subject, position, copy, reader, definitions, isCurrent, waitMillis);
   }
 
   public FeedRequest waiting(long millis) {
-    return new FeedRequest(subject, position, copy, reader, definitions, millis);
+    return new FeedRequest(subject, position, copy, reader, definitions, current, millis);
   }
 
   /** The request as a command for the {@code admin} database. */

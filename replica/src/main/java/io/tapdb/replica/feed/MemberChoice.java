@@ -74,6 +74,12 @@ final class MemberChoice {
     }
   }
 
+  /** The current member has answered, but only a primary will do, even one that has failed. */
+  void seekPrimary(FeedOrigin origin) {
+    HostPort next = known.get((known.indexOf(current) + 1) % known.size());
+    current = HostPort.parse(origin.primary()).orElse(next);
+  }
+
   /** A member that is cut off from its set answers for ever that there is nothing new. */
   private void moveOn() {
     int at = known.indexOf(current);

@@ -44,7 +44,7 @@ public final class OriginSet implements FeedSource {
 
   @Override
   public void ask(FeedRequest request, Listener listener) {
-    new Attempts(request, listener).send();
+    new Attempts(address.direct() ? request.current(false) : request, listener).send();
   }
 
   @Override
@@ -137,7 +137,20 @@ public final class OriginSet implements FeedSource {
         return;
       }
       answered(message.origin(), tookMillis());
-      listener.received(message);
+      if (request.current() && !message.origin().leads()) {
+        askPrimary(message.origin());
+      } else {
+        listener.received(message);
+      }
+    }
+
+    private void askPrimary(FeedOrigin behind) {
+      listener.silent(
+          "no primary answers; directConnection=true accepts " + host + ", which may lag");
+      synchronized (OriginSet.this) {
+        choice.seekPrimary(behind);
+      }
+      sendLater();
     }
 
     private void refusedBy(TapdbException error) {
@@ -175,9 +188,13 @@ public final class OriginSet implements FeedSource {
       } else if (refusal != null) {
         listener.refused(refusal);
       } else {
-        workers.schedule(pauseMillis, this::send);
-        pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis);
+        sendLater();
       }
+    }
+
+    private void sendLater() {
+      workers.schedule(pauseMillis, this::send);
+      pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis);
     }
   }
 }

@@ -36,6 +36,7 @@ final class RequestFormat {
     return command
         .put("copy", request.copy().name())
         .put("definitions", request.definitions())
+        .put("current", request.current() ? Value.of(true) : Value.MISSING)
         .put("waitMillis", request.waitMillis())
         .build();
   }
@@ -66,6 +67,7 @@ final class RequestFormat {
         fields.choice("copy", FeedRequest.Copy.values()),
         fields.has("reader") ? reader(fields.in("reader")) : FeedReader.UNNAMED,
         fields.flag("definitions"),
+        fields.has("current") && fields.flag("current"),
         Math.min(fields.count("waitMillis"), FeedRequest.WAIT_MILLIS));
   }
 

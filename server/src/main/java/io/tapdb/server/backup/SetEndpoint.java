@@ -42,17 +42,20 @@ final class SetEndpoint implements Endpoint {
   /**
    * Connects with the first command.
    *
-   * @param isOnlyRead whether a secondary will do while there is no primary
+   * @param isOnlyRead whether a secondary will do while there is no primary, if the address allows
+   *     one: it may lag by any amount
    */
   SetEndpoint(Peers peers, SourceAddress address, boolean isOnlyRead) {
     this.peers = peers;
     this.address = address;
-    this.isOnlyRead = isOnlyRead;
+    this.isOnlyRead = isOnlyRead && address.preference() != SourceAddress.Preference.PRIMARY;
     known.addAll(address.seeds());
   }
 
   @Override
-  public Doc run(String database, Doc command) {
+  public Doc run(String database, Doc asked) {
+    boolean mayLag = isOnlyRead && asked.firstName().equals(FeedRequest.COMMAND);
+    Doc command = mayLag ? FeedRequest.parse(asked).current(false).toDoc() : asked;
     DocWriter request = new DocWriter(command.length() + 96).copyAll(command).put("$db", database);
     if (isOnlyRead) {
       request.open("$readPreference").put("mode", "primaryPreferred").close();

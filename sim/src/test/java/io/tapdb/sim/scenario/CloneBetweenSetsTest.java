@@ -70,6 +70,42 @@ class CloneBetweenSetsTest {
     assertThat(first.reply().toString()).contains("\"documents\": 3200");
   }
 
+  /** Has the target clone from that member first, after a write that the member has missed. */
+  private void assertCurrentDespite(TestMember stale, TestMember primary) {
+    primary.ok("db1", "{insert: 'other', documents: [{}], writeConcern: {w: 'majority'}}");
+    String from = "tapdb://" + stale.host() + "," + primary.host();
+    Pending all =
+        b.primary().begin("admin", "{cloneCollection: 'db1.other', from: '" + from + "'}");
+    b.stopWhen(all::isDone, 60_000);
+    assertThat(all.reply().toString()).contains("\"documents\": 2,");
+  }
+
+  @Test
+  void beginsAtThePrimaryIfAMemberLags() {
+    TestMember primary = a.primary();
+    TestMember lagging = a.members().stream().filter(m -> m != primary).findAny().orElseThrow();
+    a.ok("db1", "{insert: 'other', documents: [{}], writeConcern: {w: 3}}");
+    a.advance(3000);
+    a.isolate(lagging, true);
+    assertCurrentDespite(lagging, primary);
+
+    String direct = "tapdb://" + lagging.host() + "/db1.other?directConnection=true";
+    assertThat(b.ok("admin", "{cloneCollection: 'db1.old', from: '" + direct + "'}").toString())
+        .contains("\"documents\": 1,");
+  }
+
+  @Test
+  void doesNotBeginAtAPrimaryThatWasReplaced() {
+    TestMember old = a.primary();
+    TestMember next = a.members().stream().filter(m -> m != old).findAny().orElseThrow();
+    a.ok("db1", "{insert: 'other', documents: [{}], writeConcern: {w: 3}}");
+    a.isolate(old, true);
+    next.ok("admin", "{replSetStepUp: 1}");
+    a.until(next::isWritable, 5000);
+    assertThat(old.isWritable()).isTrue();
+    assertCurrentDespite(old, next);
+  }
+
   @Test
   void failsCleanlyWhileTheOriginCannotBeReached() {
     sets.separate(true);

@@ -9,6 +9,7 @@ import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.LeadershipProof;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.feed.Feed;
 import io.tapdb.replica.feed.FeedOrigin;
@@ -18,6 +19,7 @@ import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.feed.OriginSet;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.node.NodeContext;
 
 /** Answers a link, a clone or a tool with the next round of its feed. */
 public final class FeedCommand extends Command {
@@ -29,11 +31,15 @@ public final class FeedCommand extends Command {
           .runsOn(RunsOn.READABLE_MEMBER)
           .build();
 
+  private static final long PROOF_MILLIS = 2000;
+
+  private final NodeContext node;
   private final Feeds feeds;
 
-  public FeedCommand(Feeds feeds) {
+  public FeedCommand(NodeContext node) {
     super(SPEC);
-    this.feeds = feeds;
+    this.node = node;
+    this.feeds = node.feeds();
   }
 
   private static void check(AccessCheck request) {
@@ -68,6 +74,31 @@ public final class FeedCommand extends Command {
     checkSet(invocation.command().get(OriginSet.SET_NAME), origin.setName(), origin);
     checkSet(invocation.command().get(OriginSet.SET_ID), origin.setId(), origin);
     invocation.showsCommittedOnly();
+    if (request.current() && node.member().isInSet() && origin.leads()) {
+      serveAfterProof(invocation, request);
+    } else {
+      serve(invocation, request);
+    }
+  }
+
+  /** A primary that was replaced, or only just elected, may not know what is committed. */
+  private void serveAfterProof(Invocation invocation, FeedRequest request) {
+    new LeadershipProof(node.data(), node.concerns().waiters(), invocation.operation())
+        .verify(
+            PROOF_MILLIS,
+            refuted -> {
+              if (refuted == null) {
+                node.workers().execute(() -> serve(invocation, request));
+              } else {
+                invocation.fail(
+                    new TapdbException(
+                        ErrorCode.NOT_PRIMARY_OR_SECONDARY,
+                        "its primary has no majority; directConnection=true accepts any member"));
+              }
+            });
+  }
+
+  private void serve(Invocation invocation, FeedRequest request) {
     AccessCheck rights =
         new AccessCheck(invocation.identity(), invocation.database(), invocation.command());
     feeds.serve(
