@@ -3,11 +3,13 @@ package io.tapdb.engine.write;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Which records and unique values open transactions have written, and which work waits for them.
@@ -22,10 +24,10 @@ final class Claims {
 
   private final Map<Claim, Transaction> holders = new HashMap<>();
   private final Map<Transaction, List<Claim>> claimed = new HashMap<>();
-  private final Map<Transaction, List<LaneItem>> waiting = new HashMap<>();
+  private final Map<Transaction, List<LaneItem>> waiting = new LinkedHashMap<>();
 
-  /** The same work for other threads, which may end it. */
-  private final Set<LaneItem> parked = ConcurrentHashMap.newKeySet();
+  /** The same work for other threads, which may end it; in the order of its arrival. */
+  private final Set<LaneItem> parked = Collections.synchronizedSet(new LinkedHashSet<>());
 
   /**
    * The transaction that has written something that a plan writes too, or null.
@@ -91,8 +93,8 @@ final class Claims {
   }
 
   /** Everything that waits; for any thread. */
-  Set<LaneItem> parked() {
-    return parked;
+  List<LaneItem> parked() {
+    return List.copyOf(parked);
   }
 
   /** Forgets work that has given up waiting, and with it the documents that it holds. */

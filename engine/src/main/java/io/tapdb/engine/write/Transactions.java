@@ -10,10 +10,11 @@ import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.oplog.OpTime;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -51,7 +52,10 @@ public final class Transactions {
   private final InstantSource clock;
   private final Executor workers;
   private final Claims claims = new Claims();
-  private final Set<Transaction> open = ConcurrentHashMap.newKeySet();
+
+  /** In the order of their beginning, so that a simulated run repeats; iterated as a copy. */
+  private final Set<Transaction> open = Collections.synchronizedSet(new LinkedHashSet<>());
+
   private final AtomicLong heldBytes = new AtomicLong();
 
   Transactions(CommitLane lane, CommitLane.Parts parts, CommitLane.Environment environment) {
@@ -179,7 +183,7 @@ public final class Transactions {
 
   /** Ends those that began before the present gate, or all if the lane is closed; lane only. */
   void endOutdated() {
-    open.forEach(this::endIfOutdated);
+    List.copyOf(open).forEach(this::endIfOutdated);
   }
 
   private void endIfOutdated(Transaction transaction) {
@@ -272,7 +276,7 @@ public final class Transactions {
   private boolean makeRoom(long bytes, Transaction asking) {
     long now = clock.millis();
     List<Transaction> overdue =
-        open.stream()
+        List.copyOf(open).stream()
             .filter(each -> each != asking && each.heapBytes() > 0 && now >= each.endMillis())
             .sorted(Comparator.comparingLong(Transaction::endMillis))
             .toList();
