@@ -139,6 +139,9 @@ final class Link {
   private FeedRequest request(FeedPosition position, boolean withDocuments) {
     FeedRequest request = definition.request(row, position);
     request = withDocuments ? request : pace.compared(request, row);
+    // a member that lags would take the target back to an earlier state
+    boolean begins = position.after().equals(OpTime.NULL) && row.state() == LinkState.ENABLED;
+    request = request.current(row.comparing() && begins);
     return definition.isRemote() ? request.by(host.reader(status(row))) : request;
   }
 

@@ -45,6 +45,31 @@ class LinksInSetsTest {
     sets.b().ok("test", "{create: 'c', mirror: '" + sets.a().uri() + "/test.c'}");
   }
 
+  @Test
+  void comparingDoesNotGoBackToAMemberThatLags() {
+    try (TwoSets sets = TwoSets.of(3, 1)) {
+      TestSet a = sets.a();
+      TestMember lagging = secondary(a);
+      a.ok("test", "{insert: 'c', documents: [{_id: 0}], writeConcern: {w: 3}}");
+      String from = "tapdb://" + lagging.host() + "/test.c";
+      sets.b().ok("test", "{create: 'c', mirror: '" + from + "'}");
+      sets.advance(3000);
+      a.isolate(lagging, true);
+      insert(a, "c", 1, 5);
+      sets.b().until(() -> sets.b().primary().documents("test", "c").size() == 6, 10_000);
+      sets.b().ok("admin", "{stopReplication: 'test.c'}");
+      sets.b().member(0).kill();
+      // until the member that lags has forgotten who the primary is
+      sets.advance(30_000);
+      sets.b().member(0).restart();
+
+      Doc compared = sets.b().ok("admin", "{startReplication: 'test.c', compare: true}");
+
+      assertThat(Numbers.toLong(compared.get("differed"))).isZero();
+      assertThat(sets.b().primary().documents("test", "c")).hasSize(6);
+    }
+  }
+
   /** Some fields of each row in an array of a report, without quotes. */
   private static List<String> rows(Doc report, String array, String... fields) {
     return IntStream.range(0, at(report, array).doc().size())
