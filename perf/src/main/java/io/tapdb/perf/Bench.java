@@ -5,20 +5,27 @@ import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.backup.BackupBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
+import io.tapdb.perf.node.Leftovers;
+import io.tapdb.perf.query.GrowthBenchmark;
 import io.tapdb.perf.query.QueryBenchmark;
 import io.tapdb.perf.set.FailoverBenchmark;
 import io.tapdb.perf.set.FlowBenchmark;
 import io.tapdb.perf.set.LinkBenchmark;
 import io.tapdb.perf.set.MirrorBenchmark;
 import io.tapdb.perf.set.ReplicationBenchmark;
+import io.tapdb.perf.set.WriteBenchmark;
 import io.tapdb.perf.startup.StartupBenchmark;
 import io.tapdb.perf.stream.StreamBenchmark;
 import io.tapdb.perf.transaction.TransactionBenchmark;
 import io.tapdb.perf.wire.IdleBenchmark;
 import io.tapdb.perf.wire.WireBenchmark;
 import io.tapdb.perf.ycsb.YcsbBenchmark;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** The benchmark program, with a subcommand for each benchmark. */
 @Command(
@@ -33,6 +40,8 @@ import picocli.CommandLine.Command;
       TransactionBenchmark.class,
       StreamBenchmark.class,
       QueryBenchmark.class,
+      GrowthBenchmark.class,
+      WriteBenchmark.class,
       ReplicationBenchmark.class,
       LinkBenchmark.class,
       YcsbBenchmark.class,
@@ -47,7 +56,24 @@ public final class Bench {
   private Bench() {}
 
   public static void main(String[] arguments) {
+    Runtime.getRuntime().addShutdownHook(new Thread(Leftovers::clear));
     System.exit(run(arguments));
+  }
+
+  @Option(
+      names = "--limit",
+      scope = CommandLine.ScopeType.INHERIT,
+      description = "seconds after which the run fails and says where it was (default: none)")
+  void limit(long seconds) {
+    Thread measuring = Thread.currentThread();
+    CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS)
+        .execute(
+            () -> {
+              System.err.println("bench: not finished after " + seconds + " s");
+              Stream.of(measuring.getStackTrace())
+                  .forEach(frame -> System.err.println("  at " + frame));
+              System.exit(1);
+            });
   }
 
   static int run(String... arguments) {

@@ -49,9 +49,16 @@ class BenchTest {
   @Test
   void queriesAreMeasuredAfterTheirAnswersAreChecked() throws IOException {
     List<Document> findings =
-        run("queries", "--securities=3", "--warm-up=0", "--pairs=1", "--seconds=0");
+        run(
+            "queries",
+            "--trial",
+            "--securities=3",
+            "--warm-up=0",
+            "--pairs=1",
+            "--seconds=0",
+            "--builds=1");
     assertThat(findings)
-        .hasSize(6)
+        .hasSize(7)
         .allSatisfy(finding -> assertThat(finding.getDouble("millis")).isPositive());
   }
 

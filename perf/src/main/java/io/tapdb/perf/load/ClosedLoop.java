@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.load;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -13,6 +16,9 @@ import org.HdrHistogram.Histogram;
  */
 public final class ClosedLoop {
   private static final long HIGHEST_NANOS = 60_000_000_000L;
+
+  /** How long an operation may go on after the end of a loop. */
+  static final long PATIENCE_NANOS = 120_000_000_000L;
 
   private final int inFlight;
   private final Seconds warmUp;
@@ -31,38 +37,42 @@ public final class ClosedLoop {
     this.measured = measured;
   }
 
+  /** A loop without a warm-up. */
+  public static ClosedLoop of(int inFlight, double seconds) {
+    return new ClosedLoop(inFlight, new Seconds(0), new Seconds(seconds));
+  }
+
   /**
    * Runs the operation for the given time.
    *
-   * @throws IllegalStateException if an operation fails
+   * @throws IllegalStateException if an operation fails or gets no answer
    */
   public LoadResult run(String name, Supplier<CompletableFuture<?>> operation)
       throws InterruptedException {
     AtomicReference<Throwable> failure = new AtomicReference<>();
+    // allocated before the clock starts, because they are large
+    List<Histogram> latencies =
+        Stream.generate(() -> new Histogram(HIGHEST_NANOS, 3)).limit(inFlight).toList();
     long from = System.nanoTime() + warmUp.nanos();
     long until = from + measured.nanos();
     CountDownLatch ended = new CountDownLatch(inFlight);
-    Lane[] lanes = new Lane[inFlight];
-    for (int i = 0; i < inFlight; i++) {
-      lanes[i] = new Lane(operation, from, until, failure, ended);
+    for (Histogram each : latencies) {
+      new Lane(operation, each, from, until, failure, ended).go();
     }
-    for (Lane lane : lanes) {
-      lane.go();
+    if (!ended.await(until - System.nanoTime() + PATIENCE_NANOS, TimeUnit.NANOSECONDS)) {
+      throw new IllegalStateException(name + " got no answer");
     }
-    ended.await();
     if (failure.get() != null) {
       throw new IllegalStateException(name + " failed", failure.get());
     }
     Histogram all = new Histogram(HIGHEST_NANOS, 3);
-    for (Lane lane : lanes) {
-      all.add(lane.latencies);
-    }
+    latencies.forEach(all::add);
     return LoadResult.of(name, all, measured.value());
   }
 
   /** One slot of the loop, with one running operation at a time. */
   private static final class Lane {
-    private final Histogram latencies = new Histogram(HIGHEST_NANOS, 3);
+    private final Histogram latencies;
     private final Supplier<CompletableFuture<?>> operation;
     private final long from;
     private final long until;
@@ -71,11 +81,13 @@ public final class ClosedLoop {
 
     Lane(
         Supplier<CompletableFuture<?>> operation,
+        Histogram latencies,
         long from,
         long until,
         AtomicReference<Throwable> failure,
         CountDownLatch ended) {
       this.operation = operation;
+      this.latencies = latencies;
       this.from = from;
       this.until = until;
       this.failure = failure;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.load;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -13,6 +15,9 @@ import org.HdrHistogram.Histogram;
  */
 public final class ThreadLoop {
   private static final long HIGHEST_NANOS = 60_000_000_000L;
+
+  /** A counted run whose operations take longer than this on average is given up. */
+  private static final long HIGHEST_MILLIS_EACH = 10;
 
   private final int threads;
   private final ThreadFactory factory;
@@ -40,7 +45,8 @@ public final class ThreadLoop {
     Histogram latencies =
         run(
             name,
-            (histogram, failure) -> {
+            times * HIGHEST_MILLIS_EACH * 1_000_000,
+            (histogram, failure, begun) -> {
               while (failure.get() == null && left.getAndDecrement() > 0) {
                 histogram.recordValue(timed(operation));
               }
@@ -55,11 +61,12 @@ public final class ThreadLoop {
    */
   public LoadResult during(String name, ClosedLoop.Seconds span, Operation operation)
       throws InterruptedException {
-    long until = System.nanoTime() + span.nanos();
     Histogram latencies =
         run(
             name,
-            (histogram, failure) -> {
+            span.nanos(),
+            (histogram, failure, begun) -> {
+              long until = begun + span.nanos();
               long end = System.nanoTime();
               while (failure.get() == null && end < until) {
                 long taken = timed(operation);
@@ -80,12 +87,14 @@ public final class ThreadLoop {
 
   /** The run of one thread. */
   private interface Work {
-    void run(Histogram latencies, AtomicReference<Throwable> failure) throws Exception;
+    void run(Histogram latencies, AtomicReference<Throwable> failure, long begun) throws Exception;
   }
 
-  private Histogram run(String name, Work work) throws InterruptedException {
+  private Histogram run(String name, long nanos, Work work) throws InterruptedException {
+    long latest = System.nanoTime() + nanos + ClosedLoop.PATIENCE_NANOS;
     AtomicReference<Throwable> failure = new AtomicReference<>();
     List<Histogram> histograms = new ArrayList<>();
+    CompletableFuture<Long> begun = new CompletableFuture<>();
     List<Thread> running = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
       Histogram histogram = new Histogram(HIGHEST_NANOS, 3);
@@ -94,15 +103,19 @@ public final class ThreadLoop {
           factory.newThread(
               () -> {
                 try {
-                  work.run(histogram, failure);
+                  work.run(histogram, failure, begun.join());
                 } catch (Throwable failed) {
                   failure.compareAndSet(null, failed);
                 }
               }));
     }
     running.forEach(Thread::start);
+    // starting many threads would take a good part of a short turn
+    begun.complete(System.nanoTime());
     for (Thread each : running) {
-      each.join();
+      if (!each.join(Duration.ofNanos(latest - System.nanoTime()))) {
+        throw new IllegalStateException(name + " got no answer");
+      }
     }
     if (failure.get() != null) {
       throw new IllegalStateException(name + " failed", failure.get());

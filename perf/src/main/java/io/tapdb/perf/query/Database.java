@@ -12,6 +12,9 @@ interface Database {
   /** Builds the index on {@code SecurityID}. */
   void index();
 
+  /** Drops that index. */
+  void dropIndex();
+
   /** Finishes what loading has left to do in the background. */
   void settle();
 

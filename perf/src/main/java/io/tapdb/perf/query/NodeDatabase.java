@@ -25,6 +25,11 @@ record NodeDatabase(TapClient client) implements Database {
   }
 
   @Override
+  public void dropIndex() {
+    client.database().collection("prices").dropIndex("SecurityID_1");
+  }
+
+  @Override
   public void settle() {
     var unused = client.database("admin").runCommand(new Document("fsync", 1));
   }

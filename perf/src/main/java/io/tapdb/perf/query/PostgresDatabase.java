@@ -37,7 +37,12 @@ final class PostgresDatabase implements Database {
 
   @Override
   public void index() {
-    execute("create index on prices ((doc->>'SecurityID'))");
+    execute("create index security on prices ((doc->>'SecurityID'))");
+  }
+
+  @Override
+  public void dropIndex() {
+    execute("drop index security");
   }
 
   @Override

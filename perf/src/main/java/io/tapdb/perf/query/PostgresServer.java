@@ -3,6 +3,8 @@ package io.tapdb.perf.query;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tapdb.perf.node.Leftovers;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,7 +23,11 @@ import java.util.stream.Stream;
  * A PostgreSQL server of its own, on a free port of the loopback address. It has the default
  * settings, except for as much memory as a node has for its cache and its sorts.
  */
-public final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements Closeable {
+  /** What a benchmark says if it runs without PostgreSQL. */
+  public static final String MISSING =
+      "without PostgreSQL, which Debian has as the package postgresql";
+
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
   private static final String MEMORY = "-c shared_buffers=1GB -c work_mem=100MB";
 
@@ -59,6 +65,7 @@ public final class PostgresServer implements AutoCloseable {
   private void start() throws IOException {
     String options = "-h 127.0.0.1 -k '' -p " + port + " " + MEMORY;
     run("pg_ctl", "--log=" + folder.resolve("log"), "--options=" + options, "start");
+    Leftovers.add(this);
   }
 
   /**
@@ -94,7 +101,7 @@ public final class PostgresServer implements AutoCloseable {
 
   public Connection connect() throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench");
+        "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench&socketTimeout=600");
   }
 
   private void run(String program, String... arguments) throws IOException {
@@ -116,5 +123,6 @@ public final class PostgresServer implements AutoCloseable {
   @Override
   public void close() throws IOException {
     run("pg_ctl", "--mode=immediate", "stop");
+    Leftovers.remove(this);
   }
 }

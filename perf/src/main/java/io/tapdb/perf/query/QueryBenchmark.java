@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class QueryBenchmark implements Callable<Integer> {
   private static final int MINUTES = 242;
+  private static final double INDEX_GOAL = 1;
 
   @Option(names = "--parts", split = ",", description = "${COMPLETION-CANDIDATES} (default: all)")
   private Set<Question> parts = EnumSet.allOf(Question.class);
@@ -49,6 +51,9 @@ public final class QueryBenchmark implements Callable<Integer> {
 
   @Option(names = "--seconds", description = "least length of an interval (default: 0.5)")
   private double seconds = 0.5;
+
+  @Option(names = "--builds", description = "of the index after the queries (default: 3)")
+  private int builds = 3;
 
   @Option(names = "--postgres", description = "folder with initdb and pg_ctl (default: Debian's)")
   private Path postgres;
@@ -69,7 +74,7 @@ public final class QueryBenchmark implements Callable<Integer> {
         NodeUnderTest node = NodeUnderTest.start(folder.path())) {
       Database ours = new NodeDatabase(node.client());
       if (programs == null || alone) {
-        report.line("without PostgreSQL, which Debian has as the package postgresql");
+        report.line(PostgresServer.MISSING);
         measure(List.of(ours));
       } else {
         withPostgres(ours, programs);
@@ -91,13 +96,32 @@ public final class QueryBenchmark implements Callable<Integer> {
     double[][] building = new double[sides.size()][1];
     for (int side = 0; side < sides.size(); side++) {
       load(sides.get(side));
-      long from = System.nanoTime();
-      sides.get(side).index();
-      building[side][0] = (System.nanoTime() - from) / 1e6;
-      sides.get(side).settle();
+      building[side][0] = millisToIndex(sides.get(side));
     }
-    note("build an index", building);
+    note("build the first index", building, OptionalDouble.empty());
     parts.forEach(question -> measure(question, sides));
+    if (builds > 0) {
+      rebuild(sides);
+    }
+  }
+
+  private void rebuild(List<Database> sides) {
+    double[][] millis = new double[sides.size()][builds];
+    for (int build = 0; build < builds; build++) {
+      for (int side = 0; side < sides.size(); side++) {
+        sides.get(side).dropIndex();
+        millis[side][build] = millisToIndex(sides.get(side));
+      }
+    }
+    note("build an index", millis, OptionalDouble.of(INDEX_GOAL));
+  }
+
+  private static double millisToIndex(Database side) {
+    long from = System.nanoTime();
+    side.index();
+    double millis = (System.nanoTime() - from) / 1e6;
+    side.settle();
+    return millis;
   }
 
   private void measure(Question question, List<Database> sides) {
@@ -115,7 +139,7 @@ public final class QueryBenchmark implements Callable<Integer> {
         millis[side][pair] = millis(sides.get(side), question, seconds);
       }
     }
-    note(question.text(), millis);
+    note(question.text(), millis, question.goal());
   }
 
   private void load(Database side) {
@@ -144,9 +168,10 @@ public final class QueryBenchmark implements Callable<Integer> {
     return nanos / 1e6 / asked;
   }
 
-  private void note(String name, double[][] millis) {
+  private void note(String name, double[][] millis, OptionalDouble goal) {
     Document finding = new Document("name", name).append("millis", median(millis[0]));
     String line = String.format(Locale.ROOT, "%-46s %9.2f ms", name, median(millis[0]));
+    String target = name + ", speed to PostgreSQL";
     if (millis.length > 1) {
       PairedRatio speed = new PairedRatio();
       for (int pair = 0; pair < millis[0].length; pair++) {
@@ -155,6 +180,9 @@ public final class QueryBenchmark implements Callable<Integer> {
       finding.append("postgresMillis", median(millis[1])).append("speed", speed.median());
       line +=
           String.format(Locale.ROOT, ", PostgreSQL %9.2f ms, speed %s", median(millis[1]), speed);
+      goal.ifPresent(least -> speed.judgeAtLeast(report.targets(), target, least));
+    } else if (goal.isPresent() && !alone) {
+      report.targets().inconclusive(target, "at least " + goal.getAsDouble(), "no PostgreSQL");
     }
     report.line(line);
     report.add(finding);

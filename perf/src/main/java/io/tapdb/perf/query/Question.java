@@ -2,6 +2,7 @@
 package io.tapdb.perf.query;
 
 import java.util.Locale;
+import java.util.OptionalDouble;
 
 /**
  * A query as a pipeline and in SQL. The collection and table {@code prices} have an index on {@code
@@ -60,6 +61,15 @@ enum Question {
 
   String collection() {
     return collection;
+  }
+
+  /** The speed that is wanted, as a multiple of PostgreSQL's. */
+  OptionalDouble goal() {
+    return switch (this) {
+      case INDEXED -> OptionalDouble.of(1);
+      case COUNT, TOP, GROUP -> OptionalDouble.of(1.2);
+      case JOIN -> OptionalDouble.empty();
+    };
   }
 
   /** The field of the results that the first column of the SQL statement stands for. */

@@ -48,7 +48,7 @@ final class BulkLoad {
   }
 
   private void insert(int documents) {
-    try (TapClient client = TapClient.connect(uri)) {
+    try (TapClient client = TapClient.connect(uri + TestCluster.TIME_LIMIT)) {
       TapCollection<BsonDocument> into =
           client.database(DATABASE).collection(collection, new BsonDocumentCodec());
       MarketData data = new MarketData(documents);

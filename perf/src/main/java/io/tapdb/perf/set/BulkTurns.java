@@ -12,6 +12,8 @@ import java.util.Map;
  * changes in the speed of the machine affect all alike.
  */
 final class BulkTurns {
+  static final String COLLECTION = "klines";
+
   private static final int SLICES = 10;
 
   private final List<BulkTarget> targets;
@@ -23,18 +25,22 @@ final class BulkTurns {
 
   /** Loads that many documents into a new collection of each target, and drops it again. */
   void load(int documents) throws InterruptedException {
-    String collection = "klines";
-    targets.forEach(target -> target.create(collection));
+    fill(documents);
+    targets.forEach(target -> target.drop(COLLECTION));
+  }
+
+  /** The same, but keeps the collection. */
+  void fill(int documents) throws InterruptedException {
+    targets.forEach(target -> target.create(COLLECTION));
     for (int slice = 0; slice < SLICES; slice++) {
       int share = documents / SLICES + (slice < documents % SLICES ? 1 : 0);
       for (BulkTarget target : slice % 2 == 0 ? targets : targets.reversed()) {
         long begun = System.nanoTime();
-        target.load(collection, share);
+        target.load(COLLECTION, share);
         double taken = (System.nanoTime() - begun) / 1e9;
         seconds.computeIfAbsent(target, unused -> new ArrayList<>()).add(taken);
       }
     }
-    targets.forEach(target -> target.drop(collection));
   }
 
   /** Makes the loads so far a warm-up. */

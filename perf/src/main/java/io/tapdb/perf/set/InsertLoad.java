@@ -19,19 +19,27 @@ final class InsertLoad {
 
   private final TapAsyncCollection<Document> collection;
   private final AtomicLong inserted = new AtomicLong();
-  private final Binary payload;
+  private final Binary payload = new Binary(payload());
 
   InsertLoad(TapClient client, TapWriteConcern concern, String name) {
     this.collection = client.withWriteConcern(concern).database("test").async().collection(name);
+  }
+
+  /** The bytes that every document has next to its id. */
+  static byte[] payload() {
     byte[] bytes = new byte[DOCUMENT_BYTES - ENVELOPE_BYTES];
     byte[] random = new byte[bytes.length / 2];
     new Random(DOCUMENT_BYTES).nextBytes(random);
     System.arraycopy(random, 0, bytes, 0, random.length);
-    this.payload = new Binary(bytes);
+    return bytes;
+  }
+
+  /** A document with a new id. */
+  Document next() {
+    return new Document("_id", inserted.incrementAndGet()).append("payload", payload);
   }
 
   CompletableFuture<?> insert() {
-    return collection.insertOne(
-        new Document("_id", inserted.incrementAndGet()).append("payload", payload));
+    return collection.insertOne(next());
   }
 }

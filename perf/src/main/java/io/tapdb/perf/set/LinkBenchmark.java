@@ -48,6 +48,9 @@ public final class LinkBenchmark implements Callable<Integer> {
   @Option(names = "--loads", description = "bulk loads after one to warm up (default: 2)")
   private int loads = 2;
 
+  @Option(names = "--warm-up-documents", description = "of that one (default: as many)")
+  private int warmUpDocuments = Integer.MAX_VALUE;
+
   @Option(names = "--warm-up", description = "seconds before measuring inserts (default: 100)")
   private double warmUp = 100;
 
@@ -130,9 +133,10 @@ public final class LinkBenchmark implements Callable<Integer> {
 
   private BulkTurns loaded(List<BulkTarget> targets) throws InterruptedException {
     BulkTurns turns = new BulkTurns(targets);
-    turns.load(documents);
+    turns.load(Math.min(documents, warmUpDocuments));
     turns.forget();
     for (int load = 0; load < loads; load++) {
+      report.line("bulk load " + (load + 1) + " of " + loads);
       turns.load(documents);
     }
     return turns;

@@ -42,8 +42,8 @@ final class LinkedSets implements AutoCloseable {
       origin.close();
       throw failed;
     }
-    this.toOrigin = origin.connect("");
-    this.toTarget = target.connect("");
+    this.toOrigin = origin.connect(TestCluster.TIME_LIMIT);
+    this.toTarget = target.connect(TestCluster.TIME_LIMIT);
   }
 
   private String uri() {
@@ -66,7 +66,7 @@ final class LinkedSets implements AutoCloseable {
   /** Compares a mirror with its origin, and returns when that is done. */
   void compare(String database, String collection) {
     Document command = new Document("startReplication", database + "." + collection);
-    target.admin(target.primary(), command.append("compare", true));
+    target.admin(target.awaitPrimary(), command.append("compare", true));
   }
 
   /** Waits until all members of the target have that many documents. */
@@ -88,12 +88,14 @@ final class LinkedSets implements AutoCloseable {
   }
 
   boolean areEqual(String database) {
-    return origin.hash(origin.primary(), database).equals(target.hash(target.primary(), database));
+    return origin
+        .hash(origin.awaitPrimary(), database)
+        .equals(target.hash(target.awaitPrimary(), database));
   }
 
   /** The bytes of all replies of the origin's primary so far. */
   long bytesSent() {
-    Document status = origin.admin(origin.primary(), new Document("serverStatus", 1));
+    Document status = origin.admin(origin.awaitPrimary(), new Document("serverStatus", 1));
     return status.getEmbedded(List.of("network", "bytesOut"), Number.class).longValue();
   }
 

@@ -36,7 +36,8 @@ final class PostgresBulkTarget implements BulkTarget {
       "(id bigserial primary key, SecurityID text, DateTime timestamptz, PreClosePx float8,"
           + " OpenPx float8, HighPx float8, LowPx float8, LastPx float8, Volume int, Amount float8)";
   private static final String STANDBYS_AT_END =
-      "select count(*) from pg_stat_replication where replay_lsn >= pg_current_wal_flush_lsn()";
+      "select count(*) from pg_stat_replication"
+          + " where sync_state = 'quorum' and replay_lsn >= pg_current_wal_flush_lsn()";
 
   /** What has to be closed, the last one first. */
   private final Deque<Closeable> started = new ArrayDeque<>();
@@ -51,6 +52,7 @@ final class PostgresBulkTarget implements BulkTarget {
       keep(primary.standby(folder()));
       execute("alter system set synchronous_standby_names = 'any 1 (*)'");
       execute("select pg_reload_conf()");
+      awaitStandbys();
     } catch (IOException | RuntimeException failed) {
       close();
       throw failed;
@@ -59,12 +61,12 @@ final class PostgresBulkTarget implements BulkTarget {
 
   private Path folder() throws IOException {
     TemporaryFolder folder = TemporaryFolder.of("postgres");
-    started.push(folder::close);
+    started.push(folder);
     return folder.path();
   }
 
   private PostgresServer keep(PostgresServer server) {
-    started.push(server::close);
+    started.push(server);
     return server;
   }
 
@@ -83,7 +85,7 @@ final class PostgresBulkTarget implements BulkTarget {
           .mapToObj(share -> CompletableFuture.runAsync(() -> copy(table, share), threads))
           .toList()
           .forEach(CompletableFuture::join);
-      TestCluster.await("both standbys", () -> standbysAtEnd(statement) == 2);
+      awaitStandbys(statement);
     } catch (SQLException failed) {
       throw new IllegalStateException("PostgreSQL does not answer", failed);
     }
@@ -94,7 +96,39 @@ final class PostgresBulkTarget implements BulkTarget {
     execute("drop table " + table);
   }
 
-  private void execute(String sql) {
+  /** Builds an index until both standbys have it, and drops it again. */
+  double secondsToIndex(String table) {
+    try (Connection control = primary.connect();
+        Statement statement = control.createStatement()) {
+      long begun = System.nanoTime();
+      statement.execute("create index security on " + table + " (SecurityID)");
+      awaitStandbys(statement);
+      double seconds = (System.nanoTime() - begun) / 1e9;
+      statement.execute("drop index security");
+      return seconds;
+    } catch (SQLException failed) {
+      throw new IllegalStateException("PostgreSQL did not build the index", failed);
+    }
+  }
+
+  private void awaitStandbys() {
+    try (Connection control = primary.connect();
+        Statement statement = control.createStatement()) {
+      awaitStandbys(statement);
+    } catch (SQLException failed) {
+      throw new IllegalStateException("PostgreSQL does not answer", failed);
+    }
+  }
+
+  private static void awaitStandbys(Statement control) {
+    TestCluster.await("both standbys", () -> standbysAtEnd(control) == 2);
+  }
+
+  PostgresServer primary() {
+    return primary;
+  }
+
+  void execute(String sql) {
     try (Connection connection = primary.connect();
         Statement statement = connection.createStatement()) {
       statement.execute(sql);

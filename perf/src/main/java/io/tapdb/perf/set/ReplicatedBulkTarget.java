@@ -23,7 +23,7 @@ final class ReplicatedBulkTarget implements BulkTarget {
     origin.create(collection);
     Document enable =
         new Document("setClusterReplication", BulkLoad.DATABASE).append("enabled", true);
-    sets.origin.admin(sets.origin.primary(), enable);
+    sets.origin.admin(sets.origin.awaitPrimary(), enable);
     sets.awaitHealthy();
     awaitReplica(collection, true);
     loaded = 0;

@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
@@ -31,9 +30,10 @@ import org.bson.Document;
  * handles different members.
  */
 public final class TestCluster implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  /** The option of a URI that ends a command which gets no answer. */
+  static final String TIME_LIMIT = "&timeoutMS=600000";
+
   private static final Duration EQUAL = Duration.ofMinutes(5);
-  private static final long LOOK_NANOS = 5_000_000;
 
   private static final int LEAST_PORT = 20_000;
   private static final int FIRST_OF_CONNECTIONS = 32_768;
@@ -171,9 +171,9 @@ public final class TestCluster implements AutoCloseable {
       await("member " + i + " to answer", () -> !hello(member).isEmpty());
     }
     admin(0, new Document("replSetInitiate", config));
-    await("a primary that takes writes", () -> primary() >= 0);
+    int primary = awaitPrimary();
     if (access.needsLogin()) {
-      admin(primary(), access.createUser());
+      admin(primary, access.createUser());
       awaitHealthy();
       awaitEqual();
     }
@@ -251,7 +251,7 @@ public final class TestCluster implements AutoCloseable {
   /** A client of one member, whatever its state; the caller does not close it. */
   public synchronized TapClient direct(int member) {
     if (direct.get(member) == null) {
-      String uri = "/test?directConnection=true&serverSelectionTimeoutMS=10000";
+      String uri = "/test?directConnection=true&serverSelectionTimeoutMS=10000" + TIME_LIMIT;
       direct.set(member, TapClient.connect(access.ofControl(host(member) + uri)));
     }
     return direct.get(member);
@@ -274,6 +274,11 @@ public final class TestCluster implements AutoCloseable {
   /** The index of the writable primary, or -1. */
   public int primary() {
     return primaryOtherThan(-1);
+  }
+
+  /** The index of the writable primary, as soon as there is one. */
+  public int awaitPrimary() {
+    return Waiting.value("a primary that takes writes", this::primary, member -> member >= 0);
   }
 
   /** The index of a writable primary other than that member, or -1. */
@@ -332,7 +337,8 @@ public final class TestCluster implements AutoCloseable {
 
   /** Waits until all data-bearing members have applied the primary's latest entry. */
   public void awaitEqual() {
-    Document newest = applied(primary());
+    Document newest =
+        Waiting.value("a primary", () -> applied(awaitPrimary()), at -> at.containsKey("ts"));
     for (int i = 0; i < size(); i++) {
       int member = i;
       if (!state(member).equals("ARBITER")) {
@@ -362,18 +368,12 @@ public final class TestCluster implements AutoCloseable {
 
   /** Waits until the condition holds. */
   public static void await(String what, BooleanSupplier condition) {
-    await(what, PATIENCE, condition);
+    await(what, Waiting.PATIENCE, condition);
   }
 
   /** Waits until the condition holds, up to this time. */
   public static void await(String what, Duration patience, BooleanSupplier condition) {
-    long end = System.nanoTime() + patience.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new IllegalStateException("timed out waiting for " + what);
-      }
-      LockSupport.parkNanos(LOOK_NANOS);
-    }
+    Waiting.until(what, patience, condition);
   }
 
   @Override

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.perf.set;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Waits for other processes by asking them again and again, and fails if it takes too long. */
+final class Waiting {
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private static final long LOOK_NANOS = 5_000_000;
+
+  private Waiting() {}
+
+  static void until(String what, Duration patience, BooleanSupplier condition) {
+    long end = System.nanoTime() + patience.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() > end) {
+        throw new IllegalStateException("timed out waiting for " + what);
+      }
+      LockSupport.parkNanos(LOOK_NANOS);
+    }
+  }
+
+  /** The first answer that is good enough. */
+  static <T> T value(String what, Supplier<T> question, Predicate<T> isGood) {
+    AtomicReference<T> answer = new AtomicReference<>();
+    until(what, PATIENCE, () -> isGood.test(answer.updateAndGet(last -> question.get())));
+    return answer.get();
+  }
+}
