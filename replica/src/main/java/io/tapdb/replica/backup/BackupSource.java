@@ -12,9 +12,11 @@ import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogHold;
+import io.tapdb.replica.concern.LeadershipProof;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.SetView;
 import java.io.IOException;
 import java.util.List;
@@ -58,11 +60,17 @@ public final class BackupSource {
    * Makes a backup ready. It waits a moment for a flush, since files are smaller than entries and
    * restore faster. One of the callbacks is called, on any thread.
    */
-  public void open(Consumer<DocWriter> reply, Consumer<TapdbException> refused) {
+  public void open(
+      RunningOperation operation, Consumer<DocWriter> reply, Consumer<TapdbException> refused) {
     makeRoom();
-    OpTime committed = node.member().progress().committed().opTime();
-    Opening opening = new Opening(node.engine().published(), committed, reply, refused);
+    Opening opening = new Opening(node.engine().published(), reply, refused);
     node.engine().seal(false, last -> opening.sealed = last);
+    if (opening.leads && node.member().isInSet()) {
+      new LeadershipProof(node.data(), node.concerns().waiters(), operation)
+          .verifyOrOutlast(node.member(), node.workers(), opening::proofEnded);
+    } else {
+      opening.acknowledged = OpTime.NULL;
+    }
     opening.look();
   }
 
@@ -70,37 +78,48 @@ public final class BackupSource {
     /** The last entry that has changed data; null until the memtable is sealed. */
     volatile OpTime sealed;
 
+    /** Whether this node was the primary at the beginning, and is not known to have a successor. */
+    volatile boolean leads = log.isPrimary();
+
+    /** The entry that the backup of a primary must reach; null until its lead is proven. */
+    volatile OpTime acknowledged;
+
     private final long begun = node.clock().nanos();
-    private final PrimaryProof proof = new PrimaryProof(node);
     private final OpTime written;
-    private final OpTime committed;
     private final Consumer<DocWriter> reply;
     private final Consumer<TapdbException> refused;
+    private volatile TapdbException refusal;
 
-    Opening(
-        OpTime written,
-        OpTime committed,
-        Consumer<DocWriter> reply,
-        Consumer<TapdbException> refused) {
+    Opening(OpTime written, Consumer<DocWriter> reply, Consumer<TapdbException> refused) {
       this.written = written;
-      this.committed = committed;
       this.reply = reply;
       this.refused = refused;
+    }
+
+    void proofEnded(TapdbException refuted) {
+      if (refuted == null) {
+        acknowledged = node.member().progress().committed().opTime();
+      } else if (refuted.code() == ErrorCode.NOT_WRITABLE_PRIMARY) {
+        leads = false;
+      } else {
+        refusal = refuted;
+      }
     }
 
     void look() {
       long waited = node.clock().nanos() - begun;
       boolean flushed =
           sealed != null && !sealed.isAfter(node.engine().flushed()) && !written.isAfter(log.end());
-      boolean primary = log.isPrimary();
-      boolean proven = !primary || proof.holds(log.end(), POLL_MILLIS);
-      if (proven && (flushed || waited > FLUSH_NANOS) && (!primary || hasAllAcknowledged())) {
+      boolean primary = leads && log.isPrimary();
+      if (refusal != null) {
+        refused.accept(refusal);
+      } else if ((flushed || waited > FLUSH_NANOS) && (!primary || hasAllAcknowledged())) {
         answer(primary);
-      } else if (proven && waited > COMMIT_NANOS) {
+      } else if (acknowledged != null && waited > COMMIT_NANOS) {
         refused.accept(
             new TapdbException(
                 ErrorCode.READ_CONCERN_MAJORITY_NOT_AVAILABLE_YET,
-                "this primary does not know yet which writes are committed"));
+                "this primary does not have all committed writes on disk yet"));
       } else {
         node.data().wakeFlusher();
         node.workers().schedule(POLL_MILLIS, this::lookAgain);
@@ -113,13 +132,8 @@ public final class BackupSource {
       }
     }
 
-    /** Writes of earlier terms are known to be committed once one of this term is. */
     private boolean hasAllAcknowledged() {
-      if (!node.member().isInSet()) {
-        return true;
-      }
-      OpTime end = log.end();
-      return !committed.isAfter(end) && end.term() == node.member().view().term();
+      return acknowledged != null && !acknowledged.isAfter(log.end());
     }
 
     private void answer(boolean primary) {

@@ -2,6 +2,7 @@
 package io.tapdb.replica.command;
 
 import io.tapdb.replica.concern.ConcernWaiters;
+import io.tapdb.replica.concern.LeadershipProof;
 import io.tapdb.replica.concern.ReadConcern;
 import io.tapdb.replica.data.NodeData;
 
@@ -21,7 +22,7 @@ public final class LinearizableStep implements Step {
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     if (invocation.fields().hasReadConcern()
         && readConcern.level(invocation.command()).equals(ReadConcernFields.LINEARIZABLE)) {
-      invocation.proof(new LeadershipProof(data, waiters, invocation.operation()));
+      invocation.proof(new LeadershipProof(data, waiters, invocation.operation())::verify);
     }
     return true;
   }

@@ -18,6 +18,10 @@ public final class OriginSet implements FeedSource {
 
   private static final long LEAST_PATIENCE_MILLIS = 3000;
   private static final long MOST_PATIENCE_MILLIS = 200_000;
+
+  /** Covers the election timeout, which a primary with only an arbiter left has to wait out. */
+  private static final long PROOF_MILLIS = 60_000;
+
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long LONGEST_PAUSE_MILLIS = 800;
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -63,8 +67,12 @@ public final class OriginSet implements FeedSource {
     return choice.failed(clock.nanos());
   }
 
+  private synchronized void bePatient() {
+    patienceMillis = Math.min(MOST_PATIENCE_MILLIS, 2 * patienceMillis);
+  }
+
   /** A member that misses its time but answers a ping needs longer for a round. */
-  private void checkSlow(HostPort host) {
+  private void checkSlow(HostPort host, Runnable ifSlow) {
     peers.call(
         host,
         PING,
@@ -72,9 +80,7 @@ public final class OriginSet implements FeedSource {
         new Peers.ReplyListener() {
           @Override
           public void replied(Doc reply) {
-            synchronized (OriginSet.this) {
-              patienceMillis = Math.min(MOST_PATIENCE_MILLIS, 2 * patienceMillis);
-            }
+            ifSlow.run();
           }
 
           @Override
@@ -96,6 +102,9 @@ public final class OriginSet implements FeedSource {
     /** A refusal that stands unless another member answers. */
     private TapdbException refusal;
 
+    /** A member that is up, and presumably needs its time to prove that it is the primary. */
+    private volatile HostPort proving;
+
     Attempts(FeedRequest request, Listener listener) {
       this.request = request;
       this.listener = listener;
@@ -108,7 +117,8 @@ public final class OriginSet implements FeedSource {
       DocWriter command = new DocWriter().copyAll(request.toDoc());
       synchronized (OriginSet.this) {
         host = choice.current();
-        timeoutMillis = request.waitMillis() + patienceMillis;
+        timeoutMillis =
+            request.waitMillis() + patienceMillis + (host.equals(proving) ? PROOF_MILLIS : 0);
         command.put(SET_NAME, address.setName()).put(SET_ID, choice.requiredSetId());
       }
       sentNanos = clock.nanos();
@@ -176,7 +186,9 @@ public final class OriginSet implements FeedSource {
         return;
       }
       if (tookMillis() >= timeoutMillis - timeoutMillis / 10) {
-        checkSlow(host);
+        HostPort late = host;
+        boolean mayProve = request.current() && !late.equals(proving);
+        checkSlow(late, mayProve ? () -> proving = late : OriginSet.this::bePatient);
       }
       listener.silent(host + ": " + reason);
       tryNext();

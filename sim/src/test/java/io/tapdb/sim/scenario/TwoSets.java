@@ -18,12 +18,22 @@ public final class TwoSets implements AutoCloseable {
 
   /** Sets of those sizes whose members are started with those parameters. */
   public TwoSets(int sizeOfA, Map<String, String> ofA, int sizeOfB, Map<String, String> ofB) {
-    this.a = new TestSet(world, "a", sizeOfA, ofA).initiate();
+    this(sizeOfA, ofA, "", sizeOfB, ofB);
+  }
+
+  private TwoSets(
+      int sizeOfA, Map<String, String> ofA, String lastOfA, int sizeOfB, Map<String, String> ofB) {
+    this.a = new TestSet(world, "a", sizeOfA, ofA).initiate(lastOfA);
     this.b = new TestSet(world, "b", sizeOfB, ofB).initiate();
   }
 
   public static TwoSets of(int sizeOfA, int sizeOfB) {
     return new TwoSets(sizeOfA, Map.of(), sizeOfB, Map.of());
+  }
+
+  /** The set a has two members with data and an arbiter, and b has one member. */
+  public static TwoSets withArbiter() {
+    return new TwoSets(3, Map.of(), "arbiterOnly: true", 1, Map.of());
   }
 
   public TestSet a() {

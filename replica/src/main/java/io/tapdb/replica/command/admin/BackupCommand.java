@@ -58,7 +58,7 @@ public final class BackupCommand extends Command {
         throw new TapdbException(
             ErrorCode.COMMAND_NOT_SUPPORTED, "use the tapdb backup of this node's version");
       }
-      source.open(invocation::reply, invocation::fail);
+      source.open(invocation.operation(), invocation::reply, invocation::fail);
       return;
     }
     try {

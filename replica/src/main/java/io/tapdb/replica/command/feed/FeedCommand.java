@@ -9,8 +9,8 @@ import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.command.LeadershipProof;
 import io.tapdb.replica.command.RunsOn;
+import io.tapdb.replica.concern.LeadershipProof;
 import io.tapdb.replica.feed.Feed;
 import io.tapdb.replica.feed.FeedOrigin;
 import io.tapdb.replica.feed.FeedRequest;
@@ -30,8 +30,6 @@ public final class FeedCommand extends Command {
           .adminOnly()
           .runsOn(RunsOn.READABLE_MEMBER)
           .build();
-
-  private static final long PROOF_MILLIS = 2000;
 
   private final NodeContext node;
   private final Feeds feeds;
@@ -84,8 +82,9 @@ public final class FeedCommand extends Command {
   /** A primary that was replaced, or only just elected, may not know what is committed. */
   private void serveAfterProof(Invocation invocation, FeedRequest request) {
     new LeadershipProof(node.data(), node.concerns().waiters(), invocation.operation())
-        .verify(
-            PROOF_MILLIS,
+        .verifyOrOutlast(
+            node.member(),
+            node.workers(),
             refuted -> {
               if (refuted == null) {
                 node.workers().execute(() -> serve(invocation, request));
@@ -93,7 +92,7 @@ public final class FeedCommand extends Command {
                 invocation.fail(
                     new TapdbException(
                         ErrorCode.NOT_PRIMARY_OR_SECONDARY,
-                        "its primary has no majority; directConnection=true accepts any member"));
+                        refuted.getMessage() + "; directConnection=true accepts any member"));
               }
             });
   }
