@@ -149,6 +149,27 @@ class SourceTargetTest {
     assertThat(target.find("{a: 1}")).hasSize(1);
   }
 
+  /** Without the row nothing tells such a document from one that a user has always owned. */
+  @Test
+  void sourceThatHasLostItsRowAdoptsOnlyWhatIsStillEqual() {
+    create("{sources: ['o.orders', 'o.returns']}");
+    target.insert("{_id: 1}", "{_id: 2}");
+    orders.origin.insert("{_id: 1}", "{_id: 2}");
+    orders.edit(row -> null);
+    orders.catchUp();
+    target.update("{_id: 2}", "{$set: {edited: true}}", false, false);
+    orders.edit(row -> null);
+
+    assertThat(orders.run().failure().id().int32()).isEqualTo(2);
+    assertHolds("{_id: 1}", "{_id: 2, edited: true}");
+
+    target.delete("{_id: 2}", false);
+    orders.catchUp();
+    orders.origin.update("{}", "{$set: {a: 1}}", true, false);
+    orders.catchUp();
+    assertHolds("{_id: 1, a: 1}", "{_id: 2, a: 1}");
+  }
+
   @Test
   void insertMayComeAgainAfterAComparisonWithAMemberThatLags() {
     create("{sources: ['o.orders', 'o.returns']}");
