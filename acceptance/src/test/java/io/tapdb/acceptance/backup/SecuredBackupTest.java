@@ -40,7 +40,8 @@ class SecuredBackupTest {
                   source.uri("bak") + "&tls=true&serverSelectionTimeoutMS=0",
                   "--dir",
                   dir))
-          .contains("TLS handshake failed");
+          .contains("TLS handshake failed")
+          .doesNotContain("may not speak TLS");
       assertThat(tool("restore", "--dir", dir, "--check")).contains("has no backup");
       assertThat(tool("backup", source.uri("bak"), ca, "--dir", dir)).contains(" is complete");
 

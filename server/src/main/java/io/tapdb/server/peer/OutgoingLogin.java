@@ -6,7 +6,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.concurrent.Future;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -35,6 +38,11 @@ final class OutgoingLogin extends ByteToMessageDecoder {
   static final String UNANSWERED =
       "; it may require TLS, refuse this node's certificate, or be older than 0.5.0";
 
+  /** Ends the reason of a handshake that the other end has not answered in TLS. */
+  private static final String WITHOUT_TLS =
+      "; it may not speak TLS, as no version before 0.5.0 does:"
+          + " upgrade it, and start it with --tlsMode";
+
   private static final int LOG_FAILED = 7312220;
   private static final int LOG_WITHOUT_LOGIN = 7312221;
 
@@ -44,6 +52,7 @@ final class OutgoingLogin extends ByteToMessageDecoder {
   private ChannelHandlerContext context;
   private Future<?> timeout;
   private MemberSecurity.Proof proof;
+  private boolean shakesHands;
   private boolean awaitsReply;
   private boolean answered;
   private boolean ended;
@@ -71,16 +80,32 @@ final class OutgoingLogin extends ByteToMessageDecoder {
       logIn(null);
       return;
     }
+    shakesHands = true;
     tls.handshakeFuture()
         .addListener(
             done -> {
               if (done.isSuccess()) {
+                shakesHands = false;
                 logIn(tls.engine().getSession());
               } else {
-                fail("the TLS handshake failed: " + RepeatedWarnings.reason(done.cause()));
+                handshakeFailed(done.cause());
               }
             });
     context.pipeline().addFirst(tls);
+  }
+
+  /**
+   * An end that speaks TLS sends an alert when it refuses. Any other hangs up, answers in its own
+   * protocol, or takes the greeting for the start of a long message and waits for the rest.
+   */
+  private void handshakeFailed(Throwable cause) {
+    boolean isPlain = cause instanceof NotSslRecordException;
+    boolean isUnanswered =
+        cause instanceof SslHandshakeTimeoutException || !(cause instanceof SSLException);
+    fail(
+        "the TLS handshake failed: "
+            + (isPlain ? "the answer is not TLS" : RepeatedWarnings.reason(cause))
+            + (isPlain || isUnanswered ? WITHOUT_TLS : ""));
   }
 
   private void logIn(SSLSession session) {
@@ -178,6 +203,8 @@ final class OutgoingLogin extends ByteToMessageDecoder {
   public void exceptionCaught(ChannelHandlerContext from, Throwable cause) {
     if (context == null) {
       from.fireExceptionCaught(cause);
+    } else if (shakesHands) {
+      handshakeFailed(cause);
     } else {
       broke(RepeatedWarnings.reason(cause));
     }
