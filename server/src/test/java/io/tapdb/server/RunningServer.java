@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Json;
 import io.tapdb.replica.ReplicaNode;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.SecuritySetting;
@@ -11,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A node on a free port, in the test's process. */
 public final class RunningServer implements AutoCloseable {
@@ -32,9 +37,40 @@ public final class RunningServer implements AutoCloseable {
   public static RunningServer start(
       Path folder, Map<String, String> parameters, Map<SecuritySetting, String> security)
       throws IOException {
+    return start("", folder, parameters, security);
+  }
+
+  /** Starts a node, makes it a set of one, and waits until it is the primary. */
+  public static RunningServer startSet(Path folder) throws IOException {
+    RunningServer server = start("rs0", folder, Map.of(), Map.of());
+    try (RawClient client = server.client()) {
+      String member = "{_id: 0, host: '127.0.0.1:" + server.port() + "'}";
+      client.run("admin", Json.parse("{replSetInitiate: {_id: 'rs0', members: [" + member + "]}}"));
+    }
+    server.awaitRole("isWritablePrimary");
+    return server;
+  }
+
+  /** Waits until that field of the reply to {@code hello} is true. */
+  public void awaitRole(String field) {
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    try (RawClient client = client()) {
+      while (!client.ok("{hello: 1}").get(field).bool()) {
+        assertThat(end - System.nanoTime()).as("time for %s", field).isPositive();
+        LockSupport.parkNanos(10_000_000);
+      }
+    }
+  }
+
+  private static RunningServer start(
+      String set,
+      Path folder,
+      Map<String, String> parameters,
+      Map<SecuritySetting, String> security)
+      throws IOException {
     ServerOptions options =
         new ServerOptions(
-            "",
+            set,
             folder.resolve("data"),
             0,
             ServerOptions.DEFAULT_BIND_ADDRESS,
