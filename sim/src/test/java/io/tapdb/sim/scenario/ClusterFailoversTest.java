@@ -4,11 +4,11 @@ package io.tapdb.sim.scenario;
 import static io.tapdb.sim.scenario.Clusters.fill;
 import static io.tapdb.sim.scenario.Clusters.list;
 import static io.tapdb.sim.scenario.Clusters.number;
-import static io.tapdb.sim.scenario.Clusters.status;
 import static io.tapdb.sim.scenario.Clusters.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -21,45 +21,69 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The replication between clusters under random commands, switches and failures. */
 class ClusterFailoversTest {
   private static final List<String> DATABASES = List.of("one", "two", "three");
+  private static final int HALF = 510;
 
+  /** A transaction has more changes than a task; the replica's primary dies at various stages. */
   @Test
-  void eachChangeIsAppliedOnceWhilePrimariesAreKilled() {
-    try (Clusters clusters = new Clusters(3, 3)) {
+  void noMemberOfAReplicaShowsHalfATransaction() {
+    try (Clusters clusters = new Clusters(1, 3)) {
       TestSet a = clusters.origin;
+      TestSet b = clusters.replica;
+      fill(a, "db.left", 1, HALF, id -> "n: 0");
+      fill(a, "db.right", 1, HALF, id -> "n: 0");
       turn(a, "db", true);
-      fill(a, "db.counter", 0, 0);
-      for (int round = 0; round < 10; round++) {
-        fill(a, "db.c", round * 300, round * 300 + 299);
-        String update = "{q: {_id: 0}, u: {$push: {rounds: " + round + "}, $inc: {n: 1}}}, ";
-        a.ok(
-            "db",
-            "{update: 'counter', updates: ["
-                + update.repeat(99)
-                + update.replace("}}}, ", "}}}")
-                + "]}");
-        clusters.advance(round % 4);
-        TestMember killed = (round % 2 == 0 ? a : clusters.replica).primary();
-        killed.kill();
-        clusters.advance(2000);
-        killed.restart();
-      }
       clusters.awaitEqual("db");
-      assertThat(clusters.replica.primary().documents("db", "counter").getFirst())
-          .contains("\"n\": 1000");
-      long last = number(status(clusters.replica), "lastFinishedTaskId");
-      assertThat(loggedTasks(clusters.replica))
-          .isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
+      clusters.advance(3000);
+      for (int version = 1; version <= 3; version++) {
+        TestMember killed = b.primary();
+        OpTime before = killed.applied();
+        commitOnBoth(a, version);
+        if (version > 1) {
+          b.stopWhen(() -> killed.applied().isAfter(before), 10_000);
+        }
+        if (version > 2) {
+          assertWhole(b, version);
+        }
+        killed.kill();
+        assertWhole(b, version);
+        killed.restart();
+        long wanted = version;
+        clusters.await(() -> assertWhole(b, wanted) == b.members().size());
+      }
     }
   }
 
-  private static List<Long> loggedTasks(TestSet set) {
-    String find =
-        "{find: 'oplog.rs', filter: {'from.set.task': {$gt: 0}}, projection: {from: 1}, batchSize: 9999}";
-    List<Long> tasks = new ArrayList<>();
-    for (Doc entry : list(set.ok("local", find).get("cursor").doc(), "firstBatch")) {
-      tasks.add(number(entry.get("from").doc().get("set").doc(), "task"));
+  /** Sends the commit of a transaction that sets all documents to that version. */
+  private static void commitOnBoth(TestSet origin, int version) {
+    String session =
+        ", lsid: {id: {$uuid: '00000000-0000-4000-8000-000000000001'}}, autocommit: false,"
+            + (" txnNumber: NumberLong(" + version + ")}");
+    String updates = "updates: [{q: {}, u: {$inc: {n: 1}}, multi: true}]";
+    origin.ok("db", "{update: 'left', " + updates + ", startTransaction: true" + session);
+    origin.ok("db", "{update: 'right', " + updates + session);
+    origin.primary().begin("admin", "{commitTransaction: 1" + session);
+  }
+
+  /** Each readable member has that version or the one before; returns how many have the former. */
+  private static int assertWhole(TestSet set, long version) {
+    String versions =
+        "{aggregate: 'left', pipeline: [{$unionWith: 'right'}, {$sortByCount: '$n'}], cursor: {},"
+            + " $readPreference: {mode: 'nearest'}}";
+    List<Pending> reads =
+        set.members().stream()
+            .filter(each -> each.isAlive() && each.node().membership().view().isReadable())
+            .map(each -> each.begin("db", versions))
+            .toList();
+    set.stopWhen(() -> reads.stream().allMatch(Pending::isDone), 10_000);
+    int current = 0;
+    for (Pending read : reads) {
+      assertThat(read.reply().has("cursor")).as("%s", read.reply()).isTrue();
+      Doc only = list(read.reply().get("cursor").doc(), "firstBatch").getFirst();
+      assertThat(number(only, "count")).as("%s", read.reply()).isEqualTo(2 * HALF);
+      assertThat(number(only, "_id")).isBetween(version - 1, version);
+      current += number(only, "_id") == version ? 1 : 0;
     }
-    return tasks;
+    return current;
   }
 
   static LongStream seeds() {

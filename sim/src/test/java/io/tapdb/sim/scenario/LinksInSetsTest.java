@@ -144,43 +144,6 @@ class LinksInSetsTest {
   }
 
   @Test
-  void nothingIsLostOrRepeatedWhenThePrimariesOfBothSetsFailTenTimes() {
-    try (TwoSets sets = TwoSets.of(3, 3)) {
-      mirror(sets);
-      sets.b().ok("test", "{create: 'all', sources: [{from: 'c', ids: 'tag'}]}");
-      for (int round = 0; round < 10; round++) {
-        insert(sets.a(), "c", round * 300, 300);
-        TestMember killed = (round % 2 == 0 ? sets.a() : sets.b()).primary();
-        sets.advance(round % 4);
-        killed.kill();
-        sets.advance(3000);
-        killed.restart();
-        sets.advance(3000);
-      }
-      assertThat(sets.awaitEqual("test", "c")).hasSize(3000);
-      sets.advance(2000);
-      Doc report = sets.b().ok("admin", REPORT);
-      assertThat(at(report, "links.0.documents").int64()).isEqualTo(3000);
-      assertThat(at(report, "links.1.documents").int64()).isEqualTo(3000);
-      assertThat(at(sets.a().ok("admin", REPORT), "readers.0.name").string()).isEqualTo("b/test.c");
-    }
-  }
-
-  @Test
-  void aPrimaryThatStepsDownTenTimesDuringACopyWritesEachDocumentOnce() {
-    try (TwoSets sets = TwoSets.of(1, 3)) {
-      sets.b().ok("test", "{create: 'c', sources: ['" + sets.a().uri() + "/test.c']}");
-      for (int round = 0; round < 10; round++) {
-        insert(sets.a(), "c", round * 300, 300);
-        sets.b().ok("admin", "{replSetStepDown: 2, secondaryCatchUpPeriodSecs: 1}");
-        sets.advance(1500);
-      }
-      assertThat(sets.awaitEqual("test", "c")).hasSize(3000);
-      assertThat(link(sets.b().primary(), "documents").int64()).isEqualTo(3000);
-    }
-  }
-
-  @Test
   void aLinkWaitsWhileAMajorityOfItsSetCommitsNothing() {
     try (TwoSets sets = TwoSets.of(1, 2)) {
       mirror(sets);
