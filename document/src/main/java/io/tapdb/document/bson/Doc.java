@@ -120,8 +120,18 @@ public sealed class Doc permits AnnotatedDoc {
     return Json.write(this);
   }
 
+  /** The offset of the next zero byte, searched eight bytes at a time. */
   static int cstringEnd(byte[] bytes, int from) {
     int at = from;
+    while (at <= bytes.length - Long.BYTES) {
+      long word = LittleEndian.getLong(bytes, at);
+      // the lowest bit that is set belongs to the first zero byte
+      long zeros = (word - 0x0101010101010101L) & ~word & 0x8080808080808080L;
+      if (zeros != 0) {
+        return at + Long.numberOfTrailingZeros(zeros) / Byte.SIZE;
+      }
+      at += Long.BYTES;
+    }
     while (bytes[at] != 0) {
       at++;
     }
