@@ -10,8 +10,10 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
+import io.tapdb.engine.write.IndexFill;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -59,6 +61,24 @@ public final class FillIndexes implements WriteTask<FillIndexes.Progress> {
           ErrorCode.INDEX_BUILD_ABORTED, "the index build was aborted: the collection was dropped");
     }
     PlanBuilder plan = new PlanBuilder(moment);
+    List<IndexFill> fills = new ArrayList<>();
+    for (int i = 0; i < present.indexes().size(); i++) {
+      IndexEntry index = present.indexes().get(i);
+      if (index.building() && tables.contains(index.table())) {
+        fills.add(plan.beginFill(present, i));
+      }
+    }
+    Progress progress = collect(moment, present, fills);
+    if (progress.done()) {
+      // merges the runs of keys now, rather than in the first query
+      tables.forEach(table -> moment.snapshot().scan(table, KeyRange.ALL, false).close());
+    } else {
+      fills.forEach(plan::fill);
+    }
+    return new Planned<>(plan.build(), progress);
+  }
+
+  private Progress collect(ReadView moment, CollectionEntry present, List<IndexFill> fills) {
     long last = afterRecordId;
     int records = 0;
     long bytes = 0;
@@ -67,22 +87,13 @@ public final class FillIndexes implements WriteTask<FillIndexes.Progress> {
       while (records < CHUNK_RECORDS && bytes < CHUNK_BYTES && cursor.next()) {
         last = Tables.recordId(cursor.key());
         Doc document = new Doc(cursor.value());
-        bytes += document.length() + fill(plan, present, last, document);
+        bytes += document.length();
+        for (IndexFill fill : fills) {
+          bytes += fill.add(last, document, mayFail);
+        }
         records++;
       }
     }
-    return new Planned<>(plan.build(), new Progress(last, records, records == 0));
-  }
-
-  /** Returns the size of the keys in bytes. */
-  private long fill(PlanBuilder plan, CollectionEntry present, long recordId, Doc document) {
-    long bytes = 0;
-    for (int i = 0; i < present.indexes().size(); i++) {
-      IndexEntry index = present.indexes().get(i);
-      if (index.building() && tables.contains(index.table())) {
-        bytes += plan.fill(present, i, recordId, document, mayFail);
-      }
-    }
-    return bytes;
+    return new Progress(last, records, records == 0);
   }
 }

@@ -147,7 +147,7 @@ public class Reader implements AutoCloseable {
     if (table != collection.recordTable()) {
       checkIndex(table);
     }
-    return moment.snapshot().scan(table, range, reverse);
+    return moment.snapshot().scanAndCache(table, range, reverse);
   }
 
   /** Closes the snapshot; cursors have been closed or will not be used again. */

@@ -7,6 +7,7 @@ import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.BooleanSupplier;
 
 /** The record cache of a node: Caffeine, bounded by the heap size of its entries. */
@@ -17,7 +18,24 @@ public final class CaffeineCache implements RecordCache {
    */
   private static final int ENTRY_BYTES = 176;
 
+  /**
+   * Once the cache is full, it takes one in so many cheap values: replacing an entry costs more
+   * than reading the value again, and a key that is read often still gets in soon.
+   */
+  private static final int CHEAP_SAMPLE = 32;
+
+  private static final int TABLE_SLOTS = 4093;
+
   private final Cache<Key, Cached> cache;
+  private final long maxBytes;
+
+  /** Not 0 in the slot of each table that was ever filled; tables may share a slot. */
+  private final AtomicIntegerArray filledTables = new AtomicIntegerArray(TABLE_SLOTS);
+
+  private volatile boolean hasEvicted;
+
+  /** Not synchronized, since lost updates only shift the sample. */
+  private int cheapValues;
 
   private record Key(int table, byte[] bytes) {
     @Override
@@ -33,11 +51,13 @@ public final class CaffeineCache implements RecordCache {
 
   /** A cache of at most that many bytes on the heap. */
   public CaffeineCache(long maxBytes) {
+    this.maxBytes = maxBytes;
     this.cache =
         Caffeine.newBuilder()
             .maximumWeight(maxBytes)
             .weigher(CaffeineCache::weight)
             .executor(Runnable::run)
+            .evictionListener((key, value, cause) -> hasEvicted = true)
             .recordStats()
             .build();
   }
@@ -52,11 +72,35 @@ public final class CaffeineCache implements RecordCache {
   }
 
   @Override
+  public Cached peek(int table, byte[] key) {
+    return cache.asMap().get(new Key(table, key));
+  }
+
+  @Override
+  public boolean wantsCheapValue() {
+    return !hasEvicted || ++cheapValues % CHEAP_SAMPLE == 0;
+  }
+
+  @Override
   public void fill(int table, byte[] key, Cached value, BooleanSupplier stillCurrent) {
+    // before the check of the flush, so that a later flush sees it
+    if (!mayHold(table)) {
+      filledTables.set(Math.floorMod(table, TABLE_SLOTS), 1);
+    }
     cache
         .asMap()
         .compute(
             new Key(table, key), (k, present) -> stillCurrent.getAsBoolean() ? value : present);
+  }
+
+  @Override
+  public long maxBytes() {
+    return maxBytes;
+  }
+
+  @Override
+  public boolean mayHold(int table) {
+    return filledTables.get(Math.floorMod(table, TABLE_SLOTS)) != 0;
   }
 
   @Override
@@ -77,7 +121,7 @@ public final class CaffeineCache implements RecordCache {
     facts.put("entries", cache.estimatedSize());
     facts.put("evictions", stats.evictionCount());
     facts.put("hits", stats.hitCount());
-    facts.put("maxBytes", cache.policy().eviction().orElseThrow().getMaximum());
+    facts.put("maxBytes", maxBytes);
     facts.put("misses", stats.missCount());
     return facts;
   }

@@ -34,6 +34,21 @@ final class Memtable implements Layer {
    * @param timestamp not before that of any version put so far
    */
   void put(int table, byte[] key, long timestamp, byte[] value) {
+    Version before = section(table).put(key, timestamp, value);
+    boolean replaced = before != null && before.timestamp == timestamp;
+    heapBytes = heapBytes + bytes(key, value) - (replaced ? bytes(key, before.value) : 0);
+    lastTimestamp = timestamp;
+  }
+
+  /** Adds keys of an index that is being built; commit lane only. */
+  void fill(int table, KeyRun keys, long timestamp) {
+    ((RangeSection) section(table)).fill(keys, timestamp);
+    // merging the runs takes as much again
+    heapBytes = heapBytes + ENTRY_BYTES + 2 * keys.heapBytes();
+    lastTimestamp = timestamp;
+  }
+
+  private Section section(int table) {
     Section section = sections.get(table);
     if (section == null) {
       section = Section.of(table);
@@ -42,10 +57,7 @@ final class Memtable implements Layer {
         tables.add(table);
       }
     }
-    Version before = section.put(key, timestamp, value);
-    boolean replaced = before != null && before.timestamp == timestamp;
-    heapBytes = heapBytes + bytes(key, value) - (replaced ? bytes(key, before.value) : 0);
-    lastTimestamp = timestamp;
+    return section;
   }
 
   private static int bytes(byte[] key, byte[] value) {

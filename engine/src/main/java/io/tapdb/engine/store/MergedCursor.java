@@ -15,6 +15,7 @@ final class MergedCursor implements EntryCursor {
   private final boolean reverse;
   private final boolean keepRemoved;
   private int current = -1;
+  private byte[] value;
 
   /**
    * Merges the layers.
@@ -36,7 +37,8 @@ final class MergedCursor implements EntryCursor {
   public boolean next() {
     do {
       advance();
-    } while (current >= 0 && !keepRemoved && layers[current].value() == null);
+      value = current < 0 ? null : layers[current].value();
+    } while (current >= 0 && !keepRemoved && value == null);
     return current >= 0;
   }
 
@@ -51,14 +53,16 @@ final class MergedCursor implements EntryCursor {
         continue;
       }
       int order = first < 0 ? -1 : Arrays.compareUnsigned(keys[i], keys[first]);
-      if (first < 0 || (reverse ? order > 0 : order < 0)) {
+      if (order == 0) {
+        // hidden by the entry of a newer layer, and passed together with it
+        unread[i] = true;
+      } else if (first < 0 || (reverse ? order > 0 : order < 0)) {
+        Arrays.fill(unread, 0, i, false);
+        unread[i] = true;
         first = i;
       }
     }
     current = first;
-    for (int i = 0; i < layers.length; i++) {
-      unread[i] = first >= 0 && keys[i] != null && Arrays.equals(keys[i], keys[first]);
-    }
   }
 
   @Override
@@ -68,7 +72,7 @@ final class MergedCursor implements EntryCursor {
 
   @Override
   public byte[] value() {
-    return layers[current].value();
+    return value;
   }
 
   @Override

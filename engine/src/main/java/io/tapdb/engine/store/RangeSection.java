@@ -3,18 +3,31 @@ package io.tapdb.engine.store;
 
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** A section that is read in ranges: a skip list. */
+/** A section that is read in ranges: a skip list, over the keys of an index build. */
 final class RangeSection extends Section {
   private final ConcurrentSkipListMap<byte[], Version> versions =
       new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
 
+  /** Null unless an index build has filled this section. */
+  private volatile FilledKeys filled;
+
   @Override
   Version newest(byte[] key) {
-    return versions.get(key);
+    FilledKeys built = filled;
+    return built == null ? versions.get(key) : built.below(versions.get(key), key);
+  }
+
+  /** Adds keys of an index that is being built; writer only. */
+  void fill(KeyRun keys, long timestamp) {
+    if (filled == null) {
+      filled = new FilledKeys(timestamp);
+    }
+    filled.add(keys);
   }
 
   @Override
@@ -29,7 +42,11 @@ final class RangeSection extends Section {
 
   @Override
   EntryCursor cursor(KeyRange range, boolean reverse, long readTimestamp) {
-    return new Walk(range, reverse, readTimestamp);
+    EntryCursor written = new Walk(range, reverse, readTimestamp);
+    FilledKeys built = filled;
+    return built == null || !built.isVisibleAt(readTimestamp)
+        ? written
+        : new MergedCursor(List.of(written, built.all().cursor(range, reverse)), reverse, true);
   }
 
   @Override

@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Frequently read values of the stable store, by key: records and entries of {@code _id} indexes.
+ * Frequently read values of the stable store, by key: records, pages of records, and entries of
+ * {@code _id} indexes.
  *
  * <p>A cached value records the flush at which it was read, and is valid until a flush changes its
  * key. The store keeps the cache coherent by the order of steps described in {@link VersionStore};
@@ -40,8 +41,28 @@ public interface RecordCache {
   /** The cached value of the key, or null. */
   Cached get(int table, byte[] key);
 
+  /** The same, without counting a hit or a miss. */
+  default Cached peek(int table, byte[] key) {
+    return get(table, key);
+  }
+
+  /** Whether a value should be filled that the stable store has answered from its own memory. */
+  default boolean wantsCheapValue() {
+    return true;
+  }
+
   /** Caches a value that was just read, if it is still current once the key is locked. */
   void fill(int table, byte[] key, Cached value, BooleanSupplier stillCurrent);
+
+  /** How many bytes it may hold. */
+  default long maxBytes() {
+    return Long.MAX_VALUE;
+  }
+
+  /** False if no value of the table has been filled, or is being filled. */
+  default boolean mayHold(int table) {
+    return true;
+  }
 
   /** Replaces a cached value; does nothing if the key is not cached. */
   void replace(int table, byte[] key, Cached value);

@@ -16,6 +16,7 @@ public final class Snapshot implements AutoCloseable {
 
   private final VersionStore store;
   private final View view;
+  private final CachedBase base;
   private final long timestamp;
   private boolean memoryOnly;
 
@@ -28,6 +29,7 @@ public final class Snapshot implements AutoCloseable {
   Snapshot(VersionStore store, View view, long timestamp) {
     this.store = store;
     this.view = view;
+    this.base = new CachedBase(store, view);
     this.timestamp = timestamp;
   }
 
@@ -37,8 +39,8 @@ public final class Snapshot implements AutoCloseable {
   }
 
   /**
-   * From now on reads that would have to go to the stable store, or that find a long record, throw
-   * {@link WouldBlock} instead.
+   * From now on reads that would have to wait for a disk, or that find a long record, throw {@link
+   * WouldBlock} instead.
    */
   public Snapshot memoryOnly() {
     memoryOnly = true;
@@ -91,7 +93,7 @@ public final class Snapshot implements AutoCloseable {
         return checkedLength(version.value);
       }
     }
-    return checkedLength(fromBase(table, Tables.recordKey(recordId)));
+    return checkedLength(base.record(table, recordId, memoryOnly));
   }
 
   private byte[] checkedLength(byte[] record) {
@@ -117,7 +119,7 @@ public final class Snapshot implements AutoCloseable {
         return version.value;
       }
     }
-    return fromBase(table, key);
+    return base.get(table, key, memoryOnly);
   }
 
   private static void requireAbsent(Layer onDisk, int table, byte[] key) {
@@ -126,38 +128,17 @@ public final class Snapshot implements AutoCloseable {
     }
   }
 
-  private byte[] fromBase(int table, byte[] key) {
-    if (Tables.isInMemory(table)) {
-      return view.base().get(table, key);
-    }
-    boolean cacheable = Tables.kind(table) != Tables.RANGE;
-    if (cacheable) {
-      RecordCache.Cached cached = store.cache().get(table, key);
-      if (cached != null && cached.flush() <= view.flush()) {
-        return cached.value();
-      }
-    }
-    if (memoryOnly) {
-      if (view.base().mayHave(table, key)) {
-        throw WouldBlock.INSTANCE;
-      }
-      return null;
-    }
-    byte[] value = view.base().get(table, key);
-    if (cacheable && value != null) {
-      store
-          .cache()
-          .fill(
-              table,
-              key,
-              new RecordCache.Cached(value, view.flush()),
-              () -> store.currentFlush() == view.flush());
-    }
-    return value;
-  }
-
   /** Iterates over a range of a table; to be closed before this snapshot. */
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
+    return scan(table, range, reverse, false);
+  }
+
+  /** The same for a query, which may well be repeated: the records that it reads are cached. */
+  public EntryCursor scanAndCache(int table, KeyRange range, boolean reverse) {
+    return scan(table, range, reverse, true);
+  }
+
+  private EntryCursor scan(int table, KeyRange range, boolean reverse, boolean caches) {
     if (memoryOnly) {
       throw WouldBlock.INSTANCE;
     }
@@ -175,11 +156,11 @@ public final class Snapshot implements AutoCloseable {
         cursors.add(cursor);
       }
     }
-    EntryCursor base = view.base().scan(table, range, reverse);
+    EntryCursor stored = base.scan(table, range, reverse, caches);
     if (cursors.isEmpty()) {
-      return base;
+      return stored;
     }
-    cursors.add(base);
+    cursors.add(stored);
     return new MergedCursor(cursors, reverse, false);
   }
 
@@ -197,7 +178,7 @@ public final class Snapshot implements AutoCloseable {
    * The counts of a collection in the stable store, without what is only in memory and in the log.
    */
   public CollectionTotals flushedTotals(int recordTable) {
-    byte[] row = fromBase(Tables.COUNTERS, CollectionTotals.key(recordTable));
+    byte[] row = base.get(Tables.COUNTERS, CollectionTotals.key(recordTable), memoryOnly);
     return row == null ? CollectionTotals.NONE : CollectionTotals.decode(row, 0);
   }
 

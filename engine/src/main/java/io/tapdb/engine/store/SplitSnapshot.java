@@ -50,6 +50,11 @@ record SplitSnapshot(
   }
 
   @Override
+  public byte[] getFromMemory(int table, byte[] key) {
+    return Tables.isInMemory(table) ? get(table, key) : disk.getFromMemory(table, key);
+  }
+
+  @Override
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
     return Tables.isInMemory(table)
         ? new Walk(memory.get(table), range, reverse)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.document.WouldBlock;
 import io.tapdb.oplog.OpTime;
 import java.util.List;
 
@@ -17,6 +18,18 @@ public interface StableSnapshot extends AutoCloseable {
 
   /** Whether the key may exist, decided without reading from disk: false means that it does not. */
   boolean mayHave(int table, byte[] key);
+
+  /**
+   * Like {@link #get}, without reading from disk.
+   *
+   * @throws WouldBlock if that is not possible
+   */
+  default byte[] getFromMemory(int table, byte[] key) {
+    if (mayHave(table, key)) {
+      throw WouldBlock.INSTANCE;
+    }
+    return null;
+  }
 
   /** Iterates over a range of a table. */
   EntryCursor scan(int table, KeyRange range, boolean reverse);

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  *       store;
  *   <li>the number of the flush is incremented: from now on values read before must not be put into
  *       the cache;
- *   <li>each key of the layer is updated in the cache, or removed from it;
+ *   <li>each key of the layer is updated in the cache, or removed from it, and so is its page;
  *   <li>a view without the layer, over the new state, replaces the old one.
  * </ol>
  *
@@ -266,6 +266,12 @@ public final class VersionStore implements AutoCloseable {
     lastPut = opTime;
   }
 
+  /** Adds keys to an index that is being built, as of the newest published entry. */
+  public void fill(int table, KeyRun keys, OpTime opTime) {
+    active.fill(table, keys, opTime.timestamp());
+    lastPut = opTime;
+  }
+
   /** Adds an operation of the last entry put to the counts of a collection. */
   public void count(int recordTable, long records, long bytes, long recordId, int operation) {
     counters.add(recordTable, records, bytes, recordId, lastPut.timestamp(), operation);
@@ -406,7 +412,7 @@ public final class VersionStore implements AutoCloseable {
     counters.forget(oldest.dropped());
     long number = flush + 1;
     flush = number;
-    refreshCache(oldest);
+    CachedBase.refresh(cache, oldest, number);
     synchronized (this) {
       sealed.removeOldest();
       View before = view;
@@ -415,24 +421,6 @@ public final class VersionStore implements AutoCloseable {
       before.release();
     }
     trimHistory(nowMillis);
-  }
-
-  private void refreshCache(SealedLayer flushed) {
-    for (int table : flushed.tables()) {
-      if (Tables.kind(table) != Tables.RANGE) {
-        try (EntryCursor entries =
-            flushed.layer().cursor(table, KeyRange.ALL, false, flushed.last().timestamp())) {
-          while (entries.next()) {
-            byte[] value = entries.value();
-            if (value == null) {
-              cache.remove(table, entries.key());
-            } else {
-              cache.replace(table, entries.key(), new RecordCache.Cached(value, flush));
-            }
-          }
-        }
-      }
-    }
   }
 
   private boolean spillOne() throws IOException {

@@ -211,10 +211,13 @@ final class Applier {
 
   /** Puts versions of index keys for existing records; they are not in the log. */
   void fill(WritePlan.FillStep fill, OpTime published) {
-    for (KeyChange key : fill.keys()) {
+    for (KeyChange key : fill.uniqueKeys()) {
       store.put(key.table(), key.key(), published, key.value());
     }
-    noteMultikey(fill.collection(), fill.index(), fill.multikey(), published);
+    if (fill.otherKeys().size() > 0) {
+      store.fill(fill.table(), fill.otherKeys(), published);
+    }
+    noteMultikey(fill.collection().uuid(), fill.index(), fill.multikey(), published);
   }
 
   /** Applies one log entry to the state just before it, and publishes it. */

@@ -59,7 +59,7 @@ final class Claims {
         }
         yield found;
       }
-      case WritePlan.FillStep fill -> uniqueValues(fill.keys());
+      case WritePlan.FillStep fill -> uniqueValues(fill.uniqueKeys());
       default -> List.of();
     };
   }

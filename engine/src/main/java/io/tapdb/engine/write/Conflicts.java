@@ -133,16 +133,19 @@ final class Conflicts {
    * it has also updated the index.
    */
   private boolean changed(WritePlan.FillStep fill, WritePlan plan, Catalog now) {
-    CollectionEntry collection = now.find(fill.collection());
+    CollectionEntry collection = now.find(fill.collection().uuid());
     if (collection == null
         || fill.index() >= collection.indexes().size()
-        || store.recordChangedSince(fill.recordTable(), fill.recordId(), plan.timestamp())) {
+        || collection.indexes().get(fill.index()).table() != fill.table()) {
       return true;
     }
-    for (KeyChange key : fill.keys()) {
-      if (collection.indexes().get(fill.index()).table() != key.table()
-          || (key.isUnique()
-              && store.prefixChangedSince(key.table(), key.prefix(), plan.timestamp()))) {
+    for (long recordId : fill.recordIds()) {
+      if (store.recordChangedSince(fill.collection().recordTable(), recordId, plan.timestamp())) {
+        return true;
+      }
+    }
+    for (KeyChange key : fill.uniqueKeys()) {
+      if (store.prefixChangedSince(key.table(), key.prefix(), plan.timestamp())) {
         return true;
       }
     }

@@ -12,13 +12,10 @@ import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.store.CollectionTotals;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
 
 /**
@@ -321,38 +318,17 @@ public final class PlanBuilder {
   }
 
   /**
-   * Adds the keys of an existing record to an index that is being built; not logged.
+   * Begins to collect keys for an index that is being built.
    *
-   * @param index the number of the index in the collection
-   * @param limited whether the build may still fail because the keys are too large
-   * @return the size of the keys in bytes
-   * @throws io.tapdb.document.TapdbException for a duplicate key
+   * @param index its number in the collection
    */
-  public long fill(
-      CollectionEntry collection, int index, long recordId, Doc document, boolean limited) {
-    if (limited) {
-      memory.checkFill(collection);
-    }
-    IndexEntry entry = collection.indexes().get(index);
-    IndexKeys taken = entry.keysOf(document, limited);
-    long bytes = 0;
-    List<KeyChange> keys = new ArrayList<>(taken.keys().size());
-    for (IndexKeys.Key key : taken.keys()) {
-      KeyChange change = KeyChange.add(entry.table(), key.bytes(), key.types(), entry.unique());
-      change.assign(recordId);
-      keys.add(change);
-      bytes += change.bytes();
-    }
-    unique.admitFill(collection, recordId, document, keys);
-    plan.add(
-        new WritePlan.FillStep(
-            collection.recordTable(),
-            recordId,
-            collection.uuid(),
-            index,
-            keys,
-            taken.multikey() & ~entry.multikey()));
-    return bytes;
+  public IndexFill beginFill(CollectionEntry collection, int index) {
+    return new IndexFill(collection, index, unique, memory);
+  }
+
+  /** Adds the keys that have been collected. */
+  public void fill(IndexFill collected) {
+    plan.add(collected.step());
   }
 
   public WritePlan build() {

@@ -16,7 +16,6 @@ import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -62,22 +61,20 @@ final class UniqueCheck {
     }
   }
 
-  /** Checks and adds the keys of a record that is older than the index. */
-  void admitFill(CollectionEntry collection, long recordId, Doc document, List<KeyChange> keys) {
-    for (KeyChange key : keys) {
-      if (key.isUnique() && (!added.add(taken(key)) || isOthers(key, recordId))) {
-        throw duplicate(collection, key, document);
-      }
+  /** Checks and adds a key of a record that is older than the unique index. */
+  void admitFill(CollectionEntry collection, long recordId, Doc document, KeyChange key) {
+    if (!added.add(taken(key)) || isOthers(key, recordId)) {
+      throw duplicate(collection, key, document);
     }
   }
 
   /**
-   * Whether the record has that key and can release it. In an index being built it may have none
-   * yet, and the same key may belong to another record.
+   * Whether the record has that key and can release it. In a unique index being built it may have
+   * none yet, and the same key may belong to another record.
    */
   private boolean holds(CollectionEntry collection, KeyChange key) {
     for (IndexEntry index : collection.indexes()) {
-      if (index.table() == key.table() && index.building()) {
+      if (index.table() == key.table() && index.building() && index.unique()) {
         return snapshot.hasPrefix(key.table(), key.key());
       }
     }

@@ -3,10 +3,12 @@ package io.tapdb.engine.write;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.store.CollectionTotals;
+import io.tapdb.engine.store.KeyRun;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,19 +43,26 @@ public final class WritePlan {
   record RemovalStep(SessionHead session, byte[] entry) implements Step {}
 
   /**
-   * Keys of an existing record for an index that is being built; each member fills its own indexes.
+   * Keys of existing records for an index that is being built; each member fills its own indexes.
+   *
+   * @param index its number in the collection
    */
+  @SuppressWarnings("ArrayRecordComponent")
   record FillStep(
-      int recordTable,
-      long recordId,
-      UUID collection,
+      CollectionEntry collection,
       int index,
-      List<KeyChange> keys,
+      long[] recordIds,
+      List<KeyChange> uniqueKeys,
+      KeyRun otherKeys,
       long multikey)
       implements Step {
     @Override
     public byte[] entry() {
       return null;
+    }
+
+    int table() {
+      return collection.indexes().get(index).table();
     }
   }
 
@@ -85,6 +94,9 @@ public final class WritePlan {
 
   private boolean definitions;
 
+  /** The number of records whose keys it fills into an index. */
+  private int filled;
+
   /** A plan based on a snapshot with that timestamp. */
   WritePlan(long timestamp, long catalogVersion) {
     this.timestamp = timestamp;
@@ -98,6 +110,7 @@ public final class WritePlan {
     if (step instanceof DocumentStep document) {
       handled += document.write().handledBytes();
     }
+    filled += step instanceof FillStep fill ? fill.recordIds().length : 0;
   }
 
   /** Logs all steps as one entry, which commits a transaction. */
@@ -229,6 +242,6 @@ public final class WritePlan {
 
   /** Whether planning is so cheap that the lane may repeat it. */
   boolean isSmall() {
-    return steps.size() <= SMALL_STEPS && bytes <= SMALL_BYTES && handled <= SMALL_BYTES;
+    return steps.size() + filled <= SMALL_STEPS && bytes <= SMALL_BYTES && handled <= SMALL_BYTES;
   }
 }

@@ -76,6 +76,9 @@ class CacheCoherenceTest {
     long reads = 0;
     for (long i = 0; !done.get(); i++) {
       try (Snapshot snapshot = store.open()) {
+        if (i % 16 == 0) {
+          scan(snapshot);
+        }
         for (long step = 0; step < 5; step++, reads++) {
           check(snapshot, (i * 31 + step * 17) % KEYS);
         }
@@ -85,9 +88,19 @@ class CacheCoherenceTest {
   }
 
   private static void check(Snapshot snapshot, long key) {
-    long now = snapshot.timestamp();
+    check(snapshot.timestamp(), key, snapshot.record(RECORDS, key));
+  }
+
+  private static void scan(Snapshot snapshot) {
+    try (EntryCursor all = snapshot.scanAndCache(RECORDS, KeyRange.ALL, false)) {
+      while (all.next()) {
+        check(snapshot.timestamp(), Tables.recordId(all.key()), all.value());
+      }
+    }
+  }
+
+  private static void check(long now, long key, byte[] value) {
     long expected = now - Math.floorMod(now - key, (long) KEYS);
-    byte[] value = snapshot.record(RECORDS, key);
     long actual = value == null ? 0 : ByteBuffer.wrap(value).getLong();
     if (actual != Math.max(0, expected)) {
       throw new AssertionError(

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.oplog.OpTime;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import org.rocksdb.KeyMayExist;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -16,6 +20,19 @@ import org.rocksdb.Snapshot;
 
 /** One state of a RocksDB store. */
 final class RocksSnapshot implements StableSnapshot {
+  /** Longer keys and values are left to the calls that allocate arrays for them. */
+  private static final int BUFFER_BYTES = 16 << 10;
+
+  private static final int FIRST_BYTES = 256;
+
+  /** For the few threads that must not wait. */
+  private static final ThreadLocal<Buffers> BUFFERS = ThreadLocal.withInitial(Buffers::new);
+
+  private static final class Buffers {
+    final ByteBuffer key = ByteBuffer.allocateDirect(BUFFER_BYTES);
+    final ByteBuffer value = ByteBuffer.allocateDirect(BUFFER_BYTES);
+  }
+
   private final RocksDB db;
   private final Snapshot snapshot;
   private final ReadOptions options;
@@ -68,6 +85,30 @@ final class RocksSnapshot implements StableSnapshot {
     return db.keyMayExist(options, RocksKeys.key(table, key), null);
   }
 
+  /** Finds values in the block cache. */
+  @Override
+  public byte[] getFromMemory(int table, byte[] key) {
+    if (RocksKeys.PREFIX + key.length > BUFFER_BYTES) {
+      return StableSnapshot.super.getFromMemory(table, key);
+    }
+    Buffers buffers = BUFFERS.get();
+    KeyMayExist found =
+        db.keyMayExist(
+            options, buffers.key.clear().putInt(table).put(key).flip(), buffers.value.clear());
+    if (found.exists == KeyMayExist.KeyMayExistEnum.kNotExist) {
+      return null;
+    }
+    // an empty value cannot be distinguished from one that could not be read
+    if (found.exists != KeyMayExist.KeyMayExistEnum.kExistsWithValue
+        || found.valueLength == 0
+        || found.valueLength > BUFFER_BYTES) {
+      throw WouldBlock.INSTANCE;
+    }
+    byte[] value = new byte[found.valueLength];
+    buffers.value.clear().get(value);
+    return value;
+  }
+
   @Override
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
     return new Walk(table, range, reverse);
@@ -88,6 +129,9 @@ final class RocksSnapshot implements StableSnapshot {
     private final ReadOptions bounded;
     private final RocksIterator iterator;
     private boolean positioned;
+
+    /** Copying through it is much faster than having the native code allocate arrays. */
+    private byte[] buffer = new byte[FIRST_BYTES];
 
     Walk(int table, KeyRange range, boolean reverse) {
       this.table = table;
@@ -132,12 +176,25 @@ final class RocksSnapshot implements StableSnapshot {
 
     @Override
     public byte[] key() {
-      return RocksKeys.withoutPrefix(iterator.key());
+      int length = iterator.key(buffer);
+      return fitted(length)
+          ? Arrays.copyOfRange(buffer, RocksKeys.PREFIX, length)
+          : RocksKeys.withoutPrefix(iterator.key());
     }
 
     @Override
     public byte[] value() {
-      return iterator.value();
+      int length = iterator.value(buffer);
+      return fitted(length) ? Arrays.copyOf(buffer, length) : iterator.value();
+    }
+
+    /** Whether the buffer has taken all bytes; if not, it grows for the next ones. */
+    private boolean fitted(int length) {
+      boolean fitted = length <= buffer.length;
+      if (!fitted && length <= BUFFER_BYTES) {
+        buffer = new byte[Math.min(2 * length, BUFFER_BYTES)];
+      }
+      return fitted;
     }
 
     @Override
@@ -146,7 +203,7 @@ final class RocksSnapshot implements StableSnapshot {
       if (reverse) {
         // the last entry before the bound, which is exclusive
         iterator.seekForPrev(target);
-        if (iterator.isValid() && java.util.Arrays.equals(iterator.key(), target)) {
+        if (iterator.isValid() && Arrays.equals(iterator.key(), target)) {
           iterator.prev();
         }
       } else {

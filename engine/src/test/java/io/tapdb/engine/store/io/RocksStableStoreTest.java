@@ -1,10 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreContract;
+import io.tapdb.engine.store.Tables;
+import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RocksStableStoreTest extends StableStoreContract {
@@ -18,5 +26,30 @@ class RocksStableStoreTest extends StableStoreContract {
   @Override
   protected StableStore reopen() throws IOException {
     return open();
+  }
+
+  @Test
+  void valuesInCachedBlocksAreFoundWithoutWaiting() throws IOException {
+    int table = Tables.id(20, Tables.POINT);
+    byte[] small = {1};
+    byte[] large = {2};
+    byte[] longKey = new byte[20_000];
+    FlushRows rows = new FlushRows().put(table, small, new byte[] {7, 8});
+    rows.put(table, large, new byte[20_000]).put(table, longKey, new byte[1]);
+    try (StableStore store = open()) {
+      store.flush(rows, new OpTime(5, 1));
+    }
+    try (StableStore store = reopen();
+        StableSnapshot snapshot = store.snapshot()) {
+      assertThatThrownBy(() -> snapshot.getFromMemory(table, small)).isSameAs(WouldBlock.INSTANCE);
+      for (byte[] key : new byte[][] {small, large, longKey}) {
+        assertThat(snapshot.get(table, key)).isNotNull();
+      }
+      assertThat(snapshot.getFromMemory(table, small)).containsExactly(7, 8);
+      assertThat(snapshot.getFromMemory(table, new byte[] {1, 1})).isNull();
+      assertThatThrownBy(() -> snapshot.getFromMemory(table, large)).isSameAs(WouldBlock.INSTANCE);
+      assertThatThrownBy(() -> snapshot.getFromMemory(table, longKey))
+          .isSameAs(WouldBlock.INSTANCE);
+    }
   }
 }

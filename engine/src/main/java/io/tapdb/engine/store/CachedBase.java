@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store;
+
+/**
+ * The stable store of one view, read through the cache. The cache holds single values, and {@link
+ * RecordPage}s for readers of neighbouring records. Used by one thread at a time.
+ */
+final class CachedBase {
+  /** After so many misses in a row in one page, the reader probably wants the rest of it too. */
+  private static final int MISSES_FOR_PAGE = 3;
+
+  private final VersionStore store;
+  private final View view;
+
+  /** The page of the last record that was not cached by itself, and its misses in a row. */
+  private int pageTable;
+
+  private long pageNumber = -1;
+  private int misses;
+
+  /** That page, if it has been found or read. */
+  private RecordPage page;
+
+  CachedBase(VersionStore store, View view) {
+    this.store = store;
+    this.view = view;
+  }
+
+  /** Brings the cache up to date with a flush, while readers still find its keys in the layer. */
+  static void refresh(RecordCache cache, SealedLayer flushed, long flush) {
+    for (int table : flushed.tables()) {
+      if (isCacheable(table) && (cache.mayHold(table) || cache.mayHold(pagesOf(table)))) {
+        try (EntryCursor entries =
+            flushed.layer().cursor(table, KeyRange.ALL, false, flushed.last().timestamp())) {
+          refresh(cache, table, entries, flush);
+        }
+      }
+    }
+  }
+
+  private static void refresh(RecordCache cache, int table, EntryCursor entries, long flush) {
+    long removed = -1;
+    while (entries.next()) {
+      byte[] key = entries.key();
+      byte[] value = entries.value();
+      if (value == null) {
+        cache.remove(table, key);
+      } else {
+        cache.replace(table, key, new RecordCache.Cached(value, flush));
+      }
+      if (hasPages(table) && RecordPage.numberOf(Tables.recordId(key)) != removed) {
+        removed = RecordPage.numberOf(Tables.recordId(key));
+        cache.remove(pagesOf(table), Tables.recordKey(removed));
+      }
+    }
+  }
+
+  private static boolean isCacheable(int table) {
+    return Tables.kind(table) != Tables.RANGE && !Tables.isInMemory(table);
+  }
+
+  private static boolean hasPages(int table) {
+    return Tables.kind(table) == Tables.RECORDS && !Tables.isInMemory(table);
+  }
+
+  /** Pages are cached under an id that no table has. */
+  private static int pagesOf(int table) {
+    return ~table;
+  }
+
+  /** The value of the key, or null; see {@link Snapshot#memoryOnly}. */
+  byte[] get(int table, byte[] key, boolean memoryOnly) {
+    byte[] cached = isCacheable(table) ? valid(store.cache().get(table, key)) : null;
+    return cached != null ? cached : read(table, key, memoryOnly);
+  }
+
+  /** The same for a record. */
+  byte[] record(int table, long recordId, boolean memoryOnly) {
+    long number = RecordPage.numberOf(recordId);
+    boolean samePage = number == pageNumber && table == pageTable;
+    if (samePage && page != null) {
+      return page.get(recordId);
+    }
+    byte[] key = Tables.recordKey(recordId);
+    if (!hasPages(table)) {
+      return get(table, key, memoryOnly);
+    }
+    byte[] cached = valid(store.cache().get(table, key));
+    if (cached != null) {
+      return cached;
+    }
+    if (!samePage) {
+      pageTable = table;
+      pageNumber = number;
+      misses = 0;
+      page = cachedPage(table, number);
+    }
+    if (++misses == MISSES_FOR_PAGE && !memoryOnly) {
+      page = readPage(table, number);
+      cache(table, number, page);
+    }
+    return page != null ? page.get(recordId) : read(table, key, memoryOnly);
+  }
+
+  private byte[] read(int table, byte[] key, boolean memoryOnly) {
+    boolean mayWait = !memoryOnly || Tables.isInMemory(table);
+    byte[] value = mayWait ? view.base().get(table, key) : view.base().getFromMemory(table, key);
+    if (value != null && isCacheable(table) && (mayWait || store.cache().wantsCheapValue())) {
+      fill(table, key, value);
+    }
+    return value;
+  }
+
+  /** Null if its records are too large or too few. */
+  private RecordPage readPage(int table, long number) {
+    CollectionTotals totals = store.published(table);
+    if (totals.bytes() > totals.records() * RecordPage.MOST_RECORD_BYTES) {
+      return null;
+    }
+    RecordPage.Builder builder = new RecordPage.Builder();
+    KeyRange ids =
+        new KeyRange(
+            Tables.recordKey(RecordPage.firstOf(number)),
+            Tables.recordKey(RecordPage.firstOf(number + 1)));
+    try (EntryCursor records = stored(table, ids)) {
+      while (records.next()) {
+        if (!builder.add(Tables.recordId(records.key()), records.value())) {
+          return null;
+        }
+      }
+    }
+    return builder.build();
+  }
+
+  /**
+   * Iterates over a range of a table.
+   *
+   * @param caches whether the records that it reads are to be cached, if the whole table fits
+   */
+  EntryCursor scan(int table, KeyRange range, boolean reverse, boolean caches) {
+    return hasPages(table) && !reverse
+        ? new PagedScan(this, table, range, caches && fits(table))
+        : view.base().scan(table, range, reverse);
+  }
+
+  private boolean fits(int table) {
+    return store.published(table).bytes() <= store.cache().maxBytes();
+  }
+
+  /** A forward scan that bypasses the cache. */
+  EntryCursor stored(int table, KeyRange range) {
+    return view.base().scan(table, range, false);
+  }
+
+  /** Null if it is not cached. */
+  RecordPage cachedPage(int table, long number) {
+    byte[] bytes = valid(store.cache().peek(pagesOf(table), Tables.recordKey(number)));
+    return bytes == null ? null : new RecordPage(bytes);
+  }
+
+  /** Caches a page that was read from this view, unless it is null. */
+  void cache(int table, long number, RecordPage read) {
+    if (read != null) {
+      fill(pagesOf(table), Tables.recordKey(number), read.bytes());
+    }
+  }
+
+  private byte[] valid(RecordCache.Cached cached) {
+    return cached != null && cached.flush() <= view.flush() ? cached.value() : null;
+  }
+
+  private void fill(int table, byte[] key, byte[] value) {
+    RecordCache.Cached read = new RecordCache.Cached(value, view.flush());
+    store.cache().fill(table, key, read, () -> store.currentFlush() == view.flush());
+  }
+}
