@@ -119,9 +119,13 @@ public final class ConcernWaiters {
     WriteConcernProgress.Wanted wanted =
         WriteConcernProgress.Wanted.of(waiter.concern(), waiter.at().term());
     waits++;
-    if (reach().map(reach -> isReached(waiter, reach.of(wanted))).orElse(false)) {
+    Optional<WriteConcernProgress> reach = reach();
+    if (reach.isPresent() && isReached(waiter, reach.get().of(wanted))) {
       size.decrementAndGet();
       return false;
+    }
+    if (reach.isPresent() && reach.get().needsApplied(wanted)) {
+      member.progress().appliedWanted(waiter.since());
     }
     waiting
         .computeIfAbsent(wanted, key -> new PriorityQueue<>(Comparator.comparing(Waiter::at)))

@@ -19,8 +19,10 @@ record FollowerReport(OpTime received, List<Progress.Row> rows) {
   /**
    * Whether a writer may be waiting for the difference to the last report: more is durable or
    * applied, or a term or a host has changed. Received entries alone do not matter.
+   *
+   * @param withApplied false if applied entries do not matter either
    */
-  boolean hasNews(FollowerReport before) {
+  boolean hasNews(FollowerReport before, boolean withApplied) {
     if (before == null || rows.size() != before.rows.size()) {
       return true;
     }
@@ -32,7 +34,7 @@ record FollowerReport(OpTime received, List<Progress.Row> rows) {
               && now.host().equals(then.host())
               && now.term() == then.term()
               && now.log().durable().equals(then.log().durable())
-              && now.log().applied().equals(then.log().applied());
+              && (!withApplied || now.log().applied().equals(then.log().applied()));
       if (!same) {
         return true;
       }

@@ -30,6 +30,8 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private final PeerStream stream;
   private final OplogReader reader;
   private final Deque<Sent> underWay = new ArrayDeque<>();
+  private final CommitNotices notices = new CommitNotices();
+  private boolean lookingAgain;
   private long bytesUnderWay;
   private boolean lastWasFull;
   private SourceFacts reported;
@@ -124,8 +126,30 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     sendEntries();
     source.endRead();
     // if entries are in flight, more will follow soon and carry the news
-    if (!ended && underWay.isEmpty() && !reader.isReading() && hasNews()) {
+    if (!ended && underWay.isEmpty() && !reader.isReading()) {
+      sendNews();
+    }
+  }
+
+  private void sendNews() {
+    SourceFacts now = source.facts();
+    boolean urgent =
+        now.term() != reported.term()
+            || now.primaryId() != reported.primaryId()
+            || now.state() != reported.state();
+    if (!urgent && now.committed().equals(reported.committed())) {
+      return;
+    }
+    if (urgent || !notices.holds(source.nowNanos())) {
       send(List.of());
+    } else if (!lookingAgain) {
+      lookingAgain = true;
+      source.later(
+          CommitNotices.HOLD_MILLIS,
+          () -> {
+            lookingAgain = false;
+            pump();
+          });
     }
   }
 
@@ -156,14 +180,6 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     return underWay.isEmpty() || (lastWasFull && bytesUnderWay < WINDOW_BYTES);
   }
 
-  private boolean hasNews() {
-    SourceFacts now = source.facts();
-    return !now.committed().equals(reported.committed())
-        || now.term() != reported.term()
-        || now.primaryId() != reported.primaryId()
-        || now.state() != reported.state();
-  }
-
   @Override
   public void taken(List<RawEntry> entries) {
     if (endedAsTooOld()) {
@@ -180,6 +196,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     OpTime previous = sentUpTo;
     sentUpTo = last;
     send(previous, entries);
+    notices.entriesSent(reportedAtNanos);
     if (!reader.isPrompt()) {
       // the disk has answered: there may be more
       pump();
@@ -193,7 +210,8 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private void send(OpTime previous, List<RawEntry> entries) {
     reported = source.facts();
     reportedAtNanos = source.nowNanos();
-    stream.send(new SourceMessage.Batch(reported, previous, entries).encode());
+    stream.send(
+        new SourceMessage.Batch(reported, previous, entries, source.needsOnlyDurable()).encode());
     source.metrics().batchesSent.increment();
   }
 

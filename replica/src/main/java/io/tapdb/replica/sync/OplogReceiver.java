@@ -69,6 +69,7 @@ final class OplogReceiver implements StreamListener {
   private FollowerReport reported;
   private boolean matched;
   private boolean starved;
+  private boolean onlyDurable;
   private long receivedAtNanos;
   private long reportedAtNanos;
   private boolean ended;
@@ -181,6 +182,7 @@ final class OplogReceiver implements StreamListener {
               + before);
     }
     count(batch, bytes);
+    onlyDurable = batch.onlyDurable();
     hear(batch.facts(), !batch.entries().isEmpty());
     if (ended) {
       return;
@@ -283,8 +285,11 @@ final class OplogReceiver implements StreamListener {
 
   /** Reports the progress of this member and its followers to the source, if it has changed. */
   void reportNews(long nowNanos) {
+    OpTime durable = parts.log().positions().durable().opTime();
     FollowerReport report = new FollowerReport(parts.log().last(), parts.progress().rows());
-    if (report.hasNews(reported)) {
+    // an fsync under way leads to another report
+    boolean canWait = onlyDurable && report.received().isAfter(durable);
+    if (report.hasNews(reported, !canWait)) {
       send(report, nowNanos);
     }
   }

@@ -7,6 +7,7 @@ import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.port.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -43,12 +44,12 @@ final class OplogServer implements StreamAcceptor {
   private final Parts parts;
   private final NodeClock clock;
   private final Executor home;
-  private final Executor workers;
+  private final Workers workers;
   private final List<FollowerStream> followers = new ArrayList<>();
   private volatile boolean hungry = true;
   private String closedBecause = "this member does not serve its oplog yet";
 
-  OplogServer(Parts parts, NodeClock clock, Executor home, Executor workers) {
+  OplogServer(Parts parts, NodeClock clock, Executor home, Workers workers) {
     this.parts = parts;
     this.clock = clock;
     this.home = home;
@@ -186,6 +187,16 @@ final class OplogServer implements StreamAcceptor {
 
   Executor workers() {
     return workers;
+  }
+
+  /** Runs a task on the executor after a delay. */
+  void later(long millis, Runnable task) {
+    workers.schedule(millis, () -> home.execute(task));
+  }
+
+  /** Whether writers wait only for what followers have on disk, not for what they have applied. */
+  boolean needsOnlyDurable() {
+    return parts.progress().needsOnlyDurable(clock.nanos());
   }
 
   long nowNanos() {

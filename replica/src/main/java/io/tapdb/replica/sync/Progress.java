@@ -27,6 +27,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Progress {
   private static final long NOT_LEADING = -1;
 
+  /** After one write that waits for members to apply it, others are expected for so long. */
+  private static final long APPLIED_WANTED_NANOS = 60_000_000_000L;
+
   /**
    * The progress that a member reported.
    *
@@ -47,6 +50,8 @@ public final class Progress {
   private LogPositions own = LogPositions.NONE;
   private volatile long term;
   private long leadTerm = NOT_LEADING;
+  private boolean appliedWanted;
+  private long appliedWantedNanos;
   private OpTime firstOwn = OpTime.NULL;
   private volatile Position committed = Position.NONE;
 
@@ -114,6 +119,18 @@ public final class Progress {
       }
     }
     return counted;
+  }
+
+  /** A write waits until other members have applied it, whether it is on their disks or not. */
+  public synchronized void appliedWanted(long nowNanos) {
+    appliedWanted = true;
+    appliedWantedNanos = nowNanos;
+  }
+
+  /** Whether this member is primary and has had no such write lately. */
+  synchronized boolean needsOnlyDurable(long nowNanos) {
+    appliedWanted &= nowNanos - appliedWantedNanos < APPLIED_WANTED_NANOS;
+    return leadTerm != NOT_LEADING && !appliedWanted;
   }
 
   private Row ownRow() {

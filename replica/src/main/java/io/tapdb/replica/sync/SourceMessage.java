@@ -12,8 +12,10 @@ sealed interface SourceMessage {
    * changed.
    *
    * @param previous the entry before the first one
+   * @param onlyDurable whether the follower may report applied entries together with their fsync;
+   *     in a last byte that versions before 0.6.0 neither send nor read
    */
-  record Batch(SourceFacts facts, OpTime previous, List<RawEntry> entries)
+  record Batch(SourceFacts facts, OpTime previous, List<RawEntry> entries, boolean onlyDurable)
       implements SourceMessage {
     /** The last entry of the batch. */
     OpTime last() {
@@ -55,7 +57,7 @@ sealed interface SourceMessage {
   }
 
   private static byte[] encode(Batch batch) {
-    int size = 1 + SourceFacts.BYTES + WireWriter.OP_TIME_BYTES + Integer.BYTES;
+    int size = 1 + SourceFacts.BYTES + WireWriter.OP_TIME_BYTES + Integer.BYTES + 1;
     for (RawEntry entry : batch.entries()) {
       size = Math.addExact(size, ENTRY_HEADER_BYTES + entry.bytes().length);
     }
@@ -65,7 +67,7 @@ sealed interface SourceMessage {
     for (RawEntry entry : batch.entries()) {
       to.put(entry.opTime()).put(entry.bytes());
     }
-    return to.message();
+    return to.put((byte) (batch.onlyDurable() ? 1 : 0)).message();
   }
 
   static SourceMessage decode(byte[] message) throws WireReader.WireFault {
@@ -97,6 +99,6 @@ sealed interface SourceMessage {
       entries.add(entry);
       last = entry.opTime();
     }
-    return new Batch(facts, previous, entries);
+    return new Batch(facts, previous, entries, from.hasMore() && from.oneByte() != 0);
   }
 }

@@ -25,6 +25,10 @@ final class WireReader {
     this.bytes = ByteBuffer.wrap(message);
   }
 
+  boolean hasMore() {
+    return bytes.hasRemaining();
+  }
+
   byte oneByte() throws WireFault {
     require(1);
     return bytes.get();

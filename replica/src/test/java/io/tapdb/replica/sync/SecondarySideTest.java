@@ -35,6 +35,49 @@ class SecondarySideTest {
   }
 
   @Test
+  void aStreamOfSingleWritesCarriesTheCommitPointAndItsEndIsSentLater() {
+    try (PlaneScene scene = new PlaneScene(2)) {
+      TestPlane primary = scene.lead(0);
+      TestPlane follower = scene.plane(1);
+      write(primary, 0, CommitNotices.STREAK + 1);
+      long before = primary.plane.metrics().batchesSent.sum();
+      write(primary, 100, 10);
+      assertThat(primary.plane.metrics().batchesSent.sum() - before).isEqualTo(10);
+      assertThat(follower.progress.committed().opTime()).isLessThan(primary.last());
+      scene.advance(2 * CommitNotices.HOLD_MILLIS);
+      assertThat(follower.progress.committed().opTime()).isEqualTo(primary.last());
+
+      // that wait was in vain, so the next notice goes at once
+      write(primary, 200, 1);
+      assertThat(follower.progress.committed().opTime()).isEqualTo(primary.last());
+    }
+  }
+
+  @Test
+  void appliedEntriesAreReportedBeforeTheirFsyncOnlyIfWritersWaitForThat() {
+    try (PlaneScene scene = new PlaneScene(2)) {
+      TestPlane primary = scene.lead(0);
+      TestPlane follower = scene.plane(1);
+      follower.threads.committing(false);
+      write(primary, 0, 1);
+      assertThat(follower.applied()).isEqualTo(primary.last());
+      assertThat(appliedAsReported(primary)).isLessThan(primary.last());
+      follower.threads.committing(true);
+      scene.settle();
+      assertThat(appliedAsReported(primary)).isEqualTo(primary.last());
+
+      primary.progress.appliedWanted(scene.clock.nanos());
+      follower.threads.committing(false);
+      write(primary, 1, 1);
+      assertThat(appliedAsReported(primary)).isEqualTo(primary.last());
+    }
+  }
+
+  private static OpTime appliedAsReported(TestPlane primary) {
+    return primary.progress.others().getFirst().log().applied().opTime();
+  }
+
+  @Test
   void whoIsSlowHasABoundedAmountUnderWay() {
     try (PlaneScene scene = new PlaneScene(2)) {
       TestPlane primary = scene.lead(0);
@@ -49,7 +92,7 @@ class SecondarySideTest {
         most = Math.max(most, primary.plane.source().bytesUnderWay());
       }
       // one batch; the rest waits at the source
-      assertThat(most).isBetween(1L, 2200L);
+      assertThat(most).isBetween(1L, 2400L);
       assertThat(follower.last()).isLessThan(primary.last());
       follower.threads.committing(true);
       follower.threads.maintaining(true);

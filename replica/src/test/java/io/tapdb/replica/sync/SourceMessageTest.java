@@ -37,7 +37,7 @@ class SourceMessageTest {
   }
 
   private static SourceMessage.Batch batch(RawEntry... entries) {
-    return new SourceMessage.Batch(FACTS, OpTime.of(9, 1, 6), List.of(entries));
+    return new SourceMessage.Batch(FACTS, OpTime.of(9, 1, 6), List.of(entries), true);
   }
 
   @Test
@@ -50,6 +50,14 @@ class SourceMessageTest {
     assertThat(come.entries())
         .extracting(each -> each.opTime() + " " + each.bytes().length)
         .containsExactly("(10:1, t6) 5", "(11:1, t7) 0", "(12:1, t7) 70000");
+  }
+
+  @Test
+  void anOlderSourceGetsEveryReport() throws WireFault {
+    byte[] sent = batch(entry(10, 6, 5)).encode();
+    assertThat(((SourceMessage.Batch) SourceMessage.decode(sent)).onlyDurable()).isTrue();
+    byte[] older = Arrays.copyOf(sent, sent.length - 1);
+    assertThat(((SourceMessage.Batch) SourceMessage.decode(older)).onlyDurable()).isFalse();
   }
 
   @Test
