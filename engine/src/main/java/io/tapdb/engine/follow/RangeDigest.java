@@ -8,20 +8,17 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
-/** A checksum of documents and their record ids, computed alike at an origin and at a target. */
+/**
+ * A checksum of documents and their record ids, computed alike at an origin and at a target. It
+ * consists of CRC-32C and CRC-32: a cryptographic hash would take longer than reading the records.
+ */
 public final class RangeDigest {
-  private final MessageDigest digest;
-
-  public RangeDigest() {
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException everyPlatformHasIt) {
-      throw new IllegalStateException(everyPlatformHasIt);
-    }
-  }
+  private final CRC32C first = new CRC32C();
+  private final CRC32 second = new CRC32();
 
   /** The checksum of the records of a collection after one id and up to another. */
   public static byte[] of(Snapshot snapshot, CollectionEntry collection, long after, long upTo) {
@@ -42,12 +39,21 @@ public final class RangeDigest {
 
   /** Adds the next document, in order of record ids. */
   public void add(long recordId, Doc document) {
-    digest.update(Tables.recordKey(recordId));
-    digest.update(document.bytes(), document.offset(), document.length());
+    byte[] key = Tables.recordKey(recordId);
+    add(key, 0, key.length);
+    add(document.bytes(), document.offset(), document.length());
   }
 
-  /** The checksum of what has been added; the next one begins empty. */
+  private void add(byte[] bytes, int from, int length) {
+    first.update(bytes, from, length);
+    second.update(bytes, from, length);
+  }
+
+  /** The checksum of what has been added. */
   public byte[] finish() {
-    return digest.digest();
+    return ByteBuffer.allocate(Long.BYTES)
+        .putInt((int) first.getValue())
+        .putInt((int) second.getValue())
+        .array();
   }
 }

@@ -90,7 +90,8 @@ final class Backlog implements Rows {
         return;
       }
       FeedRange range =
-          new CopyPart(view, found, Selection.ALL, operation).after(sent, AT_ONCE, false);
+          new CopyPart(view, found, Selection.ALL, operation)
+              .after(sent, AT_ONCE, FeedRequest.Copy.DOCUMENTS);
       sent = range.upTo();
       for (FeedRange.Row row : range.rows()) {
         if (row.recordId() <= last) {

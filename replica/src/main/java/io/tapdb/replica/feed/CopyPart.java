@@ -29,42 +29,44 @@ final class CopyPart {
   }
 
   /** The range after a record id. With a filter it may be empty, and not the last. */
-  FeedRange after(long recordId, int mostDocuments, boolean asDigest) {
+  FeedRange after(long recordId, int roundDocuments, FeedRequest.Copy form) {
     view.requireDocuments(collection);
+    int rounds = form == FeedRequest.Copy.LONG_DIGEST ? FeedRequest.LONG_DIGEST_ROUNDS : 1;
+    RangeDigest digest = form == FeedRequest.Copy.DOCUMENTS ? null : new RangeDigest();
     List<FeedRange.Row> rows = new ArrayList<>();
+    int count = 0;
     long last = recordId;
+    long upTo = FeedPosition.ALL;
     long bytes = 0;
     long readBytes = 0;
     KeyRange rest = new KeyRange(Tables.recordKey(recordId + 1), null);
     try (EntryCursor records = view.snapshot().scan(collection.recordTable(), rest, false);
         Ages ages = Ages.of(view.snapshot(), collection.recordTable())) {
       while (records.next()) {
-        if (rows.size() >= mostDocuments
-            || bytes >= LogPart.ROUND_BYTES
+        if (count >= rounds * roundDocuments
+            || bytes >= (long) rounds * LogPart.ROUND_BYTES
             || readBytes >= LogPart.MOST_READ_BYTES) {
-          return range(recordId, last, rows, asDigest);
+          upTo = last;
+          break;
         }
         operation.checkForInterrupt();
         last = Tables.recordId(records.key());
         Doc stored = new Doc(records.value());
         readBytes += stored.length();
         Doc sent = selection.carried(stored);
-        if (sent != null) {
+        if (sent == null) {
+          continue;
+        }
+        count++;
+        bytes += sent.length();
+        if (digest == null) {
           rows.add(new FeedRange.Row(last, ages.birthOf(last), sent));
-          bytes += sent.length();
+        } else {
+          digest.add(last, sent);
         }
       }
     }
-    return range(recordId, FeedPosition.ALL, rows, asDigest);
-  }
-
-  private static FeedRange range(
-      long after, long upTo, List<FeedRange.Row> rows, boolean asDigest) {
-    if (!asDigest) {
-      return new FeedRange(after, upTo, rows.size(), rows, Value.MISSING);
-    }
-    RangeDigest digest = new RangeDigest();
-    rows.forEach(row -> digest.add(row.recordId(), row.document()));
-    return new FeedRange(after, upTo, rows.size(), List.of(), Value.binary(0, digest.finish()));
+    Value sum = digest == null ? Value.MISSING : Value.binary(0, digest.finish());
+    return new FeedRange(recordId, upTo, count, rows, sum);
   }
 }

@@ -28,10 +28,14 @@ public record FeedRequest(
   /** The usual and longest wait, so that an idle origin is heard from once a second. */
   public static final long WAIT_MILLIS = 1000;
 
+  public static final int LONG_DIGEST_ROUNDS = 16;
+
   /** What is sent of the next range of records. */
   public enum Copy {
     DOCUMENTS,
     DIGEST,
+    /** One digest for the records of {@link #LONG_DIGEST_ROUNDS} rounds. */
+    LONG_DIGEST,
     NOTHING
   }
 

@@ -196,7 +196,7 @@ final class Round {
               .after(
                   Math.max(position.copied(), position.floor()),
                   parts.rules().roundDocuments(),
-                  request.copy() == FeedRequest.Copy.DIGEST);
+                  request.copy());
     }
     DocWriter about = new DocWriter(64);
     gates.forEach(gate -> gate.describe(request, view, about));

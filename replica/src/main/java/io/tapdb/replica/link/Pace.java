@@ -17,7 +17,9 @@ final class Pace {
 
   private final LinkTarget target;
   private boolean lastDiffers;
-  private boolean digestsMatch;
+
+  /** How many rounds in a row had no digest that differed. */
+  private int matches;
 
   /** Whether entries were passed over that the row does not cover. */
   private boolean hasPassed;
@@ -35,7 +37,11 @@ final class Pace {
         row.comparing()
             && request.copy() == FeedRequest.Copy.DOCUMENTS
             && target.kind().keepsRecordIds();
-    return asksDigest ? request.with(FeedRequest.Copy.DIGEST) : request;
+    // a long digest that differs wastes no more than the matching ones before it have cost
+    boolean isLong = matches == FeedRequest.LONG_DIGEST_ROUNDS;
+    return asksDigest
+        ? request.with(isLong ? FeedRequest.Copy.LONG_DIGEST : FeedRequest.Copy.DIGEST)
+        : request;
   }
 
   /** Whether the next range has to come with its documents, because its digest differs. */
@@ -61,7 +67,7 @@ final class Pace {
   /** Whether the next round is fetched while this one is applied. */
   boolean asksAhead(FeedMessage round) {
     boolean isDigest = round.range() != null && !round.range().digest().isMissing();
-    return !isSmall(round) && (!isDigest || digestsMatch);
+    return !isSmall(round) && (!isDigest || matches > 0);
   }
 
   long pauseAfter(FeedMessage round) {
@@ -82,7 +88,7 @@ final class Pace {
   }
 
   void applied() {
-    digestsMatch = !lastDiffers;
+    matches = lastDiffers ? 0 : Math.min(matches + 1, FeedRequest.LONG_DIGEST_ROUNDS);
     lastDiffers = false;
   }
 }

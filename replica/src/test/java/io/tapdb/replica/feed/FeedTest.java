@@ -193,6 +193,8 @@ class FeedTest {
     assertThat(range.digest().binaryData()).isEqualTo(expected.finish());
     assertThat(origin.ask(request.with(FeedRequest.Copy.DIGEST)).range().digest().binaryData())
         .isNotEqualTo(range.digest().binaryData());
+    assertThat(origin.ask(request.with(FeedRequest.Copy.LONG_DIGEST)).range().count())
+        .isEqualTo(1500);
   }
 
   @Test

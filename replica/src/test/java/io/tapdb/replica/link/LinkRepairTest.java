@@ -170,6 +170,19 @@ class LinkRepairTest {
   }
 
   @Test
+  void aDifferenceAfterManyEqualRangesIsFound() {
+    node.fill("FROM", 1, 20_000, "");
+    db.ok("{create: 'TO', mirror: 'FROM'}");
+    db.pass(1000);
+    db.control(STOP);
+    db.ok("{delete: 'FROM', deletes: [{q: {_id: 19500}, limit: 1}]}");
+    writeMegabytes(8);
+    db.control(START);
+    assertThat(node.process().events()).anyMatch(event -> event.id() == 60303);
+    assertThat(db.documents("TO")).hasSize(19_999).isEqualTo(db.documents("FROM"));
+  }
+
+  @Test
   void aLinkThatFallsOffTheOplogComparesByItself() {
     node.fill("FROM", 1, 100, "");
     db.ok("{create: 'TO', mirror: 'FROM'}");
