@@ -82,6 +82,7 @@
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <postgresql.version>42.7.15</postgresql.version>
+    <jnats.version>2.26.4</jnats.version>
     <ycsb.version>0.17.0</ycsb.version>
 
     <!-- tests -->
@@ -419,6 +420,18 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nats</groupId>
+        <artifactId>jnats</artifactId>
+        <version>${jnats.version}</version>
+        <exclusions>
+          <!-- only for logins with keys -->
+          <exclusion>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>site.ycsb</groupId>

@@ -3,22 +3,18 @@ package io.tapdb.perf.backup;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
+import io.tapdb.perf.load.Alternation;
 import io.tapdb.perf.load.BusyClients;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.query.PostgresServer;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TemporaryFolder;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,19 +27,26 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures backups and restores of one large collection in a set of three members. */
+/**
+ * Measures backups and restores of one large collection in a set of three members, in turns with
+ * those of NATS JetStream and PostgreSQL.
+ */
 @CommandLine.Command(
     name = "backup",
     description = "Measures backups and restores of 813 MiB, next to pg_basebackup and NATS.",
     mixinStandardHelpOptions = true)
 public final class BackupBenchmark implements Callable<Integer> {
-  /** Seconds that NATS JetStream has taken for 813 MiB on two cores; it is not run here. */
-  private static final double NATS_BACKUP = 2.4;
-
-  private static final double NATS_REPETITIVE_BACKUP = 0.33;
-  private static final double NATS_RESTORE = 3.1;
   private static final int CLIENTS = 16;
-  private static final String NS = Orders.DATABASE + "." + Orders.COLLECTION;
+
+  private static final String BACKUP = "backup";
+  private static final String WITH_START = "backup, with the start of the tool";
+  private static final String INTO_FOLDER = "restore into a folder, until a node serves";
+  private static final String INTO_SET = "restore into a running set";
+  private static final String FLOOR = "floor: copying and forcing a file of the data's size";
+  private static final String NATS_BACKUP = "backup of NATS";
+  private static final String NATS_RESTORE = "restore of NATS";
+  private static final String PLAIN = "pg_basebackup";
+  private static final String COMPRESSED = "pg_basebackup with lz4";
 
   @Option(names = "--documents", description = "of 4,096 bytes each (default: 208128)")
   private int documents = 208_128;
@@ -60,6 +63,8 @@ public final class BackupBenchmark implements Callable<Integer> {
   @Mixin private final ReportOptions options = new ReportOptions();
 
   private Report report;
+  private Optional<Path> natsProgram;
+  private Optional<Path> postgresPrograms;
 
   /** The parts of the benchmark. */
   enum Part {
@@ -67,200 +72,153 @@ public final class BackupBenchmark implements Callable<Integer> {
     RANDOM,
     /** The same for documents that are all the same. */
     REPETITIVE,
-    /** With either: a restore into a running set, and the online and the offline way. */
+    /** With either, once: a restore into a running set. */
     RUNNING,
+    /** With either, once: an online copy into a running set, and a backup of the collection. */
+    COPIES,
     /** With the random documents: inserts during a backup. */
     INSERTS
-  }
-
-  /** One run of something that is timed. */
-  private interface Timed {
-    double seconds() throws IOException, InterruptedException;
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException, SQLException {
     report = options.report("backup");
+    natsProgram = NatsCluster.installed();
+    postgresPrograms = PostgresServer.installed();
+    if (natsProgram.isEmpty()) {
+      report.line(NatsCluster.MISSING);
+    }
+    if (postgresPrograms.isEmpty()) {
+      report.line(PostgresServer.MISSING);
+    }
     for (Part data : List.of(Part.RANDOM, Part.REPETITIVE)) {
       if (parts.contains(data)) {
-        measure(data, data == Part.RANDOM ? postgres() : NATS_REPETITIVE_BACKUP);
+        try (TemporaryFolder folder = TemporaryFolder.of("backup");
+            TestCluster set = TestCluster.start(folder.path().resolve("set"), SetShape.of(3));
+            TapClient client = set.connect("&w=majority&timeoutMS=300000")) {
+          new Run(data, folder.path(), set, client).measure();
+        }
       }
     }
     return report.conclude();
   }
 
-  private double median(String name, Timed timed) throws IOException, InterruptedException {
-    double[] all = new double[rounds];
-    for (int round = 0; round < rounds; round++) {
-      all[round] = timed.seconds();
-    }
-    Arrays.sort(all);
-    return note(name, all[rounds / 2]);
-  }
-
-  private double note(String name, double seconds) {
-    report.line(String.format(Locale.ROOT, "%-66s %7.2f s", name, seconds));
-    report.add(new Document("name", name).append("seconds", seconds));
-    return seconds;
-  }
-
-  /** The faster of its two forms, or the figure of NATS if PostgreSQL is not installed. */
-  private double postgres() throws IOException, InterruptedException, SQLException {
-    Optional<Path> programs = PostgresServer.installed();
-    if (programs.isEmpty()) {
-      return note("PostgreSQL is not installed; NATS has taken", NATS_BACKUP);
-    }
-    try (TemporaryFolder folder = TemporaryFolder.of("postgres");
-        PostgresServer server = new PostgresServer(programs.get(), folder.path());
-        Connection connection = server.connect()) {
-      new Orders(false).insert(connection, documents);
-      return Math.min(
-          median("random: pg_basebackup", () -> baseBackup(server, "--format=plain")),
-          median(
-              "random: pg_basebackup with lz4",
-              () -> baseBackup(server, "--format=tar", "--compress=client-lz4")));
-    }
-  }
-
-  private static double baseBackup(PostgresServer server, String... form) throws IOException {
-    try (TemporaryFolder into = TemporaryFolder.of("basebackup")) {
-      long begun = System.nanoTime();
-      server.baseBackup(into.path(), form);
-      return (System.nanoTime() - begun) / 1e9;
-    }
-  }
-
-  private void measure(Part data, double anchor) throws IOException, InterruptedException {
-    try (TemporaryFolder folder = TemporaryFolder.of("backup");
-        TestCluster set = TestCluster.start(folder.path().resolve("set"), SetShape.of(3));
-        TapClient client = set.connect("&w=majority")) {
-      set.awaitHealthy();
-      Orders orders = new Orders(data == Part.REPETITIVE);
-      orders.insert(client, documents);
-      set.awaitEqual();
-      Run run = new Run(data.name().toLowerCase(Locale.ROOT) + ": ", folder.path(), set);
-      double first = run.backups(anchor, data == Part.REPETITIVE);
-      run.intoFolder();
-      if (parts.contains(Part.RUNNING)) {
-        run.intoSet();
-      }
-      orders.insert(client, documents / 100);
-      set.awaitEqual();
-      run.second(first);
-      if (parts.contains(Part.INSERTS) && data == Part.RANDOM) {
-        run.inserts(client);
-      }
-    }
-  }
-
-  /** The measurements on one set. */
+  /** The measurements with one kind of data. */
   private final class Run {
     private final String data;
+    private final boolean repetitive;
     private final Path folder;
-    private final Path dir;
     private final TestCluster set;
-    private double wholeSeconds;
+    private final TapClient client;
+    private final SetBackups ours;
+    private final Orders orders;
 
-    Run(String data, Path folder, TestCluster set) {
-      this.data = data;
+    Run(Part kind, Path folder, TestCluster set, TapClient client) {
+      this.data = kind.name().toLowerCase(Locale.ROOT) + ": ";
+      this.repetitive = kind == Part.REPETITIVE;
       this.folder = folder;
-      this.dir = folder.resolve("backup");
       this.set = set;
+      this.client = client;
+      this.ours = new SetBackups(set, folder);
+      this.orders = new Orders(repetitive);
     }
 
-    private BackupTool backup() throws IOException, InterruptedException {
-      return BackupTool.run("backup", set.uri(""), "--dir", dir);
-    }
-
-    double backups(double anchor, boolean repetitive) throws IOException, InterruptedException {
-      report.line("  " + backup().lines().getLast());
-      List<Double> whole = new ArrayList<>();
-      Timed fresh =
-          () -> {
-            NodeUnderTest.delete(dir);
-            BackupTool tool = backup();
-            whole.add(tool.seconds());
-            return tool.reportedSeconds();
-          };
-      double seconds = median(data + "backup", fresh);
-      Collections.sort(whole);
-      wholeSeconds = note(data + "backup, with the start of the tool", whole.get(rounds / 2));
-      String peer = repetitive ? "NATS" : "the faster peer";
-      report.targets().atMost(data + "backup / " + peer, 1, seconds / anchor, "");
-      if (repetitive) {
-        report.targets().atMost(data + "the same with the start", 2.5, wholeSeconds / anchor, "");
+    void measure() throws IOException, InterruptedException, SQLException {
+      set.awaitHealthy();
+      orders.insert(client, documents);
+      set.awaitEqual();
+      Alternation backups;
+      Alternation restores = new Alternation().with(INTO_FOLDER, ours::intoFolder);
+      try (NatsStream nats =
+          natsProgram.isEmpty() ? null : new NatsStream(natsProgram.get(), folder)) {
+        if (nats != null) {
+          report.line("next to NATS " + nats.version());
+          nats.fill(new Orders(repetitive), documents);
+          restores.with(NATS_RESTORE, nats::restore);
+        }
+        backups = backups(nats);
+        note(restores.run(rounds));
       }
-      return seconds;
+      judge(restores, INTO_FOLDER, NATS_RESTORE, 0.7);
+      if (parts.contains(Part.RUNNING) || parts.contains(Part.COPIES)) {
+        intoSet(backups, restores);
+      }
+      second(backups.median(BACKUP));
+      if (parts.contains(Part.INSERTS) && !repetitive) {
+        inserts();
+      }
     }
 
-    void second(double first) throws IOException, InterruptedException {
-      long before = bytes(dir);
-      double seconds =
-          note(data + "second backup, after 1 % of inserts", backup().reportedSeconds());
-      double added = (double) (bytes(dir) - before) / before;
+    private Alternation backups(NatsStream nats)
+        throws IOException, InterruptedException, SQLException {
+      Alternation times = new Alternation();
+      times.with(BACKUP, () -> firstBackup(times));
+      if (nats != null) {
+        times.with(NATS_BACKUP, nats::backup);
+      }
+      if (repetitive) {
+        note(times.run(rounds));
+        judge(times, BACKUP, NATS_BACKUP, 1);
+        judge(times, WITH_START, NATS_BACKUP, 2.5);
+        return times;
+      }
+      times.with(FLOOR, new DiskFloor(folder, new Orders(false), documents)::secondsToCopy);
+      try (BaseBackups postgres =
+          postgresPrograms.isEmpty() ? null : new BaseBackups(postgresPrograms.get())) {
+        if (postgres != null) {
+          postgres.fill(new Orders(false), documents);
+          times.with(PLAIN, postgres::plainSeconds).with(COMPRESSED, postgres::compressedSeconds);
+        }
+        note(times.run(rounds));
+      }
+      Stream<String> peers = Stream.of(NATS_BACKUP, PLAIN, COMPRESSED).filter(times::has);
+      judge(
+          times,
+          BACKUP,
+          peers.min(Comparator.comparingDouble(times::median)).orElse(NATS_BACKUP),
+          1);
+      return times;
+    }
+
+    private double firstBackup(Alternation times) throws IOException, InterruptedException {
+      ours.delete();
+      BackupTool tool = ours.backup();
+      report.line("  " + tool.lines().getLast());
+      times.add(WITH_START, tool.seconds());
+      return tool.reportedSeconds();
+    }
+
+    private void second(double first) throws IOException, InterruptedException {
+      orders.insert(client, documents / 100);
+      set.awaitEqual();
+      long before = ours.bytes();
+      double seconds = note("second backup, after 1 % of inserts", ours.backup().reportedSeconds());
+      double added = (double) (ours.bytes() - before) / before;
       report.targets().atMost(data + "second backup / first: time", 0.3, seconds / first, "");
       report.targets().atMost(data + "second backup / first: bytes", 0.05, added, "");
     }
 
-    void intoFolder() throws IOException, InterruptedException {
-      double seconds = median(data + "restore into a folder, until a node serves", this::restored);
-      report
-          .targets()
-          .atMost(data + "restore into a folder / NATS", 0.7, seconds / NATS_RESTORE, "");
-    }
-
-    private double restored() throws IOException, InterruptedException {
-      Path dbpath = folder.resolve("restored");
-      double seconds = BackupTool.run("restore", "--dir", dir, "--dbpath", dbpath).seconds();
-      try (NodeUnderTest node = NodeUnderTest.start(dbpath)) {
-        seconds += node.readyAfter().toNanos() / 1e9;
-        requireEqual(
-            node.client()
-                .database(Orders.DATABASE)
-                .runCommand(new Document("dbHash", 1))
-                .getString("md5"));
-      }
-      NodeUnderTest.delete(dbpath);
-      return seconds;
-    }
-
     /** Also the figures that compare the online and the offline way. */
-    void intoSet() throws IOException, InterruptedException {
-      try (TestCluster other = TestCluster.start(folder.resolve("other"), SetShape.of(3))) {
-        other.awaitHealthy();
-        double seconds = note(data + "restore into a running set", copy(other, "--dir", dir));
-        report
-            .targets()
-            .atMost(data + "restore into a running set / NATS", 4, seconds / NATS_RESTORE, "");
-        note(data + "online: restore --from", copy(other, "--from", set.uri("")));
-        note(data + "offline: whole backup and restore", wholeSeconds + seconds);
-        report.line(data + "offline: the folder has " + (bytes(dir) >> 20) + " MiB");
-        Path part = folder.resolve("part");
-        double partial = BackupTool.run("backup", set.uri(""), "--dir", part, "--ns", NS).seconds();
-        note(data + "offline: a backup with --ns, instead of a whole one", partial);
-        NodeUnderTest.delete(part);
-      }
-      NodeUnderTest.delete(folder.resolve("other"));
-    }
-
-    /** Seconds until all members have the collection. */
-    private double copy(TestCluster to, String option, Object source)
+    private void intoSet(Alternation backups, Alternation restores)
         throws IOException, InterruptedException {
-      long begun = System.nanoTime();
-      BackupTool.run("restore", to.uri(""), option, source, "--ns", NS, "--drop");
-      to.awaitEqual();
-      double seconds = (System.nanoTime() - begun) / 1e9;
-      requireEqual(to.hash(to.primary(), Orders.DATABASE));
-      return seconds;
-    }
-
-    private void requireEqual(String hash) {
-      if (!hash.equals(set.hash(set.primary(), Orders.DATABASE))) {
-        throw new IllegalStateException("the restored data differ from those of the set");
+      try (TemporaryFolder others = TemporaryFolder.of("restored");
+          TestCluster other = TestCluster.start(others.path(), SetShape.of(3))) {
+        other.awaitHealthy();
+        if (parts.contains(Part.RUNNING)) {
+          double seconds = note(INTO_SET, ours.intoSet(other));
+          restores.add(INTO_SET, seconds);
+          judge(restores, INTO_SET, NATS_RESTORE, 4);
+          note("offline: whole backup and restore", backups.median(WITH_START) + seconds);
+          report.line(data + "offline: the folder has " + (ours.bytes() >> 20) + " MiB");
+        }
+        if (parts.contains(Part.COPIES)) {
+          note("online: restore --from", ours.online(other));
+          note("offline: a backup with --ns, instead of a whole one", ours.partial());
+        }
       }
     }
 
-    void inserts(TapClient client) throws IOException, InterruptedException {
+    private void inserts() throws IOException, InterruptedException {
       TapCollection<Document> small = client.database("test").collection("small");
       double with = 0;
       double without = 0;
@@ -268,9 +226,9 @@ public final class BackupBenchmark implements Callable<Integer> {
           new BusyClients(CLIENTS, () -> small.insertOne(new Document("n", 1)))) {
         busy.runFor(3 * rounds);
         for (int round = 0; round < rounds; round++) {
-          NodeUnderTest.delete(dir);
+          ours.delete();
           long before = busy.done();
-          double seconds = backup().seconds();
+          double seconds = ours.backup().seconds();
           with += (busy.done() - before) / seconds;
           without += busy.rate(seconds);
         }
@@ -285,11 +243,24 @@ public final class BackupBenchmark implements Callable<Integer> {
           .targets()
           .atLeast("majority inserts during a backup / without", 0.8, with / without, "");
     }
-  }
 
-  private static long bytes(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+    private void note(Alternation times) {
+      times.sides().forEach(side -> note(side, times.median(side)));
+    }
+
+    private double note(String name, double seconds) {
+      report.line(String.format(Locale.ROOT, "%-66s %7.2f s", data + name, seconds));
+      report.add(new Document("name", data + name).append("seconds", seconds));
+      return seconds;
+    }
+
+    private void judge(Alternation times, String side, String peer, double most) {
+      String target = data + side + " / " + peer;
+      if (times.has(peer)) {
+        report.targets().atMost(target, most, times.median(side) / times.median(peer), "");
+      } else {
+        report.targets().inconclusive(target, "at most " + most, "no NATS");
+      }
     }
   }
 }

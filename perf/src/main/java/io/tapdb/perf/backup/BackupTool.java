@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 /** {@code tapdb backup} or {@code tapdb restore} in a process of its own. */
 public final class BackupTool implements AutoCloseable {
   private static final Pattern SECONDS = Pattern.compile(" in ([0-9.]+) s\\b");
+  private static final int PATIENCE_MINUTES = 10;
 
   private final long begun = System.nanoTime();
   private final Process process;
@@ -45,6 +47,9 @@ public final class BackupTool implements AutoCloseable {
   /** Runs a tool to its end, which must be a success. */
   public static BackupTool run(Object... arguments) throws IOException, InterruptedException {
     BackupTool tool = start(arguments);
+    if (!tool.process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES)) {
+      tool.close();
+    }
     if (tool.exitCode() != 0) {
       throw new IOException("tapdb " + arguments[0] + " failed: " + tool.lines);
     }

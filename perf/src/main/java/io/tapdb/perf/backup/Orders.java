@@ -18,8 +18,10 @@ public final class Orders {
   public static final String DATABASE = "shop";
   static final String COLLECTION = "ORDERS";
 
+  private static final int BYTES = 4096;
+
   /** What is left next to an {@code _id} of four bytes, the field names and the lengths. */
-  private static final int PAYLOAD_BYTES = 4096 - 25;
+  private static final int PAYLOAD_BYTES = BYTES - 25;
 
   private static final int BATCH = 256;
 
@@ -32,7 +34,16 @@ public final class Orders {
   }
 
   private byte[] payload() {
-    byte[] bytes = new byte[PAYLOAD_BYTES];
+    return bytes(PAYLOAD_BYTES);
+  }
+
+  /** The next order as a message of the same size. */
+  byte[] message() {
+    return bytes(BYTES);
+  }
+
+  private byte[] bytes(int length) {
+    byte[] bytes = new byte[length];
     if (repetitive) {
       Arrays.fill(bytes, (byte) 'x');
     } else {
