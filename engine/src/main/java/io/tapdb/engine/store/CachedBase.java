@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.document.WouldBlock;
+
 /**
  * The stable store of one view, read through the cache. The cache holds single values, and {@link
  * RecordPage}s for readers of neighbouring records. Used by one thread at a time.
@@ -9,8 +11,15 @@ final class CachedBase {
   /** After so many misses in a row in one page, the reader probably wants the rest of it too. */
   private static final int MISSES_FOR_PAGE = 3;
 
+  /**
+   * A reader that must not wait takes only so many values from the store: each costs several
+   * microseconds.
+   */
+  private static final int MOST_WITHOUT_WAITING = 128;
+
   private final VersionStore store;
   private final View view;
+  private int readWithoutWaiting;
 
   /** The page of the last record that was not cached by itself, and its misses in a row. */
   private int pageTable;
@@ -105,6 +114,9 @@ final class CachedBase {
   private byte[] read(int table, byte[] key, boolean memoryOnly) {
     boolean mayWait = !memoryOnly || Tables.isInMemory(table);
     byte[] value = mayWait ? view.base().get(table, key) : view.base().getFromMemory(table, key);
+    if (value != null && !mayWait && ++readWithoutWaiting > MOST_WITHOUT_WAITING) {
+      throw WouldBlock.INSTANCE;
+    }
     if (value != null && isCacheable(table) && (mayWait || store.cache().wantsCheapValue())) {
       fill(table, key, value);
     }
