@@ -26,14 +26,18 @@ import org.junit.jupiter.api.Test;
 class LinksUnderLoadTest {
   private static final String REPORT = "{replicationReport: 1}";
   private static final int ROUNDS = 10;
+  private static final int BATCH = 1000;
 
   private static String array(int first, int count, IntFunction<String> item) {
     return IntStream.range(first, first + count).mapToObj(item).collect(joining(", ", "[", "]"));
   }
 
   private static void insert(TestSet set, int first, int count) {
-    String documents = array(first, count, id -> "{_id: " + id + "}");
-    set.ok("test", "{insert: 'c', documents: " + documents + ", writeConcern: {w: 'majority'}}");
+    for (int done = 0; done < count; done += BATCH) {
+      String documents =
+          array(first + done, Math.min(BATCH, count - done), id -> "{_id: " + id + "}");
+      set.ok("test", "{insert: 'c', documents: " + documents + ", writeConcern: {w: 'majority'}}");
+    }
   }
 
   @Test
