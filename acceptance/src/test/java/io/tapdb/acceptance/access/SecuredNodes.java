@@ -54,6 +54,8 @@ public final class SecuredNodes implements AutoCloseable {
           "ro", "{role: 'read', db: 'shop'}");
 
   private final Path folder;
+  private final List<String> jvmFlags =
+      new ArrayList<>(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"));
   private final List<Integer> ports = new ArrayList<>();
   private final Map<Integer, ChildProcess> processes = new ConcurrentHashMap<>();
   private final List<MongoClient> clients = new CopyOnWriteArrayList<>();
@@ -130,8 +132,13 @@ public final class SecuredNodes implements AutoCloseable {
     arguments.addAll(isSet ? List.of("--replSet", SET) : List.of());
     arguments.addAll(options);
     clientsUseTls |= options.contains("requireTLS");
-    processes.put(
-        member, NodeUnderTest.process(arguments, List.of("-Xmx256m", "-XX:TieredStopAtLevel=1")));
+    processes.put(member, NodeUnderTest.process(arguments, jvmFlags));
+  }
+
+  /** Nodes that start from now on hold their whole heap at once, so it adds nothing to growth. */
+  public SecuredNodes withResidentHeap() {
+    jvmFlags.addAll(List.of("-Xms256m", "-XX:+AlwaysPreTouch"));
+    return this;
   }
 
   /** Shuts a node down, starts it with these options and waits until it serves. */

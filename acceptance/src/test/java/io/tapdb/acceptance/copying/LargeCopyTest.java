@@ -8,6 +8,7 @@ import io.tapdb.acceptance.access.SecuredNodes;
 import io.tapdb.perf.node.ChildProcess;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,15 +53,30 @@ class LargeCopyTest {
         + "/admin";
   }
 
+  /** The most resident memory that a node has had so far, as reported by Linux. */
+  private static long peakMebibytes(SecuredNodes node) throws IOException {
+    return Files.readAllLines(Path.of("/proc/" + node.process(0).pid() + "/status")).stream()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) >> 10)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /**
+   * Any large write fills the memtables and caches of an empty node, so the measure is a node that
+   * has taken the same data as ordinary inserts. The heap is bounded by its limit.
+   */
   @Test
-  void cloneIsManyTimesTheHeapOfEitherNode() throws IOException {
-    try (SecuredNodes a = new SecuredNodes(folder.resolve("a")).startAlone(List.of());
-        SecuredNodes b = new SecuredNodes(folder.resolve("b")).startAlone(List.of())) {
-      fill(a.client(SecuredNodes.NOBODY), MEGABYTES);
-      MongoClient target = b.client(SecuredNodes.NOBODY);
+  void cloneOfManyTimesTheHeapNeedsLittleMoreMemoryThanInserts() throws IOException {
+    try (SecuredNodes a = new SecuredNodes(folder.resolve("a")).withResidentHeap();
+        SecuredNodes b = new SecuredNodes(folder.resolve("b")).withResidentHeap()) {
+      fill(a.startAlone(List.of()).client(SecuredNodes.NOBODY), MEGABYTES);
+      long ofInserts = peakMebibytes(a);
+      MongoClient target = b.startAlone(List.of()).client(SecuredNodes.NOBODY);
 
       SecuredNodes.run(target, "admin", "{cloneCollection: 'shop.c', from: '" + a.host(0) + "'}");
 
+      assertThat(peakMebibytes(b)).as("resident MiB").isLessThanOrEqualTo(ofInserts + 64);
       assertThat(hashes(target)).isEqualTo(hashes(a.client(SecuredNodes.NOBODY)));
     }
   }
