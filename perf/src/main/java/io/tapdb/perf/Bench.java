@@ -2,6 +2,7 @@
 package io.tapdb.perf;
 
 import io.tapdb.perf.access.AccessBenchmark;
+import io.tapdb.perf.against.AgainstBenchmark;
 import io.tapdb.perf.backup.BackupBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
       QueryBenchmark.class,
       GrowthBenchmark.class,
       WriteBenchmark.class,
+      AgainstBenchmark.class,
       ReplicationBenchmark.class,
       LinkBenchmark.class,
       YcsbBenchmark.class,

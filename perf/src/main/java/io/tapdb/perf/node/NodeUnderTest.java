@@ -31,10 +31,16 @@ public final class NodeUnderTest implements AutoCloseable {
    * -Dperf.launcher}, else from this process's class path with the same flags.
    */
   public static NodeUnderTest start(Path dbpath, String... options) throws IOException {
+    return start(launcher(), dbpath, options);
+  }
+
+  /** As above, through the launcher of another build. */
+  public static NodeUnderTest start(String launcher, Path dbpath, String... options)
+      throws IOException {
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--dbpath", dbpath.toString(), "--port", "0"));
     arguments.addAll(List.of(options));
-    ChildProcess process = process(arguments);
+    ChildProcess process = process(launcher, arguments, List.of());
     return new NodeUnderTest(
         process, TapClient.connect("tapdb://127.0.0.1:" + process.port() + "/test"));
   }

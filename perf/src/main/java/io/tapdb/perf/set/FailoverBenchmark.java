@@ -103,7 +103,7 @@ public final class FailoverBenchmark implements Callable<Integer> {
   }
 
   /** Waits until all members are up and writes have succeeded for a while. */
-  private static void settle(TestCluster set, SteadyWriter writer) {
+  public static void settle(TestCluster set, SteadyWriter writer) {
     set.awaitHealthy();
     int before = writer.count();
     TestCluster.await("writes to continue", LONGEST, () -> writer.count() > before + 50);

@@ -57,7 +57,7 @@ public enum PrimaryLoss {
    * Returns the seconds without an acknowledged write.
    */
   public double inflict(TestCluster set, SteadyWriter writer) throws IOException {
-    int primary = set.primary();
+    int primary = set.awaitPrimary();
     int before = writer.count();
     long begun = System.nanoTime();
     take(set, primary);

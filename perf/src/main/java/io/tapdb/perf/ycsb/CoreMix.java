@@ -12,7 +12,7 @@ import site.ycsb.workloads.CoreWorkload;
  * files; scan lengths are uniform from 1 to 100. Everything else has YCSB's defaults: ten fields of
  * 100 bytes, reads of all fields, writes of one field, keys in hashed insertion order.
  */
-enum CoreMix {
+public enum CoreMix {
   /** Session store: as many updates as reads. */
   A("zipfian", "read", 0.5, "update", 0.5),
   /** Photo tags: few updates. */

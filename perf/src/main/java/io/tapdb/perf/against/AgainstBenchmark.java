@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.perf.against;
+
+import io.tapdb.driver.TapClient;
+import io.tapdb.perf.load.Alternation;
+import io.tapdb.perf.load.PairedRatio;
+import io.tapdb.perf.load.Report;
+import io.tapdb.perf.load.ReportOptions;
+import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.perf.set.FailoverBenchmark;
+import io.tapdb.perf.set.MajorityInserts;
+import io.tapdb.perf.set.PrimaryLoss;
+import io.tapdb.perf.set.SetShape;
+import io.tapdb.perf.set.SteadyWriter;
+import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TestCluster;
+import io.tapdb.perf.ycsb.CoreMix;
+import io.tapdb.perf.ycsb.YcsbTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Checks that this build is not slower than another one. Both run at once and take turns, with this
+ * build's driver.
+ */
+@Command(
+    name = "against",
+    description = "Compares this build with another one: YCSB, majority inserts and failover.",
+    mixinStandardHelpOptions = true)
+public final class AgainstBenchmark implements Callable<Integer> {
+  private static final String THIS = "this";
+  private static final String OTHER = "other";
+
+  @Option(names = "--launcher", required = true, description = "the other build's tapdb")
+  private Path launcher;
+
+  @Option(
+      names = "--parts",
+      split = ",",
+      description = "what to measure: ${COMPLETION-CANDIDATES} (default: all)")
+  private Set<Part> parts = EnumSet.allOf(Part.class);
+
+  @Option(names = "--workloads", split = ",", description = "some of A,B,C,D,E,F (default: all)")
+  private List<CoreMix> workloads = List.of(CoreMix.values());
+
+  @Option(names = "--threads", split = ",", description = "of YCSB (default: 16,64)")
+  private List<Integer> threads = List.of(16, 64);
+
+  @Option(names = "--records", description = "of YCSB (default: 100000)")
+  private long records = 100_000;
+
+  @Option(names = "--in-flight", split = ",", description = "concurrent inserts (default: 64,256)")
+  private List<Integer> inFlight = List.of(64, 256);
+
+  @Option(
+      names = "--warm-up",
+      description =
+          "seconds of each build before the first workload and before the inserts; later"
+              + " workloads get a fifth (default: 20)")
+  private double warmUp = 20;
+
+  @Option(names = "--pairs", description = "pairs of turns for each figure (default: 10)")
+  private int pairs = 10;
+
+  @Option(names = "--seconds", description = "length of a turn (default: 0.5)")
+  private double seconds = 0.5;
+
+  @Option(names = "--rounds", description = "failovers of each build (default: 5)")
+  private int rounds = 5;
+
+  @Option(names = "--noise", description = "share of the speed that may be lost (default: 0.05)")
+  private double noise = 0.05;
+
+  @Mixin private final ReportOptions options = new ReportOptions();
+
+  private Report report;
+  private int lost;
+
+  /** The parts of the benchmark. */
+  enum Part {
+    /** YCSB's workloads, one after another on one node of each build. */
+    YCSB,
+    /** Inserts with {@code w: majority} into a set of three. */
+    INSERTS,
+    /** The time without acknowledged writes when the primary is killed. */
+    FAILOVER
+  }
+
+  /** A measurement on a set of each build. */
+  private interface OnSets {
+    void run(TestCluster ours, TestCluster theirs) throws IOException, InterruptedException;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (!Files.isRegularFile(launcher) || !Files.isExecutable(launcher)) {
+      System.err.println("bench: " + launcher + " is no launcher that can be run");
+      return 1;
+    }
+    report = options.report("against");
+    report.fact("launcher", other());
+    if (parts.contains(Part.YCSB)) {
+      ycsb();
+    }
+    if (parts.contains(Part.INSERTS)) {
+      onSets(this::inserts);
+    }
+    if (parts.contains(Part.FAILOVER)) {
+      onSets(this::failover);
+    }
+    return report.conclude();
+  }
+
+  private String other() {
+    return launcher.toAbsolutePath().toString();
+  }
+
+  private void ycsb() throws IOException, InterruptedException {
+    try (TemporaryFolder folder = TemporaryFolder.of("against");
+        NodeUnderTest thisNode = NodeUnderTest.start(folder.path().resolve(THIS));
+        NodeUnderTest otherNode = NodeUnderTest.start(other(), folder.path().resolve(OTHER))) {
+      YcsbTable ours = new YcsbTable(thisNode.client(), records);
+      YcsbTable theirs = new YcsbTable(otherNode.client(), records);
+      for (CoreMix mix : workloads) {
+        ours.switchTo(mix);
+        theirs.switchTo(mix);
+        warm(
+            mix == workloads.getFirst() ? warmUp : warmUp / 5,
+            () -> ours.rate(threads.getLast(), seconds),
+            () -> theirs.rate(threads.getLast(), seconds));
+        for (int each : threads) {
+          compareRates(
+              "YCSB " + mix + ", " + each + " threads",
+              () -> ours.rate(each, seconds),
+              () -> theirs.rate(each, seconds));
+        }
+      }
+    }
+  }
+
+  private void onSets(OnSets measurement) throws IOException, InterruptedException {
+    SetShape three = SetShape.of(3);
+    try (TemporaryFolder folder = TemporaryFolder.of("against");
+        TestCluster ours = TestCluster.start(folder.path().resolve(THIS), three);
+        TestCluster theirs = TestCluster.start(folder.path().resolve(OTHER), three, other())) {
+      measurement.run(ours, theirs);
+    }
+  }
+
+  private void inserts(TestCluster thisSet, TestCluster otherSet)
+      throws IOException, InterruptedException {
+    try (MajorityInserts ours = new MajorityInserts(thisSet);
+        MajorityInserts theirs = new MajorityInserts(otherSet)) {
+      int first = inFlight.getFirst();
+      warm(warmUp, () -> ours.rate(first, seconds), () -> theirs.rate(first, seconds));
+      for (int each : inFlight) {
+        compareRates(
+            "majority inserts, " + each + " in flight",
+            () -> ours.rate(each, seconds),
+            () -> theirs.rate(each, seconds));
+      }
+    }
+  }
+
+  private void failover(TestCluster ours, TestCluster theirs)
+      throws IOException, InterruptedException {
+    Alternation millis = both(() -> interruption(ours), () -> interruption(theirs)).run(rounds);
+    judge("failover after kill -9", millis, " ms", millis.ratio(OTHER, THIS));
+    report.targets().condition("failover: no acknowledged write lost", lost == 0, lost + " lost");
+  }
+
+  /** Milliseconds without an acknowledged write. The set is idle and healthy again afterwards. */
+  private double interruption(TestCluster set) throws IOException {
+    try (TapClient client = set.connect("&timeoutMS=60000");
+        SteadyWriter writer = new SteadyWriter(client, "w" + UUID.randomUUID())) {
+      FailoverBenchmark.settle(set, writer);
+      double interrupted = PrimaryLoss.KILL.inflict(set, writer);
+      writer.stop();
+      set.awaitHealthy();
+      lost += writer.lost(client);
+      return 1e3 * interrupted;
+    }
+  }
+
+  /** In turns as well, so that neither build has had more idle time in which to compile. */
+  private void warm(double span, Alternation.Turn ours, Alternation.Turn theirs)
+      throws IOException, InterruptedException {
+    both(ours, theirs).run((int) Math.ceil(span / seconds));
+  }
+
+  private static Alternation both(Alternation.Turn ours, Alternation.Turn theirs) {
+    return new Alternation().with(THIS, ours).with(OTHER, theirs);
+  }
+
+  private void compareRates(String name, Alternation.Turn ours, Alternation.Turn theirs)
+      throws IOException, InterruptedException {
+    Alternation rates = both(ours, theirs).run(pairs);
+    judge(name, rates, "/s", rates.ratio(THIS, OTHER));
+  }
+
+  private void judge(String name, Alternation values, String unit, PairedRatio speed) {
+    report.line(
+        String.format(
+            Locale.ROOT,
+            "%-32s %,8.0f%s, the other build %,8.0f%s, speed %s",
+            name,
+            values.median(THIS),
+            unit,
+            values.median(OTHER),
+            unit,
+            speed));
+    report.add(
+        speed
+            .toDocument(name)
+            .append("value", values.median(THIS))
+            .append("otherValue", values.median(OTHER))
+            .append("unit", unit.strip()));
+    speed.judgeAtLeast(report.targets(), name + ", speed to the other build", 1 - noise);
+  }
+}
