@@ -35,6 +35,15 @@ public interface StableStoreImport extends AutoCloseable {
   void write(String name, long offset, byte[] bytes, int from, int length) throws IOException;
 
   /**
+   * Like {@link #write}, for a copy that is finished without being read. It may return before the
+   * bytes are in the file, and bypass the page cache; a later call reports a failure.
+   */
+  default void writeBehind(String name, long offset, byte[] bytes, int from, int length)
+      throws IOException {
+    write(name, offset, bytes, from, length);
+  }
+
+  /**
    * Replaces the stable store by the copy, durably when the call returns. The store has been
    * closed; when it is opened again it holds exactly the copied state.
    *

@@ -37,7 +37,7 @@ import java.util.Set;
  * documents before changes.
  */
 public final class Restoration {
-  private static final int BUFFER_BYTES = 1 << 20;
+  private static final int BUFFER_BYTES = 4 << 20;
   private static final int MAINTAIN_EVERY = 2000;
   private static final long FIRST_TERM = 0;
   private static final long ENTRY_FORMAT = 2;
@@ -127,7 +127,7 @@ public final class Restoration {
         BackupFolder.Pieces write =
             (offset, piece, length) -> {
               if (!linked.contains(file.name())) {
-                copy.write(file.name(), offset, piece, 0, length);
+                copy.writeBehind(file.name(), offset, piece, 0, length);
               }
               moved(length);
             };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
+import io.tapdb.oplog.io.BulkWriter;
 import io.tapdb.oplog.io.DurableFolders;
 import io.tapdb.replica.backup.BackupDisk;
 import io.tapdb.replica.backup.BackupFolder;
@@ -32,6 +33,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
@@ -41,9 +44,13 @@ import java.util.stream.Stream;
 public final class FolderDisk implements BackupDisk {
   private static final int MOST_UNSETTLED = 32;
 
+  private static final Executor SYNCING =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
+
   private final Path folder;
   private final Deque<CompletableFuture<Void>> unsettled = new ArrayDeque<>();
   private final Set<Path> renamedIn = new HashSet<>();
+  private final BulkWriter drafts = new BulkWriter();
 
   private FolderDisk(Path folder) {
     this.folder = folder;
@@ -185,6 +192,7 @@ public final class FolderDisk implements BackupDisk {
     private final Path path;
     private final FileChannel channel;
     private final boolean draft;
+    private long written;
     private boolean finished;
 
     Writing(Path path, boolean draft) throws IOException {
@@ -195,6 +203,11 @@ public final class FolderDisk implements BackupDisk {
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
+      if (draft) {
+        drafts.write(path, written, bytes, from, length);
+        written += length;
+        return;
+      }
       ByteBuffer buffer = ByteBuffer.wrap(bytes, from, length);
       while (buffer.hasRemaining()) {
         channel.write(buffer);
@@ -203,6 +216,9 @@ public final class FolderDisk implements BackupDisk {
 
     @Override
     public void force() throws IOException {
+      if (draft) {
+        drafts.await();
+      }
       channel.force(false);
     }
 
@@ -215,13 +231,17 @@ public final class FolderDisk implements BackupDisk {
       Path named = folder.resolve(name).toAbsolutePath();
       renamedIn.add(named.getParent());
       unsettled.add(
-          CompletableFuture.runAsync(() -> rename(named), Thread.ofPlatform().daemon()::start));
+          drafts
+              .written()
+              .whenCompleteAsync((done, failed) -> rename(named, failed == null), SYNCING));
     }
 
-    private void rename(Path named) {
+    private void rename(Path named, boolean isComplete) {
       try (channel) {
-        force();
-        Files.move(path, named, StandardCopyOption.ATOMIC_MOVE);
+        if (isComplete) {
+          channel.force(false);
+          Files.move(path, named, StandardCopyOption.ATOMIC_MOVE);
+        }
       } catch (IOException failed) {
         throw new UncheckedIOException(failed);
       }
@@ -232,6 +252,7 @@ public final class FolderDisk implements BackupDisk {
       if (!finished) {
         channel.close();
         if (draft) {
+          drafts.awaitQuietly();
           Files.deleteIfExists(path);
         }
       }

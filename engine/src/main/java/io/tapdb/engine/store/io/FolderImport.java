@@ -4,6 +4,7 @@ package io.tapdb.engine.store.io;
 import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.io.BulkWriter;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,7 @@ abstract class FolderImport implements StableStoreImport {
   private static final int BUFFER_BYTES = 1 << 20;
 
   private final StoreFolders folders;
+  private final BulkWriter behind = new BulkWriter();
   private boolean finished;
 
   /** Begins with what an earlier copy has left. */
@@ -79,7 +81,18 @@ abstract class FolderImport implements StableStoreImport {
   }
 
   @Override
+  public final void writeBehind(String name, long offset, byte[] bytes, int from, int length)
+      throws IOException {
+    synchronized (behind) {
+      behind.write(StoreFolders.file(folder(), name), offset, bytes, from, length);
+    }
+  }
+
+  @Override
   public final void finish(String format, OpTime at) throws IOException {
+    synchronized (behind) {
+      behind.await();
+    }
     OpTime found = check(format);
     if (!found.equals(at)) {
       throw new IOException("the copied data end at " + found + ", not at " + at);
@@ -119,6 +132,9 @@ abstract class FolderImport implements StableStoreImport {
   @Override
   public final void close() throws IOException {
     if (!finished) {
+      synchronized (behind) {
+        behind.awaitQuietly();
+      }
       StoreFolders.delete(folder());
     }
   }

@@ -2,14 +2,20 @@
 package io.tapdb.engine.store.io;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +29,8 @@ import java.util.stream.Stream;
  */
 final class StoreFolders {
   static final String COMPLETE = "COMPLETE";
+
+  private static final int FORCED_AT_ONCE = 8;
 
   private final Path base;
 
@@ -80,9 +88,26 @@ final class StoreFolders {
     force(base.getParent());
   }
 
+  /** Several at a time, so that they share the commits of the file system's journal. */
   private static void forceAll(Path folder) throws IOException {
-    for (Path file : list(folder)) {
+    List<CompletableFuture<Void>> forced = new ArrayList<>();
+    try (ExecutorService threads = Executors.newFixedThreadPool(FORCED_AT_ONCE)) {
+      for (Path file : list(folder)) {
+        forced.add(CompletableFuture.runAsync(() -> forceUnchecked(file), threads));
+      }
+      forced.forEach(CompletableFuture::join);
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof UncheckedIOException unforced
+          ? unforced.getCause()
+          : new IOException(failed.getCause());
+    }
+  }
+
+  private static void forceUnchecked(Path file) {
+    try {
       force(file);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
     }
   }
 

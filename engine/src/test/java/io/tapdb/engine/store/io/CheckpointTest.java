@@ -107,12 +107,17 @@ class CheckpointTest {
       throws IOException {
     byte[] piece = new byte[50_000];
     for (Checkpoint.FileInfo file : from.files()) {
+      boolean isBehind = file.length() % 2 == 0;
       to.write(file.name(), 0, piece, 0, 0);
       while (to.files().getOrDefault(file.name(), 0L) < file.length()) {
         long offset = to.files().getOrDefault(file.name(), 0L);
         int read = from.read(file.name(), offset, piece, 7, random.nextInt(1, piece.length - 7));
         assertThat(read).isPositive();
-        to.write(file.name(), offset, piece, 7, read);
+        if (isBehind) {
+          to.writeBehind(file.name(), offset, piece, 7, read);
+        } else {
+          to.write(file.name(), offset, piece, 7, read);
+        }
       }
       assertThat(from.read(file.name(), file.length(), piece, 0, 10)).isZero();
     }

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.oplog.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BulkWriterTest {
+  private static final int PIECE = BulkWriter.PIECE_BYTES;
+
+  @TempDir Path folder;
+  private final BulkWriter writer = new BulkWriter();
+
+  @Test
+  void filesHaveTheirPiecesWhateverTheSizes() throws IOException {
+    int[][] files = {{0}, {17}, {PIECE, PIECE / 2, 0}, {2 * PIECE + 300_001}, {5, PIECE}};
+    for (int[] pieces : files) {
+      byte[] content = new byte[Arrays.stream(pieces).sum()];
+      new Random(content.length).nextBytes(content);
+      Path file = folder.resolve("of-" + content.length);
+      int offset = 0;
+      for (int length : pieces) {
+        byte[] reused = new byte[3 + length];
+        System.arraycopy(content, offset, reused, 3, length);
+        writer.write(file, offset, reused, 3, length);
+        Arrays.fill(reused, (byte) 0);
+        offset += length;
+      }
+      writer.await();
+      assertThat(Arrays.mismatch(Files.readAllBytes(file), content)).as("%s", file).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void aPieceThatFailedInTheBackgroundFailsAllLaterCalls() throws IOException {
+    byte[] piece = new byte[PIECE];
+    writer.write(folder.resolve("missing/file"), 0, piece, 0, PIECE);
+    writer.awaitQuietly();
+
+    assertThatThrownBy(() -> writer.write(folder.resolve("other"), 0, piece, 0, PIECE))
+        .isInstanceOf(NoSuchFileException.class);
+    assertThatThrownBy(writer::await).isInstanceOf(NoSuchFileException.class);
+  }
+}
