@@ -109,6 +109,15 @@ node_flags() {
   return 0
 }
 
+# Sets flags for backup and restore. Most runs end before the optimising compiler has paid for itself, so it gets only
+# what is very hot, and the ciphers of TLS, which are slow without it.
+backup_tool_flags() {
+  node_flags
+  flags+=(-XX:Tier4InvocationThreshold=250000 -XX:Tier4MinInvocationThreshold=30000 -XX:Tier4CompileThreshold=750000
+    -XX:Tier4BackEdgeThreshold=2000000 -XX:CompileCommand=quiet
+    '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02')
+}
+
 # Sets flags for a short-lived tool.
 tool_flags() {
   common_flags

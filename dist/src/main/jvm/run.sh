@@ -127,7 +127,20 @@ rehearse_shell() {
   wait "$tool"
 }
 
-# Creates archives of the classes that a node and the shell load in a folder with jars. They only speed up starts;
+# The same for a backup of that node.
+rehearse_backup() {
+  local folder=$1
+  class_path "$folder" node
+  backup_tool_flags
+  with_natives "$folder"
+  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$folder/recording/backup" -cp "$class_path" \
+    io.tapdb.server.backup.Main backup "tapdb://127.0.0.1:$port" --dir "$folder/recording/copy" \
+    </dev/null >>"$folder/tools.log" 2>&1 9>&- &
+  tool=$!
+  wait "$tool"
+}
+
+# Creates archives of the classes that a node and the tools load in a folder with jars. They only speed up starts;
 # without them, this fails.
 archive_classes() {
   local folder=$1 node= tool= port= name status=0
@@ -135,10 +148,11 @@ archive_classes() {
   mkdir "$folder/recording"
   if start_rehearsal "$folder"; then
     rehearse_shell "$folder" || rehearse_shell "$folder" || rm -f "$folder/recording/tools"
+    rehearse_backup "$folder" || rm -f "$folder/recording/backup"
   fi
   kill "$node" 2>/dev/null || true
   wait "$node" || true
-  for name in node tools; do
+  for name in node tools backup; do
     mv "$folder/recording/$name" "$folder/$name-$java_version.jsa" 2>/dev/null || status=1
   done
   rm -rf "$folder/recording"
@@ -187,13 +201,13 @@ become_tool() {
 
 # These tools contain parts of a node. Their heap does not depend on the size of the data.
 become_backup_tool() {
-  local arguments heap=256
-  [[ $1 == restore ]] && heap=512
+  local arguments heap=256 classes=backup
+  [[ $1 == restore ]] && heap=512 classes=node
   prepare
   class_path "$current" node
-  node_flags
+  backup_tool_flags
   with_natives "$current"
-  with_archive node
+  with_archive "$classes"
   hide_passwords "$@"
   flags+=("-Xmx${heap}m")
   [[ -t 1 ]] && flags+=(-Dtapdb.terminals=1)
