@@ -189,6 +189,24 @@ public final class DocWriter {
     return this;
   }
 
+  /** Writes bytes into the array of a writer. */
+  public interface Filler<E extends Exception> {
+    /** Returns how many it has written, at most {@code length}. */
+    int fill(byte[] into, int from, int length) throws E;
+  }
+
+  /** Generic binary data of up to that length, which are written in place instead of copied. */
+  public <E extends Exception> DocWriter putBinary(String name, int mostBytes, Filler<E> filler)
+      throws E {
+    element(BsonTypes.BINARY, name);
+    reserve(5 + mostBytes);
+    int length = filler.fill(bytes, size + 5, mostBytes);
+    LittleEndian.putInt(bytes, size, length);
+    bytes[size + 4] = 0;
+    size += 5 + length;
+    return this;
+  }
+
   public DocWriter putNull(String name) {
     element(BsonTypes.NULL, name);
     return this;

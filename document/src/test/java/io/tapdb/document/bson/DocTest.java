@@ -4,6 +4,7 @@ package io.tapdb.document.bson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.testkit.Seeds;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class DocTest {
@@ -16,6 +17,19 @@ class DocTest {
     assertThat(doc.get("").int32()).isEqualTo(4);
     assertThat(doc.get("b").isMissing()).isTrue();
     assertThat(doc.get("Ã©").isMissing()).isTrue();
+  }
+
+  @Test
+  void binaryDataThatAreWrittenInPlaceMayBeShorterThanExpected() {
+    DocWriter.Filler<RuntimeException> three =
+        (into, from, length) -> {
+          Arrays.fill(into, from, from + length, (byte) 7);
+          return 3;
+        };
+    Doc filled = new DocWriter(16).putBinary("b", 100, three).put("n", 1).build();
+    Doc copied =
+        new DocWriter().put("b", Value.binary(0, new byte[] {7, 7, 7})).put("n", 1).build();
+    assertThat(filled.toByteArray()).isEqualTo(copied.toByteArray());
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.sync.OpTimeField;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
 /** The requests of a backup to its source, and their replies. */
 public final class BackupRequests {
@@ -86,9 +87,26 @@ public final class BackupRequests {
 
   /** A reply with bytes and their checksum. */
   static DocWriter data(byte[] bytes) {
-    return new DocWriter(bytes.length + 512)
-        .put(DATA, Value.binary(0, bytes))
-        .put("crc32c", FileSum.crc32c(bytes, 0, bytes.length));
+    return data(
+        bytes.length,
+        (into, from, length) -> {
+          System.arraycopy(bytes, 0, into, from, length);
+          return length;
+        });
+  }
+
+  /** The same with bytes that are read straight into the reply. */
+  static <E extends Exception> DocWriter data(int mostBytes, DocWriter.Filler<E> source) throws E {
+    CRC32C crc = new CRC32C();
+    DocWriter.Filler<E> summed =
+        (into, from, length) -> {
+          int read = source.fill(into, from, length);
+          crc.update(into, from, read);
+          return read;
+        };
+    return new DocWriter(mostBytes + 512)
+        .putBinary(DATA, mostBytes, summed)
+        .put("crc32c", (int) crc.getValue());
   }
 
   /** The bytes in such a reply, in place; null if they are damaged. */

@@ -22,6 +22,10 @@ import java.util.TreeMap;
  */
 final class FileFetch implements Closeable {
   private static final int CHUNK_BYTES = 2 << 20;
+
+  /** Many table files are a little longer than a chunk; their ends need no request of their own. */
+  private static final int LAST_CHUNK_BYTES = CHUNK_BYTES + CHUNK_BYTES / 4;
+
   private static final int UNDER_WAY = 4;
 
   /** A slow disk reads 10 MB a second. */
@@ -49,7 +53,8 @@ final class FileFetch implements Closeable {
     Chunk(StoredFile file, long offset) {
       this.file = file;
       this.offset = offset;
-      this.bytes = (int) Math.min(CHUNK_BYTES, file.bytes() - offset);
+      long rest = file.bytes() - offset;
+      this.bytes = rest <= LAST_CHUNK_BYTES ? (int) rest : CHUNK_BYTES;
     }
 
     boolean isLast() {

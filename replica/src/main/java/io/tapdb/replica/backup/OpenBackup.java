@@ -3,11 +3,11 @@ package io.tapdb.replica.backup;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.oplog.OplogHold;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Map;
 
 /** The checkpoints of one backup that a node keeps ready. Thread-safe. */
@@ -33,10 +33,11 @@ final class OpenBackup implements Closeable {
     return this;
   }
 
-  byte[] read(String part, String file, long offset, int bytes) throws IOException {
-    byte[] content = new byte[bytes];
-    int read = part(part).read(file, offset, content, 0, bytes);
-    return read == bytes ? content : Arrays.copyOf(content, read);
+  /** A chunk of a file, as a reply. */
+  DocWriter read(String part, String file, long offset, int bytes) throws IOException {
+    Checkpoint files = part(part);
+    return BackupRequests.data(
+        bytes, (into, from, length) -> files.read(file, offset, into, from, length));
   }
 
   String checksum(String part, String file) throws IOException {

@@ -122,7 +122,11 @@ final class RelayedClone {
     if (isCancelled) {
       next.put("cancel", true);
     } else if (last.has("ask")) {
-      next.put("round", last.get("round")).put("answer", answer(last.get("ask").doc()));
+      Doc answer = answer(last.get("ask").doc());
+      // without room for the end of the request, the round would be copied again
+      next.put("round", last.get("round"))
+          .ensureCapacity(answer.length() + 64)
+          .put("answer", answer);
     }
     return target.run("admin", next.build());
   }

@@ -56,11 +56,7 @@ final class SetEndpoint implements Endpoint {
   public Doc run(String database, Doc asked) {
     boolean mayLag = isOnlyRead && asked.firstName().equals(FeedRequest.COMMAND);
     Doc command = mayLag ? FeedRequest.parse(asked).current(false).toDoc() : asked;
-    DocWriter request = new DocWriter(command.length() + 96).copyAll(command).put("$db", database);
-    if (isOnlyRead) {
-      request.open("$readPreference").put("mode", "primaryPreferred").close();
-    }
-    Doc sent = request.build();
+    Doc sent = addressed(database, command);
     long millis = SHORT.contains(command.firstName()) ? EXCHANGE_MILLIS : COMMAND_MILLIS;
     Long failedNanos = null;
     while (true) {
@@ -77,6 +73,18 @@ final class SetEndpoint implements Endpoint {
         pause();
       }
     }
+  }
+
+  /** A call without a database goes to admin, so the rounds of a restore need not be copied. */
+  private Doc addressed(String database, Doc command) {
+    if (!isOnlyRead && database.equals("admin")) {
+      return command;
+    }
+    DocWriter request = new DocWriter(command.length() + 96).copyAll(command).put("$db", database);
+    if (isOnlyRead) {
+      request.open("$readPreference").put("mode", "primaryPreferred").close();
+    }
+    return request.build();
   }
 
   private static boolean isAboutMember(TapdbException failure) {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.peer;
 
+import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
@@ -134,8 +136,12 @@ final class MemberLink implements AutoCloseable {
       // the operator may have repaired what made the last call fail
       channel.resetConnectBackoff();
     }
-    stub.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS)
-        .call(PeerRequest.newBuilder().setCommand(MessageBytes.wrap(command)).build(), deadline);
+    CallOptions options =
+        stub.getCallOptions().withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
+    ClientCalls.asyncUnaryCall(
+        channel.newCall(BytesMarshaller.CALL, options),
+        PeerRequest.newBuilder().setCommand(MessageBytes.wrap(command)).build(),
+        deadline);
   }
 
   /** Completes with the outcome of a call, or fails at the timeout. */
@@ -199,7 +205,9 @@ final class MemberLink implements AutoCloseable {
   PeerStream open(Doc opening, StreamListener listener) {
     OutgoingStream stream = new OutgoingStream(member, context, listener);
     // listeners hand work to their own threads, so another hop here would only cost time
-    var unused = stub.withExecutor(Runnable::run).open(stream);
+    CallOptions options = stub.getCallOptions().withExecutor(Runnable::run);
+    var unused =
+        ClientCalls.asyncBidiStreamingCall(channel.newCall(BytesMarshaller.OPEN, options), stream);
     stream.send(opening.toByteArray());
     return stream;
   }
