@@ -79,7 +79,11 @@ final class CachedBase {
 
   /** The value of the key, or null; see {@link Snapshot#memoryOnly}. */
   byte[] get(int table, byte[] key, boolean memoryOnly) {
-    byte[] cached = isCacheable(table) ? valid(store.cache().get(table, key)) : null;
+    if (!isCacheable(table)) {
+      return read(table, key, memoryOnly);
+    }
+    byte[] cached = valid(store.cache().get(table, key));
+    store.cache().count(cached != null);
     return cached != null ? cached : read(table, key, memoryOnly);
   }
 
@@ -88,6 +92,7 @@ final class CachedBase {
     long number = RecordPage.numberOf(recordId);
     boolean samePage = number == pageNumber && table == pageTable;
     if (samePage && page != null) {
+      store.cache().count(true);
       return page.get(recordId);
     }
     byte[] key = Tables.recordKey(recordId);
@@ -96,6 +101,7 @@ final class CachedBase {
     }
     byte[] cached = valid(store.cache().get(table, key));
     if (cached != null) {
+      store.cache().count(true);
       return cached;
     }
     if (!samePage) {
@@ -104,6 +110,7 @@ final class CachedBase {
       misses = 0;
       page = cachedPage(table, number);
     }
+    store.cache().count(page != null);
     if (++misses == MISSES_FOR_PAGE && !memoryOnly) {
       page = readPage(table, number);
       cache(table, number, page);
@@ -166,7 +173,7 @@ final class CachedBase {
 
   /** Null if it is not cached. */
   RecordPage cachedPage(int table, long number) {
-    byte[] bytes = valid(store.cache().peek(pagesOf(table), Tables.recordKey(number)));
+    byte[] bytes = valid(store.cache().get(pagesOf(table), Tables.recordKey(number)));
     return bytes == null ? null : new RecordPage(bytes);
   }
 

@@ -4,6 +4,8 @@ package io.tapdb.engine.store;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
+import com.github.benmanes.caffeine.cache.stats.ConcurrentStatsCounter;
+import com.github.benmanes.caffeine.cache.stats.StatsCounter;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +30,7 @@ public final class CaffeineCache implements RecordCache {
 
   private final Cache<Key, Cached> cache;
   private final long maxBytes;
+  private final StatsCounter counter = new ConcurrentStatsCounter();
 
   /** Not 0 in the slot of each table that was ever filled; tables may share a slot. */
   private final AtomicIntegerArray filledTables = new AtomicIntegerArray(TABLE_SLOTS);
@@ -58,7 +61,7 @@ public final class CaffeineCache implements RecordCache {
             .weigher(CaffeineCache::weight)
             .executor(Runnable::run)
             .evictionListener((key, value, cause) -> hasEvicted = true)
-            .recordStats()
+            .recordStats(() -> counter)
             .build();
   }
 
@@ -68,12 +71,16 @@ public final class CaffeineCache implements RecordCache {
 
   @Override
   public Cached get(int table, byte[] key) {
-    return cache.getIfPresent(new Key(table, key));
+    return cache.asMap().get(new Key(table, key));
   }
 
   @Override
-  public Cached peek(int table, byte[] key) {
-    return cache.asMap().get(new Key(table, key));
+  public void count(boolean hit) {
+    if (hit) {
+      counter.recordHits(1);
+    } else {
+      counter.recordMisses(1);
+    }
   }
 
   @Override
@@ -105,7 +112,8 @@ public final class CaffeineCache implements RecordCache {
 
   @Override
   public void replace(int table, byte[] key, Cached value) {
-    cache.asMap().computeIfPresent(new Key(table, key), (k, present) -> value);
+    // computeIfPresent would not wait for a fill of the key that is under way
+    cache.asMap().compute(new Key(table, key), (k, present) -> present == null ? null : value);
   }
 
   @Override

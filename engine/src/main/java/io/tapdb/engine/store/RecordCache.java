@@ -41,10 +41,8 @@ public interface RecordCache {
   /** The cached value of the key, or null. */
   Cached get(int table, byte[] key);
 
-  /** The same, without counting a hit or a miss. */
-  default Cached peek(int table, byte[] key) {
-    return get(table, key);
-  }
+  /** Counts a read that the cache has answered, or not, for its statistics. */
+  default void count(boolean hit) {}
 
   /** Whether a value should be filled that the stable store has answered from its own memory. */
   default boolean wantsCheapValue() {

@@ -68,6 +68,28 @@ class CacheCoherenceTest {
     }
   }
 
+  @Test
+  @Timeout(60)
+  void aFlushWaitsForAFillThatHasPassedItsCheck() throws InterruptedException {
+    CaffeineCache cache = new CaffeineCache(30_000);
+    byte[] key = Tables.recordKey(1);
+    RecordCache.Cached flushed = new RecordCache.Cached(new byte[] {2}, 1);
+    Thread flush = new Thread(() -> cache.replace(RECORDS, key, flushed));
+    cache.fill(
+        RECORDS,
+        key,
+        new RecordCache.Cached(new byte[] {1}, 0),
+        () -> {
+          flush.start();
+          while (flush.getState() == Thread.State.RUNNABLE) {
+            Thread.onSpinWait();
+          }
+          return true;
+        });
+    flush.join();
+    assertThat(cache.get(RECORDS, key)).isSameAs(flushed);
+  }
+
   private static long flushes(VersionStore store) {
     return store.statistics().get("flushes");
   }

@@ -142,6 +142,7 @@ class PagedReadsTest {
     try (Snapshot snapshot = scene.store.open().memoryOnly()) {
       assertThat(snapshot.record(RECORDS, 300)).isEqualTo(scene.now.get(300L));
     }
+    assertThat(scene.cache.statistics()).containsEntry("hits", 1L).containsEntry("misses", 0L);
   }
 
   @Test
