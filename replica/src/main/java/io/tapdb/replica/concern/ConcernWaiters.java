@@ -106,10 +106,23 @@ public final class ConcernWaiters {
       listener.ended(null);
       return;
     }
+    if (member.view().config().map(config -> needsApplied(concern, config)).orElse(false)) {
+      member.progress().appliedWanted(now);
+    }
     if (!leads(at.term())) {
       // the wait may have ended before the waiter was registered
       end(other -> other == waiter ? steppedDown(other) : null);
     }
+  }
+
+  /** Whether other members can satisfy a concern before the write is on their disks. */
+  private static boolean needsApplied(WriteConcern concern, SetConfig config) {
+    return concern.journaling() != WriteConcern.Journaling.YES
+        && switch (concern.who()) {
+          case WriteConcern.Who.Majority majority -> !config.majorityJournals();
+          case WriteConcern.Who.Members members -> members.count() > 1;
+          case WriteConcern.Who.Mode mode -> true;
+        };
   }
 
   /** Adds a waiter; returns false if it need not wait. */
@@ -119,13 +132,9 @@ public final class ConcernWaiters {
     WriteConcernProgress.Wanted wanted =
         WriteConcernProgress.Wanted.of(waiter.concern(), waiter.at().term());
     waits++;
-    Optional<WriteConcernProgress> reach = reach();
-    if (reach.isPresent() && isReached(waiter, reach.get().of(wanted))) {
+    if (reach().map(reach -> isReached(waiter, reach.of(wanted))).orElse(false)) {
       size.decrementAndGet();
       return false;
-    }
-    if (reach.isPresent() && reach.get().needsApplied(wanted)) {
-      member.progress().appliedWanted(waiter.since());
     }
     waiting
         .computeIfAbsent(wanted, key -> new PriorityQueue<>(Comparator.comparing(Waiter::at)))

@@ -57,16 +57,6 @@ public record WriteConcernProgress(
     };
   }
 
-  /** Whether other members can satisfy this before the write is on their disks. */
-  boolean needsApplied(Wanted wanted) {
-    return !wanted.allDurable()
-        && switch (wanted.who()) {
-          case WriteConcern.Who.Majority majority -> !config.majorityJournals();
-          case WriteConcern.Who.Members members -> members.count() > 1;
-          case WriteConcern.Who.Mode mode -> true;
-        };
-  }
-
   /**
    * The commit point, which implies durability on a majority. If neither the configuration nor the
    * write requires journaling, the last entry that a majority has applied.

@@ -223,7 +223,7 @@ final class Link {
     switch (status) {
       case MORE -> attempt(round, batch);
       case DONE -> {
-        pace.applied();
+        pace.applied(round);
         endRound(round);
       }
       case DIFFERS -> {

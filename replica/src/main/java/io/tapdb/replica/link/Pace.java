@@ -18,7 +18,7 @@ final class Pace {
   private final LinkTarget target;
   private boolean lastDiffers;
 
-  /** How many rounds in a row had no digest that differed. */
+  /** How many digests in a row have matched. */
   private int matches;
 
   /** Whether entries were passed over that the row does not cover. */
@@ -66,8 +66,11 @@ final class Pace {
 
   /** Whether the next round is fetched while this one is applied. */
   boolean asksAhead(FeedMessage round) {
-    boolean isDigest = round.range() != null && !round.range().digest().isMissing();
-    return !isSmall(round) && (!isDigest || matches > 0);
+    return !isSmall(round) && (!isDigest(round) || matches > 0);
+  }
+
+  private static boolean isDigest(FeedMessage round) {
+    return round.range() != null && !round.range().digest().isMissing();
   }
 
   long pauseAfter(FeedMessage round) {
@@ -85,10 +88,11 @@ final class Pace {
 
   void differs() {
     lastDiffers = true;
+    matches = 0;
   }
 
-  void applied() {
-    matches = lastDiffers ? 0 : Math.min(matches + 1, FeedRequest.LONG_DIGEST_ROUNDS);
+  void applied(FeedMessage round) {
+    matches = isDigest(round) ? Math.min(matches + 1, FeedRequest.LONG_DIGEST_ROUNDS) : 0;
     lastDiffers = false;
   }
 }

@@ -35,6 +35,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private long bytesUnderWay;
   private boolean lastWasFull;
   private SourceFacts reported;
+  private boolean reportedOnlyDurable;
   private long reportedAtNanos;
   private long receivedAtNanos;
   private boolean matched;
@@ -125,6 +126,10 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     source.beginRead();
     sendEntries();
     source.endRead();
+    if (!ended && reportedOnlyDurable && !source.needsOnlyDurable()) {
+      // a writer may be waiting for the entries in flight
+      send(List.of());
+    }
     // if entries are in flight, more will follow soon and carry the news
     if (!ended && underWay.isEmpty() && !reader.isReading()) {
       sendNews();
@@ -210,8 +215,8 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private void send(OpTime previous, List<RawEntry> entries) {
     reported = source.facts();
     reportedAtNanos = source.nowNanos();
-    stream.send(
-        new SourceMessage.Batch(reported, previous, entries, source.needsOnlyDurable()).encode());
+    reportedOnlyDurable = source.needsOnlyDurable();
+    stream.send(new SourceMessage.Batch(reported, previous, entries, reportedOnlyDurable).encode());
     source.metrics().batchesSent.increment();
   }
 

@@ -182,6 +182,7 @@ final class OplogReceiver implements StreamListener {
               + before);
     }
     count(batch, bytes);
+    boolean wantsMore = onlyDurable && !batch.onlyDurable();
     onlyDurable = batch.onlyDurable();
     hear(batch.facts(), !batch.entries().isEmpty());
     if (ended) {
@@ -197,6 +198,9 @@ final class OplogReceiver implements StreamListener {
       parts.metrics().bytesWaiting.add(entry.bytes().length);
     }
     work();
+    if (wantsMore) {
+      reportNews(receivedAtNanos);
+    }
   }
 
   private int nextOfBatch(SourceMessage.Batch batch) {

@@ -122,9 +122,16 @@ public final class Progress {
   }
 
   /** A write waits until other members have applied it, whether it is on their disks or not. */
-  public synchronized void appliedWanted(long nowNanos) {
-    appliedWanted = true;
-    appliedWantedNanos = nowNanos;
+  public void appliedWanted(long nowNanos) {
+    boolean isNews;
+    synchronized (this) {
+      isNews = !appliedWanted;
+      appliedWanted = true;
+      appliedWantedNanos = nowNanos;
+    }
+    if (isNews) {
+      moved();
+    }
   }
 
   /** Whether this member is primary and has had no such write lately. */

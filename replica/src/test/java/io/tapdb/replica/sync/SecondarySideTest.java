@@ -66,9 +66,12 @@ class SecondarySideTest {
       scene.settle();
       assertThat(appliedAsReported(primary)).isEqualTo(primary.last());
 
-      primary.progress.appliedWanted(scene.clock.nanos());
       follower.threads.committing(false);
       write(primary, 1, 1);
+      primary.progress.appliedWanted(scene.clock.nanos());
+      scene.settle();
+      assertThat(appliedAsReported(primary)).isEqualTo(primary.last());
+      write(primary, 2, 1);
       assertThat(appliedAsReported(primary)).isEqualTo(primary.last());
     }
   }
