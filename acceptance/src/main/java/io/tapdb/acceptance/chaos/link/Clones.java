@@ -61,7 +61,10 @@ public final class Clones implements Workload {
             .append("from", origin.side().uri() + "/" + Orders.NAMESPACE)
             .append("drop", true)
             .append("writeConcern", new Document("w", "majority"));
-    var unused = target.client().database("admin").runCommand(command);
+    if (target.client().database("admin").runCommand(command).containsKey("writeConcernError")) {
+      // no majority is known to have it, so the next primary may lack it
+      return;
+    }
     long last = Orders.lastIn(clone, new Document());
     if (last < expected) {
       throw new IllegalStateException("a clone ends with order " + last + ", before " + expected);
