@@ -116,6 +116,8 @@ backup_tool_flags() {
   flags+=(-XX:Tier4InvocationThreshold=250000 -XX:Tier4MinInvocationThreshold=30000 -XX:Tier4CompileThreshold=750000
     -XX:Tier4BackEdgeThreshold=2000000 -XX:CompileCommand=quiet
     '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02')
+  # Netty would allocate and clear its smaller blocks again for every chunk of a file
+  flags+=(-Dio.netty.allocator.maxOrder=11 -Dio.netty.allocator.numDirectArenas=1)
 }
 
 # Sets flags for a short-lived tool.

@@ -161,10 +161,11 @@ archive_classes() {
 
 # --- processes ---
 
-# Executes java with the flags of a node, those of the user, and these arguments.
+# Executes java with the flags of a node, those of the user, and these arguments; priority is a prefix for that.
+priority=
 become_node() {
   # shellcheck disable=SC2086
-  exec "${in_english[@]}" "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} "$@"
+  exec "${in_english[@]}" $priority "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} "$@"
 }
 
 # Sets arguments to the given ones, but moves those with a password to the environment: every user of the machine
@@ -210,6 +211,10 @@ become_backup_tool() {
   with_archive "$classes"
   hide_passwords "$@"
   flags+=("-Xmx${heap}m")
+  # a whole backup without TLS only moves bytes, and does best with the quick compiler alone
+  [[ $1 == backup && ! ${*:2} =~ tls|ssl|--ns|--query|--fields ]] && flags+=(-XX:TieredStopAtLevel=1)
+  # a node on the same machine comes first, unless the tool has to keep up with it
+  [[ $1 == backup && ${*:2} != *--follow* ]] && type -P nice >/dev/null && priority='nice -n 7'
   [[ -t 1 ]] && flags+=(-Dtapdb.terminals=1)
   become_node -cp "$class_path" io.tapdb.server.backup.Main "${arguments[@]}"
 }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * then the files of its stores, except for those that the folder has. Confined to the loop.
  */
 final class FileFetch implements Closeable {
-  private static final int CHUNK_BYTES = 2 << 20;
+  private static final int CHUNK_BYTES = 4 << 20;
 
   /** Many table files are a little longer than a chunk; their ends need no request of their own. */
   private static final int LAST_CHUNK_BYTES = CHUNK_BYTES + CHUNK_BYTES / 4;

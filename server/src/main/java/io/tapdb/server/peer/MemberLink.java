@@ -81,7 +81,7 @@ final class MemberLink implements AutoCloseable {
 
   private SocketChannel newSocket() {
     SocketChannel socket = new NioSocketChannel();
-    socket.pipeline().addLast(new OutgoingLogin(member, context, skipsLogin));
+    socket.pipeline().addLast(new OutgoingLogin(member, context, skipsLogin), new LargeFrames());
     sockets.add(socket);
     socket.closeFuture().addListener(ended -> sockets.remove(socket));
     return socket;
