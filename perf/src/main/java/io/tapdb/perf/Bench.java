@@ -68,7 +68,8 @@ public final class Bench {
       description = "seconds after which the run fails and says where it was (default: none)")
   void limit(long seconds) {
     Thread measuring = Thread.currentThread();
-    CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS)
+    // not in the common pool, which the shutdown hook needs to learn that a process has ended
+    CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, Thread.ofPlatform()::start)
         .execute(
             () -> {
               System.err.println("bench: not finished after " + seconds + " s");
