@@ -51,8 +51,11 @@ public final class BackupBenchmark implements Callable<Integer> {
   @Option(names = "--documents", description = "of 4,096 bytes each (default: 208128)")
   private int documents = 208_128;
 
-  @Option(names = "--rounds", description = "of each measurement; the median counts (default: 3)")
+  @Option(names = "--rounds", description = "of backups; the median counts (default: 3)")
   private int rounds = 3;
+
+  @Option(names = "--restores", description = "into a folder, and of NATS (default: 1)")
+  private int restoreRounds = 1;
 
   @Option(
       names = "--parts",
@@ -137,7 +140,7 @@ public final class BackupBenchmark implements Callable<Integer> {
           restores.with(NATS_RESTORE, nats::restore);
         }
         backups = backups(nats);
-        note(restores.run(rounds));
+        note(restores.run(restoreRounds));
       }
       judge(restores, INTO_FOLDER, NATS_RESTORE, 0.7);
       if (parts.contains(Part.RUNNING) || parts.contains(Part.COPIES)) {
