@@ -13,7 +13,7 @@ import io.netty.handler.codec.http2.Http2Settings;
  * It leaves the pipeline once HTTP/2 has begun.
  */
 final class LargeFrames extends ChannelInboundHandlerAdapter {
-  private static final int FRAME_BYTES = 256 << 10;
+  private static final int FRAME_BYTES = 1 << 20;
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object bytes) {

@@ -7,6 +7,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -37,6 +38,9 @@ final class MemberLink implements AutoCloseable {
   private static final int MESSAGE_BYTES = 64 << 20;
 
   private static final int WINDOW_BYTES = 4 << 20;
+  private static final int LEAST_READ_BYTES = 64;
+  private static final int FIRST_READ_BYTES = 2 << 10;
+  private static final int MOST_READ_BYTES = 512 << 10;
   private static final int CONNECT_MILLIS = 2000;
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 1000;
@@ -65,6 +69,10 @@ final class MemberLink implements AutoCloseable {
             .executor(context.threads().listeners())
             .offloadExecutor(context.threads().waiting())
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+            .withOption(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new AdaptiveRecvByteBufAllocator(
+                    LEAST_READ_BYTES, FIRST_READ_BYTES, MOST_READ_BYTES))
             .maxInboundMessageSize(MESSAGE_BYTES)
             .initialFlowControlWindow(WINDOW_BYTES)
             // members connect directly, never through a proxy set up for clients

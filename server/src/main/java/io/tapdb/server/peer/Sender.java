@@ -52,6 +52,7 @@ record Sender(InetAddress address, int remotePort, int port, boolean isMember, C
     @Override
     public <A, B> ServerCall.Listener<A> interceptCall(
         ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
+      CallerLookup.of(call).expectLargeReplies();
       return Contexts.interceptCall(
           Context.current().withValue(KEY, read(call, headers)), call, headers, next);
     }

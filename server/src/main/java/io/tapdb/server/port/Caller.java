@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.AttributeKey;
 import io.tapdb.replica.port.Connection;
 import java.security.cert.X509Certificate;
@@ -25,6 +26,9 @@ public final class Caller {
 
   /** The same for one that is still sending. */
   private static final long SENDING_MILLIS = 500;
+
+  private static final WriteBufferWaterMark LARGE_WRITES =
+      new WriteBufferWaterMark(1 << 20, 2 << 20);
 
   private final Channel channel;
   private final Admission admission;
@@ -137,6 +141,11 @@ public final class Caller {
   /** Records that the socket carries a client's call; false if there is no room for a client. */
   boolean claimsClient() {
     return admission.isClient(channel);
+  }
+
+  /** Lets HTTP/2 write large pieces, for a caller that fetches files, rounds or the oplog. */
+  public void expectLargeReplies() {
+    channel.config().setWriteBufferWaterMark(LARGE_WRITES);
   }
 
   Channel channel() {
