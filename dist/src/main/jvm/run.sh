@@ -213,8 +213,8 @@ become_backup_tool() {
   flags+=("-Xmx${heap}m")
   # a whole backup without TLS only moves bytes, and does best with the quick compiler alone
   [[ $1 == backup && ! ${*:2} =~ tls|ssl|--ns|--query|--fields ]] && flags+=(-XX:TieredStopAtLevel=1)
-  # a node on the same machine comes first, unless the tool has to keep up with it
-  [[ $1 == backup && ${*:2} != *--follow* ]] && type -P nice >/dev/null && priority='nice -n 7'
+  # a node on the same machine comes first, unless the tool is in a hurry
+  [[ $1 == backup && ! ${*:2} =~ --follow|--full-speed ]] && type -P nice >/dev/null && priority='nice -n 7'
   [[ -t 1 ]] && flags+=(-Dtapdb.terminals=1)
   become_node -cp "$class_path" io.tapdb.server.backup.Main "${arguments[@]}"
 }

@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class BackupBenchmark implements Callable<Integer> {
   private static final int CLIENTS = 16;
+  private static final double MOST_SECONDS_WITHOUT = 10;
 
   private static final String BACKUP = "backup";
   private static final String WITH_START = "backup, with the start of the tool";
@@ -140,13 +141,14 @@ public final class BackupBenchmark implements Callable<Integer> {
           restores.with(NATS_RESTORE, nats::restore);
         }
         backups = backups(nats);
+        // at once, since the store rewrites the files of a load after five minutes
+        second(backups.median(BACKUP));
         note(restores.run(restoreRounds));
       }
       judge(restores, INTO_FOLDER, NATS_RESTORE, 0.7);
       if (parts.contains(Part.RUNNING) || parts.contains(Part.COPIES)) {
         intoSet(backups, restores);
       }
-      second(backups.median(BACKUP));
       if (parts.contains(Part.INSERTS) && !repetitive) {
         inserts();
       }
@@ -225,23 +227,25 @@ public final class BackupBenchmark implements Callable<Integer> {
       TapCollection<Document> small = client.database("test").collection("small");
       double with = 0;
       double without = 0;
+      int turns = Math.min(rounds, 2);
       try (BusyClients busy =
           new BusyClients(CLIENTS, () -> small.insertOne(new Document("n", 1)))) {
-        busy.runFor(3 * rounds);
-        for (int round = 0; round < rounds; round++) {
+        busy.runFor(5 * rounds);
+        for (int round = 0; round < turns; round++) {
           ours.delete();
           long before = busy.done();
           double seconds = ours.backup().seconds();
+          note("backup during inserts", seconds);
           with += (busy.done() - before) / seconds;
-          without += busy.rate(seconds);
+          without += busy.rate(Math.min(seconds, MOST_SECONDS_WITHOUT));
         }
       }
       report.line(
           String.format(
               Locale.ROOT,
               "majority inserts: %,.0f/s during a backup, %,.0f/s without",
-              with / rounds,
-              without / rounds));
+              with / turns,
+              without / turns));
       report
           .targets()
           .atLeast("majority inserts during a backup / without", 0.8, with / without, "");

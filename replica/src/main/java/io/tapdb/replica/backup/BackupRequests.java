@@ -24,6 +24,9 @@ public final class BackupRequests {
   public static final String UP_TO = "upTo";
   public static final String HISTORY = "history";
 
+  /** In the reply with a chunk: whether the source has taken writes since the previous one. */
+  static final String BUSY = "busy";
+
   /** The version of these requests, which {@link #OPEN} names. */
   public static final int VERSION = 1;
 

@@ -26,6 +26,9 @@ public final class BackupRun {
 
   /** Receives the progress of a run, and either {@link #done} or {@link #failed}. */
   public interface Listener {
+    /** A source has been found for an attempt. */
+    default void connected() {}
+
     /** An attempt has begun; the files have no checksums yet. */
     default void opened(Description backup) {}
 
@@ -57,6 +60,7 @@ public final class BackupRun {
   private final Doc partial;
   private final Listener listener;
   private int keep;
+  private boolean fullSpeed;
   private int attempts;
   private Closeable lock;
   private SourceCalls calls;
@@ -88,6 +92,12 @@ public final class BackupRun {
   /** Has the run drop all but the newest backups at its end; 0 keeps all. */
   public BackupRun keeping(int backups) {
     keep = backups;
+    return this;
+  }
+
+  /** Sets whether the run goes on without pauses while its source takes writes. */
+  public BackupRun atFullSpeed(boolean wanted) {
+    fullSpeed = wanted;
     return this;
   }
 
@@ -123,6 +133,7 @@ public final class BackupRun {
         calls,
         host -> {
           source = host;
+          listener.connected();
           // a member in memory writes all its data to a file first
           calls.ask(host, BackupRequests.open(), 20 * SourceCalls.ANSWER_MILLIS, this::opened);
         });
@@ -162,7 +173,7 @@ public final class BackupRun {
     done = 0;
     shared = 0;
     listener.opened(opened.description());
-    fetch = new FileFetch(parts, calls, source, opened, new Fetching());
+    fetch = new FileFetch(parts, calls, source, opened, new FetchPace(fullSpeed), new Fetching());
     fetch.start(previous);
   }
 

@@ -241,7 +241,7 @@ public final class BackupSource {
   /** A chunk of a file, as a reply. */
   public DocWriter read(long id, String part, String file, long offset, int bytes)
       throws IOException {
-    return find(id).read(part, file, offset, bytes);
+    return find(id).read(part, file, offset, bytes, node.engine().published());
   }
 
   /** The checksum of a file, as a reply. */

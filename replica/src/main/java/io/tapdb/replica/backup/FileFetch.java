@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.backup;
 
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OpTime;
 import java.io.Closeable;
@@ -26,8 +28,6 @@ final class FileFetch implements Closeable {
   /** Many table files are a little longer than a chunk; their ends need no request of their own. */
   private static final int LAST_CHUNK_BYTES = CHUNK_BYTES + CHUNK_BYTES / 4;
 
-  private static final int UNDER_WAY = 4;
-
   /** A slow disk reads 10 MB a second. */
   private static final long BYTES_PER_MILLI = 10_000;
 
@@ -48,6 +48,7 @@ final class FileFetch implements Closeable {
     final StoredFile file;
     final long offset;
     final int bytes;
+    long askedNanos;
     ByteBuffer content;
 
     Chunk(StoredFile file, long offset) {
@@ -66,6 +67,7 @@ final class FileFetch implements Closeable {
   private final SourceCalls calls;
   private final HostPort source;
   private final BackupRequests.Opened opened;
+  private final FetchPace pace;
   private final Listener listener;
   private final List<StoredFile> stored = new ArrayList<>();
   private final Deque<StoredFile> toCompare = new ArrayDeque<>();
@@ -83,7 +85,9 @@ final class FileFetch implements Closeable {
       SourceCalls calls,
       HostPort source,
       BackupRequests.Opened opened,
+      FetchPace pace,
       Listener listener) {
+    this.pace = pace;
     this.parts = parts;
     this.calls = calls;
     this.source = source;
@@ -178,18 +182,19 @@ final class FileFetch implements Closeable {
   }
 
   private void fetch() throws IOException {
-    while (asked.size() < UNDER_WAY && !toFetch.isEmpty()) {
+    while (asked.size() < pace.underWay() && !toFetch.isEmpty()) {
       Chunk chunk = new Chunk(toFetch.element(), nextOffset);
       nextOffset = chunk.isLast() ? 0 : nextOffset + chunk.bytes;
       if (chunk.isLast()) {
         toFetch.remove();
       }
       asked.add(chunk);
+      chunk.askedNanos = parts.clock().nanos();
       calls.ask(
           source,
           BackupRequests.read(opened.id(), chunk.file, chunk.offset, chunk.bytes),
           SourceCalls.ANSWER_MILLIS,
-          reply -> arrived(chunk, BackupRequests.data(reply)));
+          reply -> arrived(chunk, reply));
     }
     if (asked.isEmpty()) {
       stored.sort(Comparator.comparing(StoredFile::storedName));
@@ -197,7 +202,8 @@ final class FileFetch implements Closeable {
     }
   }
 
-  private void arrived(Chunk chunk, ByteBuffer content) throws IOException {
+  private void arrived(Chunk chunk, Doc reply) throws IOException {
+    ByteBuffer content = BackupRequests.data(reply);
     if (content == null || content.remaining() != chunk.bytes) {
       calls.breakOff(0, "a chunk of " + chunk.file.name() + " from " + source + " is damaged");
       return;
@@ -206,7 +212,13 @@ final class FileFetch implements Closeable {
     while (!asked.isEmpty() && asked.element().content != null) {
       write(asked.remove());
     }
-    fetch();
+    boolean busy = reply.get(BackupRequests.BUSY).sameBytes(Value.TRUE);
+    long pause = pace.arrived(chunk.bytes, parts.clock().nanos() - chunk.askedNanos, busy);
+    if (pause > 0 && asked.isEmpty() && !toFetch.isEmpty()) {
+      calls.later(pause, this::fetch);
+    } else {
+      fetch();
+    }
   }
 
   private void write(Chunk chunk) throws IOException {

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogHold;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,6 +18,7 @@ final class OpenBackup implements Closeable {
   private final Map<String, Checkpoint> parts;
   private final OplogHold hold;
   private volatile long usedNanos;
+  private volatile OpTime seen;
 
   OpenBackup(Map<String, Checkpoint> parts, OplogHold hold, long nowNanos) {
     this.parts = parts;
@@ -33,11 +35,19 @@ final class OpenBackup implements Closeable {
     return this;
   }
 
-  /** A chunk of a file, as a reply. */
-  DocWriter read(String part, String file, long offset, int bytes) throws IOException {
+  /**
+   * A chunk of a file, as a reply.
+   *
+   * @param newest the newest entry of the node
+   */
+  DocWriter read(String part, String file, long offset, int bytes, OpTime newest)
+      throws IOException {
+    OpTime before = seen;
+    seen = newest;
     Checkpoint files = part(part);
     return BackupRequests.data(
-        bytes, (into, from, length) -> files.read(file, offset, into, from, length));
+            bytes, (into, from, length) -> files.read(file, offset, into, from, length))
+        .put(BackupRequests.BUSY, before != null && !before.equals(newest));
   }
 
   String checksum(String part, String file) throws IOException {

@@ -46,6 +46,9 @@ final class BackupCommand implements Callable<Integer> {
 
   @Mixin private Parts parts;
 
+  @Option(names = "--full-speed", description = "does not pause for a source that takes writes")
+  private boolean fullSpeed;
+
   @Mixin private Remote remote;
 
   @Option(
@@ -59,8 +62,12 @@ final class BackupCommand implements Callable<Integer> {
     if (keep != null && keep < 1) {
       throw new ParameterException(spec.commandLine(), "--keep must be at least 1, not " + keep);
     }
+    if (fullSpeed && follow) {
+      throw new ParameterException(spec.commandLine(), "--full-speed does not go with --follow");
+    }
     Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
-    Taking taking = new Taking(dir, terminal).keeping(keep == null ? 0 : keep);
+    Taking taking =
+        new Taking(dir, terminal).keeping(keep == null ? 0 : keep).atFullSpeed(fullSpeed);
     if (parts.areGiven()) {
       if (follow || (parts.areDefinitions() && (parts.filter() || keep != null))) {
         throw new ParameterException(

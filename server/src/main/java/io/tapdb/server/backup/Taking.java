@@ -29,6 +29,7 @@ public final class Taking {
   private final Path dir;
   private final Terminal terminal;
   private int keep;
+  private boolean fullSpeed;
 
   public Taking(Path dir, Terminal terminal) {
     this.dir = dir;
@@ -38,6 +39,12 @@ public final class Taking {
   /** Has each backup drop all but the newest ones; 0 keeps all. */
   public Taking keeping(int backups) {
     keep = backups;
+    return this;
+  }
+
+  /** Sets whether a single backup goes on without pauses while its source takes writes. */
+  Taking atFullSpeed(boolean wanted) {
+    fullSpeed = wanted;
     return this;
   }
 
@@ -52,7 +59,11 @@ public final class Taking {
     return run(
         peers,
         report,
-        parts -> new BackupRun(parts, address, partial, report).keeping(keep).start());
+        parts ->
+            new BackupRun(parts, address, partial, report)
+                .keeping(keep)
+                .atFullSpeed(fullSpeed)
+                .start());
   }
 
   /** Follows the oplog; returns only by an exception. */
@@ -96,12 +107,22 @@ public final class Taking {
     private final boolean follows;
     private long begunNanos = System.nanoTime();
     private long reachedNanos = System.nanoTime();
+    private boolean wasConnected;
     private Bar bar;
     private String problem = "";
 
     Report(SourceAddress address, boolean follows) {
       this.address = address;
       this.follows = follows;
+    }
+
+    /** Until then the tool has mostly loaded its classes. */
+    @Override
+    public void connected() {
+      if (!wasConnected) {
+        wasConnected = true;
+        begunNanos = System.nanoTime();
+      }
     }
 
     @Override

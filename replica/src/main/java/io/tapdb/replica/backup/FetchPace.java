@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+/**
+ * Decides how fast a backup fetches files. From an idle source it keeps several chunks under way.
+ * From one that takes writes it fetches one at a time and pauses after each, so that the writers
+ * keep most of the disk and the processors.
+ */
+final class FetchPace {
+  private static final int UNDER_WAY = 4;
+  private static final int PAUSE_FACTOR = 4;
+
+  /** On a slow network the time of a chunk says little about its cost for the source. */
+  private static final long MOST_PAUSE_MILLIS = 150;
+
+  /** Smaller chunks cost the source too little to pause for. */
+  private static final int LEAST_BYTES = 1 << 20;
+
+  private final boolean fullSpeed;
+  private boolean yields;
+
+  FetchPace(boolean fullSpeed) {
+    this.fullSpeed = fullSpeed;
+  }
+
+  /** How many chunks may be under way. */
+  int underWay() {
+    return yields ? 1 : UNDER_WAY;
+  }
+
+  /** Notes a chunk, and returns the milliseconds to wait before the next request. */
+  long arrived(int bytes, long tookNanos, boolean sourceIsBusy) {
+    if (fullSpeed || bytes < LEAST_BYTES) {
+      return 0;
+    }
+    yields = sourceIsBusy;
+    return yields ? Math.min(PAUSE_FACTOR * tookNanos / 1_000_000, MOST_PAUSE_MILLIS) : 0;
+  }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class FetchPaceTest {
+  private static final int CHUNK = 4 << 20;
+  private static final long MILLI = 1_000_000;
+
+  @Test
+  void aBackupGivesWayOnlyWhileItsSourceTakesWrites() {
+    FetchPace pace = new FetchPace(false);
+    assertThat(pace.arrived(100, 10 * MILLI, true)).isZero();
+    assertThat(pace.underWay()).isEqualTo(4);
+
+    assertThat(pace.arrived(CHUNK, 10 * MILLI, true)).isEqualTo(40);
+    assertThat(pace.arrived(CHUNK, 5000 * MILLI, true)).isEqualTo(150);
+    assertThat(pace.underWay()).isOne();
+
+    assertThat(pace.arrived(CHUNK, 10 * MILLI, false)).isZero();
+    assertThat(pace.underWay()).isEqualTo(4);
+  }
+
+  @Test
+  void atFullSpeedItNeverDoes() {
+    FetchPace pace = new FetchPace(true);
+    assertThat(pace.arrived(CHUNK, 10 * MILLI, true)).isZero();
+    assertThat(pace.underWay()).isEqualTo(4);
+  }
+}
