@@ -4,6 +4,8 @@ package io.tapdb.document.sort;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonOrder;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -18,6 +20,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A validated sort pattern such as {@code {a: 1, "b.c": -1}}. Immutable. */
 public final class SortPattern {
@@ -177,6 +180,28 @@ public final class SortPattern {
     DocWriter array = DocWriter.array();
     chosen.forEach(array::add);
     return array.buildArray();
+  }
+
+  /**
+   * A test, much cheaper than {@link #keyOf}, that holds only for documents that sort after this
+   * one. It looks at the first field alone, and only at numbers and dates.
+   */
+  Predicate<Doc> certainlyAfter(Doc document) {
+    Part first = parts.getFirst();
+    // with more parts, a document may have parallel arrays, which is an error
+    if (readsMetadata || parts.size() > 2 || first.path().size() > 1) {
+      return any -> false;
+    }
+    String name = first.path().part(0);
+    Value bound = document.get(name).detached();
+    if (!bound.isNumber() && bound.type() != BsonTypes.DATE) {
+      return any -> false;
+    }
+    return other -> {
+      Value value = other.get(name);
+      int order = value.type() == bound.type() ? BsonOrder.compare(value, bound) : 0;
+      return first.descending() ? order < 0 : order > 0;
+    };
   }
 
   /** Whether a part is metadata instead of a field. */

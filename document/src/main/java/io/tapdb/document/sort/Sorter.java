@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Sorts rows within a memory budget; the sort is stable.
@@ -60,6 +61,9 @@ public final class Sorter implements AutoCloseable {
   /** The key of the last row kept, once the limit has been reached. */
   private byte[] bound;
 
+  /** Holds for many of the documents that sort after that row. */
+  private Predicate<Doc> beyondBound = any -> false;
+
   public Sorter(Settings settings) {
     this.settings = settings;
     this.few = settings.limit() > 0 && settings.limit() <= MOST_FOR_CUT;
@@ -67,14 +71,16 @@ public final class Sorter implements AutoCloseable {
 
   /** Adds a row. */
   public void add(Doc document) {
-    add(new KeyedDoc(settings.pattern().keyOf(document), document));
+    if (beyondBound.test(document)) {
+      step();
+    } else {
+      add(new KeyedDoc(settings.pattern().keyOf(document), document));
+    }
   }
 
   /** Adds a row that has its key. */
   public void add(KeyedDoc given) {
-    if (++steps % ROWS_BETWEEN_CHECKS == 0) {
-      settings.operation().checkForInterrupt();
-    }
+    step();
 
     if (bound != null && Arrays.compareUnsigned(given.key(), bound) >= 0) {
       return;
@@ -93,6 +99,12 @@ public final class Sorter implements AutoCloseable {
     }
   }
 
+  private void step() {
+    if (++steps % ROWS_BETWEEN_CHECKS == 0) {
+      settings.operation().checkForInterrupt();
+    }
+  }
+
   private void discardRest() {
     rows.sort(KeyedDoc.KEY_ORDER);
     if (rows.size() < settings.limit()) {
@@ -102,6 +114,9 @@ public final class Sorter implements AutoCloseable {
     rows.subList(wanted, rows.size()).clear();
     bytes = rows.stream().mapToLong(KeyedDoc::bytes).sum();
     bound = rows.get(wanted - 1).key();
+    if (settings.pattern() != null) {
+      beyondBound = settings.pattern().certainlyAfter(rows.get(wanted - 1).document());
+    }
   }
 
   private void spill() {

@@ -13,8 +13,10 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SorterTest {
@@ -65,6 +67,27 @@ class SorterTest {
           assertThat(drain(sorter)).isEqualTo(expected);
           assertThat(spill.open()).isZero();
         });
+  }
+
+  @Test
+  void theQuickTestOfTheFirstFieldAgreesWithTheKeys() {
+    String values =
+        "1; 2; 1.5; 2.0; 0.0; -0.0; {$numberDouble: 'NaN'}; {$numberLong: '3'}; {$numberLong: '-3'};"
+            + " {$numberDecimal: '2.5'}; {$numberDecimal: 'NaN'}; {$date: {$numberLong: '-5'}};"
+            + " {$date: {$numberLong: '5'}}; 'x'; null; []; [0, 9]";
+    List<Doc> rows = Stream.of(values.split(";", -1)).map(a -> doc("{a: " + a + "}")).toList();
+    int rejected = 0;
+    for (SortPattern pattern : List.of(BY_A, SortPattern.parse(doc("{a: -1, b: 1}")))) {
+      for (Doc bound : rows) {
+        for (Doc row : rows.stream().filter(pattern.certainlyAfter(bound)).toList()) {
+          rejected++;
+          assertThat(Arrays.compareUnsigned(pattern.keyOf(row), pattern.keyOf(bound)))
+              .as("%s after %s by %s", row, bound, pattern)
+              .isPositive();
+        }
+      }
+    }
+    assertThat(rejected).isGreaterThan(20);
   }
 
   @Test
