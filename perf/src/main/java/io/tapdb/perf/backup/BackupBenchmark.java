@@ -37,7 +37,6 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class BackupBenchmark implements Callable<Integer> {
   private static final int CLIENTS = 16;
-  private static final double MOST_SECONDS_WITHOUT = 10;
 
   private static final String BACKUP = "backup";
   private static final String WITH_START = "backup, with the start of the tool";
@@ -64,6 +63,9 @@ public final class BackupBenchmark implements Callable<Integer> {
       description = "what to measure: ${COMPLETION-CANDIDATES} (default: all)")
   private Set<Part> parts = EnumSet.allOf(Part.class);
 
+  @Option(names = "--without-nats", description = "leaves NATS out, which takes long to fill")
+  private boolean withoutNats;
+
   @Mixin private final ReportOptions options = new ReportOptions();
 
   private Report report;
@@ -87,9 +89,9 @@ public final class BackupBenchmark implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, SQLException {
     report = options.report("backup");
-    natsProgram = NatsCluster.installed();
+    natsProgram = withoutNats ? Optional.empty() : NatsCluster.installed();
     postgresPrograms = PostgresServer.installed();
-    if (natsProgram.isEmpty()) {
+    if (natsProgram.isEmpty() && !withoutNats) {
       report.line(NatsCluster.MISSING);
     }
     if (postgresPrograms.isEmpty()) {
@@ -143,14 +145,16 @@ public final class BackupBenchmark implements Callable<Integer> {
         backups = backups(nats);
         // at once, since the store rewrites the files of a load after five minutes
         second(backups.median(BACKUP));
+        if (parts.contains(Part.INSERTS) && !repetitive) {
+          inserts();
+        }
         note(restores.run(restoreRounds));
       }
-      judge(restores, INTO_FOLDER, NATS_RESTORE, 0.7);
+      if (restoreRounds > 0) {
+        judge(restores, INTO_FOLDER, NATS_RESTORE, 0.7);
+      }
       if (parts.contains(Part.RUNNING) || parts.contains(Part.COPIES)) {
         intoSet(backups, restores);
-      }
-      if (parts.contains(Part.INSERTS) && !repetitive) {
-        inserts();
       }
     }
 
@@ -199,7 +203,10 @@ public final class BackupBenchmark implements Callable<Integer> {
       long before = ours.bytes();
       double seconds = note("second backup, after 1 % of inserts", ours.backup().reportedSeconds());
       double added = (double) (ours.bytes() - before) / before;
-      report.targets().atMost(data + "second backup / first: time", 0.3, seconds / first, "");
+      if (!repetitive) {
+        // both backups of repetitive data consist mostly of fixed costs
+        report.targets().atMost(data + "second backup / first: time", 0.3, seconds / first, "");
+      }
       report.targets().atMost(data + "second backup / first: bytes", 0.05, added, "");
     }
 
@@ -223,29 +230,27 @@ public final class BackupBenchmark implements Callable<Integer> {
       }
     }
 
+    /** The rate without a backup is the mean of that before and after it. */
     private void inserts() throws IOException, InterruptedException {
       TapCollection<Document> small = client.database("test").collection("small");
-      double with = 0;
-      double without = 0;
-      int turns = Math.min(rounds, 2);
+      double with;
+      double without;
       try (BusyClients busy =
           new BusyClients(CLIENTS, () -> small.insertOne(new Document("n", 1)))) {
-        busy.runFor(5 * rounds);
-        for (int round = 0; round < turns; round++) {
-          ours.delete();
-          long before = busy.done();
-          double seconds = ours.backup().seconds();
-          note("backup during inserts", seconds);
-          with += (busy.done() - before) / seconds;
-          without += busy.rate(Math.min(seconds, MOST_SECONDS_WITHOUT));
-        }
+        ours.delete();
+        busy.runFor(7 * rounds);
+        without = busy.rate(2 * rounds) / 2;
+        long before = busy.done();
+        double seconds = note("backup during inserts", ours.backup().seconds());
+        with = (busy.done() - before) / seconds;
+        without += busy.rate(2 * rounds) / 2;
       }
       report.line(
           String.format(
               Locale.ROOT,
               "majority inserts: %,.0f/s during a backup, %,.0f/s without",
-              with / turns,
-              without / turns));
+              with,
+              without));
       report
           .targets()
           .atLeast("majority inserts during a backup / without", 0.8, with / without, "");
