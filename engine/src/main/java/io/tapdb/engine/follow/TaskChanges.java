@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.link.FailedChange;
@@ -32,6 +33,11 @@ final class TaskChanges {
   private final Map<UUID, Placement> placements = new LinkedHashMap<>();
 
   private final List<FailedChange> failures = new ArrayList<>();
+
+  /** The collection that the link was last found to take, and the catalog that said so. */
+  private UUID taken;
+
+  private Catalog takenIn;
 
   TaskChanges(
       LinkTarget link,
@@ -76,7 +82,18 @@ final class TaskChanges {
     if (change.collection().equals(row.origin()) && (!cluster || row.position().isCopying())) {
       return change.recordId() > row.floor() && change.recordId() <= row.position().copiedTo();
     }
-    return cluster && link.hooks().takes(plan.catalog(), change.collection());
+    return cluster && takes(change.collection());
+  }
+
+  private boolean takes(UUID collection) {
+    if (plan.catalog() != takenIn || !collection.equals(taken)) {
+      if (!link.hooks().takes(plan.catalog(), collection)) {
+        return false;
+      }
+      takenIn = plan.catalog();
+      taken = collection;
+    }
+    return true;
   }
 
   /** Plans the changes of an entry; false if one of them fails the task. */

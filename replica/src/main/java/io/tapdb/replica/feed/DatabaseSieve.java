@@ -15,6 +15,11 @@ final class DatabaseSieve implements Sieve {
   private final FeedPosition position;
   private final Value copying;
 
+  /** Entries mostly come in runs of one collection. Null before the first. */
+  private Value lastNamespace;
+
+  private boolean hasLast;
+
   DatabaseSieve(FeedSubject.Databases subject, FeedPosition position) {
     this.databases = Set.copyOf(subject.names());
     this.ofReplica = subject.ofReplica();
@@ -44,7 +49,11 @@ final class DatabaseSieve implements Sieve {
   }
 
   private boolean has(Value namespace) {
-    String name = namespace.string();
-    return databases.contains(name.substring(0, Math.max(0, name.indexOf('.'))));
+    if (lastNamespace == null || !namespace.sameBytes(lastNamespace)) {
+      String name = namespace.string();
+      hasLast = databases.contains(name.substring(0, Math.max(0, name.indexOf('.'))));
+      lastNamespace = namespace;
+    }
+    return hasLast;
   }
 }

@@ -36,8 +36,9 @@ final class Operations {
   }
 
   private static boolean isLeftBehind(FieldCursor field) {
-    for (String name : LEFT_BEHIND) {
-      if (field.nameIs(name)) {
+    for (int i = 0; i < LEFT_BEHIND.size(); i++) {
+      String name = LEFT_BEHIND.get(i);
+      if (field.nameLength() == name.length() && field.nameIs(name)) {
         return true;
       }
     }
