@@ -157,9 +157,13 @@ final class CachedBase {
    * @param caches whether the records that it reads are to be cached, if the whole table fits
    */
   EntryCursor scan(int table, KeyRange range, boolean reverse, boolean caches) {
-    return hasPages(table) && !reverse
+    return hasPages(table) && !reverse && isOfRecord(range.low()) && isOfRecord(range.high())
         ? new PagedScan(this, table, range, caches && fits(table))
         : view.base().scan(table, range, reverse);
+  }
+
+  private static boolean isOfRecord(byte[] bound) {
+    return bound == null || bound.length == Long.BYTES;
   }
 
   private boolean fits(int table) {
