@@ -32,7 +32,7 @@ final class Layers {
 
   /** The types of the oplog that engine and election may use. */
   private static final Set<String> SHARED_OPLOG_TYPES =
-      Set.of(ROOT + "oplog.OpTime", ROOT + "oplog.DiskFullException");
+      Set.of(ROOT + "oplog.OpTime", ROOT + "oplog.DiskFullException", ROOT + "oplog.io.BulkWriter");
 
   private static final Map<String, Set<String>> LIBRARIES =
       Map.of(
