@@ -10,7 +10,6 @@ import io.tapdb.proto.v1.SessionReply;
 import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -33,7 +32,6 @@ public final class FakeServer extends TapDbGrpc.TapDbImplBase implements AutoClo
   private static final int FIRST_OF_CONNECTIONS = 32_768;
 
   private static final int LEAST_PORT = 20_000;
-  private static final int ATTEMPTS = 100;
 
   /** The maximum message size of the protocol; gRPC ends the stream of a client that exceeds it. */
   private static final int MAX_MESSAGE_BYTES = 48_000_000;
@@ -58,19 +56,16 @@ public final class FakeServer extends TapDbGrpc.TapDbImplBase implements AutoClo
   /** A server on a free port. */
   public static FakeServer start() {
     FakeServer server = new FakeServer();
-    UncheckedIOException taken = null;
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      server.port = ThreadLocalRandom.current().nextInt(LEAST_PORT, FIRST_OF_CONNECTIONS);
-      try {
-        return server.listen();
-      } catch (UncheckedIOException another) {
-        taken = another;
-      }
-    }
-    throw taken;
+    Eventually.until(
+        "a port is free",
+        () -> {
+          server.port = ThreadLocalRandom.current().nextInt(LEAST_PORT, FIRST_OF_CONNECTIONS);
+          return server.tryToListen();
+        });
+    return server;
   }
 
-  private FakeServer listen() {
+  private boolean tryToListen() {
     try {
       server =
           NettyServerBuilder.forAddress(
@@ -80,10 +75,9 @@ public final class FakeServer extends TapDbGrpc.TapDbImplBase implements AutoClo
               .addService(this)
               .build()
               .start();
-      port = server.getPort();
-      return this;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      return true;
+    } catch (IOException taken) {
+      return false;
     }
   }
 
@@ -101,12 +95,15 @@ public final class FakeServer extends TapDbGrpc.TapDbImplBase implements AutoClo
   /** Restarts on the same port with the same documents. */
   public void restart() {
     stop();
-    listen();
+    startAgain();
   }
 
-  /** Restarts after {@link #stop}. */
+  /**
+   * Restarts after {@link #stop}. A socket that is registered with a selector is released only at
+   * the selector's next turn, which may come after gRPC has reported its end.
+   */
   public void startAgain() {
-    listen();
+    Eventually.until("port " + port + " is free again", this::tryToListen);
   }
 
   @Override
