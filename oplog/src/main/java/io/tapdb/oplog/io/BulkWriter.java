@@ -8,7 +8,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -17,15 +19,18 @@ import java.util.concurrent.Executors;
 
 /**
  * Writes large files that are not read soon, such as those of a backup. A large piece goes to the
- * disk by direct I/O, on another thread, while the caller gets the next one. So the disk works from
- * the start, the final fsync is short, and the page cache keeps the data of running nodes. Where
- * the file system refuses direct I/O, the page cache is used.
+ * disk by direct I/O, on another thread, while the caller gets the next ones. So the disk works
+ * from the start, the final fsync is short, and the page cache keeps the data of running nodes.
+ * Where the file system refuses direct I/O, the page cache is used.
  *
  * <p>Pieces are written in order. Once one has failed in the background, all later calls fail.
  * Nothing is synced. Not thread-safe.
  */
 public final class BulkWriter {
   static final int PIECE_BYTES = 4 << 20;
+
+  /** Enough for the disk to go on while the caller is held up for a moment. */
+  private static final int MOST_PIECES = 4;
 
   /** Direct I/O needs multiples of the file system's block size; this is one of all usual sizes. */
   private static final int ALIGNMENT = 64 << 10;
@@ -35,10 +40,12 @@ public final class BulkWriter {
   private static final Executor THREADS =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("bulk-writer-", 1).factory());
 
+  private final Deque<Piece> pieces = new ArrayDeque<>();
   private OpenOption direct = directOption().orElse(null);
   private CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
-  private ByteBuffer free;
-  private ByteBuffer busy;
+
+  /** A buffer, which is free again once its content is written. */
+  private record Piece(ByteBuffer buffer, CompletableFuture<Void> written) {}
 
   /** The option is not part of the standard API. */
   private static Optional<OpenOption> directOption() {
@@ -52,34 +59,42 @@ public final class BulkWriter {
     }
   }
 
-  /** Writes a part of a file, which is created if it is missing. The array is free afterwards. */
+  /**
+   * Writes a part of a file. Only the part at offset 0 creates it, so a file that is deleted midway
+   * does not come back with a hole. The array is free afterwards.
+   */
   public void write(Path file, long offset, byte[] bytes, int from, int length) throws IOException {
-    int done = 0;
-    while (offset % ALIGNMENT == 0 && length - done >= LEAST_DIRECT_BYTES) {
-      int piece = Math.min(PIECE_BYTES, length - done);
-      begin(file, offset + done, ByteBuffer.wrap(bytes, from + done, piece));
-      done += piece;
-    }
-    if (done < length || length == 0) {
+    if (writing.isDone()) {
       await();
-      ByteBuffer rest = ByteBuffer.wrap(bytes, from + done, length - done);
-      put(file, offset + done, rest, StandardOpenOption.WRITE);
+      if (length < LEAST_DIRECT_BYTES) {
+        put(file, offset, ByteBuffer.wrap(bytes, from, length), StandardOpenOption.WRITE);
+        return;
+      }
     }
+    int done = 0;
+    do {
+      int piece = Math.min(PIECE_BYTES, length - done);
+      enqueue(file, offset + done, freeBuffer().put(bytes, from + done, piece).flip());
+      done += piece;
+    } while (done < length);
   }
 
-  private void begin(Path file, long offset, ByteBuffer piece) throws IOException {
-    if (free == null) {
-      free = ByteBuffer.allocateDirect(PIECE_BYTES + ALIGNMENT).alignedSlice(ALIGNMENT);
+  private ByteBuffer freeBuffer() throws IOException {
+    if (pieces.isEmpty() || (pieces.size() < MOST_PIECES && !pieces.element().written().isDone())) {
+      return ByteBuffer.allocateDirect(PIECE_BYTES + ALIGNMENT).alignedSlice(ALIGNMENT);
     }
-    ByteBuffer filled = free.clear().put(piece).flip();
-    await();
-    free = busy;
-    busy = filled;
-    writing = CompletableFuture.runAsync(() -> putLarge(file, offset, filled), THREADS);
+    await(pieces.element().written());
+    return pieces.remove().buffer().clear();
   }
 
-  private void putLarge(Path file, long offset, ByteBuffer piece) {
-    if (direct != null) {
+  private void enqueue(Path file, long offset, ByteBuffer piece) {
+    writing = writing.thenRunAsync(() -> putBehind(file, offset, piece), THREADS);
+    pieces.add(new Piece(piece, writing));
+  }
+
+  private void putBehind(Path file, long offset, ByteBuffer piece) {
+    boolean large = offset % ALIGNMENT == 0 && piece.limit() >= LEAST_DIRECT_BYTES;
+    if (direct != null && large) {
       try {
         int aligned = piece.limit() / ALIGNMENT * ALIGNMENT;
         put(file, offset, piece.slice(0, aligned), direct);
@@ -90,7 +105,7 @@ public final class BulkWriter {
       }
     }
     try {
-      if (piece.hasRemaining()) {
+      if (piece.hasRemaining() || !large) {
         put(file, offset + piece.position(), piece, StandardOpenOption.WRITE);
       }
     } catch (IOException failed) {
@@ -100,8 +115,8 @@ public final class BulkWriter {
 
   private static void put(Path file, long offset, ByteBuffer piece, OpenOption way)
       throws IOException {
-    try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, way)) {
+    OpenOption opening = offset == 0 ? StandardOpenOption.CREATE : StandardOpenOption.WRITE;
+    try (FileChannel channel = FileChannel.open(file, opening, StandardOpenOption.WRITE, way)) {
       for (long at = offset; piece.hasRemaining(); ) {
         at += channel.write(piece, at);
       }
@@ -117,8 +132,12 @@ public final class BulkWriter {
 
   /** Waits until the files have all pieces. */
   public void await() throws IOException {
+    await(writing);
+  }
+
+  private static void await(CompletableFuture<Void> written) throws IOException {
     try {
-      writing.join();
+      written.join();
     } catch (CompletionException failed) {
       throw failed.getCause() instanceof UncheckedIOException unwritten
           ? unwritten.getCause()

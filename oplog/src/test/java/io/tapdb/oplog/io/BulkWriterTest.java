@@ -21,7 +21,7 @@ class BulkWriterTest {
 
   @Test
   void filesHaveTheirPiecesWhateverTheSizes() throws IOException {
-    int[][] files = {{0}, {17}, {PIECE, PIECE / 2, 0}, {2 * PIECE + 300_001}, {5, PIECE}};
+    int[][] files = {{0}, {17}, {PIECE, PIECE / 2, 0}, {6 * PIECE + 300_001}, {5, PIECE, 9}};
     for (int[] pieces : files) {
       byte[] content = new byte[Arrays.stream(pieces).sum()];
       new Random(content.length).nextBytes(content);
@@ -37,6 +37,35 @@ class BulkWriterTest {
       writer.await();
       assertThat(Arrays.mismatch(Files.readAllBytes(file), content)).as("%s", file).isEqualTo(-1);
     }
+  }
+
+  @Test
+  void smallFilesMayFollowLargeOnesWithoutAWait() throws IOException {
+    byte[] content = new byte[PIECE + 17];
+    new Random(1).nextBytes(content);
+    int[] lengths = {PIECE + 17, 0, 3, PIECE, 1, 0};
+    for (int i = 0; i < lengths.length; i++) {
+      writer.write(folder.resolve("file-" + i), 0, content, 0, lengths[i]);
+    }
+    writer.await();
+
+    for (int i = 0; i < lengths.length; i++) {
+      byte[] found = Files.readAllBytes(folder.resolve("file-" + i));
+      assertThat(Arrays.mismatch(found, Arrays.copyOf(content, lengths[i]))).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void aFileThatIsDeletedMidwayDoesNotComeBackWithAHole() throws IOException {
+    Path file = folder.resolve("file");
+    byte[] piece = new byte[PIECE];
+    writer.write(file, 0, piece, 0, PIECE);
+    writer.await();
+    Files.delete(file);
+    writer.write(file, PIECE, piece, 0, PIECE);
+
+    assertThatThrownBy(writer::await).isInstanceOf(NoSuchFileException.class);
+    assertThat(file).doesNotExist();
   }
 
   @Test
