@@ -213,8 +213,7 @@ become_backup_tool() {
   flags+=("-Xmx${heap}m")
   # a whole backup without TLS only moves bytes: little is worth compiling, and chunks die young
   if [[ $1 == backup && ! ${*:2} =~ tls|ssl|--ns|--query|--fields ]]; then
-    flags+=(-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=1000
-      -XX:Tier3CompileThreshold=6000 -XX:SurvivorRatio=4 -XX:MaxTenuringThreshold=15)
+    flags+=(-XX:TieredStopAtLevel=1 -XX:SurvivorRatio=4 -XX:MaxTenuringThreshold=15)
     [[ ${TAPDB_JAVA_OPTS:-} == *-Xm* ]] || flags+=(-Xms160m -Xmn128m)
   fi
   # a node on the same machine comes first, unless the tool is in a hurry

@@ -10,13 +10,19 @@ import java.util.zip.CRC32C;
  * than a disk delivers the bytes.
  */
 final class FileSum {
+  /** What stays in the processor's cache from one checksum to the other. */
+  private static final int SLICE_BYTES = 256 << 10;
+
   private final CRC32C first = new CRC32C();
   private final CRC32 second = new CRC32();
   private long bytes;
 
   void add(byte[] content, int from, int length) {
-    first.update(content, from, length);
-    second.update(content, from, length);
+    for (int done = 0; done < length; done += SLICE_BYTES) {
+      int slice = Math.min(SLICE_BYTES, length - done);
+      first.update(content, from + done, slice);
+      second.update(content, from + done, slice);
+    }
     bytes += length;
   }
 

@@ -28,6 +28,12 @@ import java.util.stream.Stream;
  * on the copy. An incomplete copy is kept, so that it can be continued.
  */
 final class StoreFolders {
+  /**
+   * The JDK reads into an array through a native buffer of the same size, which each thread keeps.
+   * A small one stays in the processor's cache.
+   */
+  private static final int READ_BYTES = 256 << 10;
+
   static final String COMPLETE = "COMPLETE";
 
   private static final int FORCED_AT_ONCE = 8;
@@ -126,9 +132,11 @@ final class StoreFolders {
   /** Reads into the buffer until it is full or the file ends; returns the number of bytes. */
   static int read(Path file, long offset, ByteBuffer into) throws IOException {
     int begin = into.position();
+    int end = into.limit();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      while (into.hasRemaining() && channel.read(into, offset + into.position() - begin) >= 0) {
-        // a read may return fewer bytes than there are
+      for (int read = 0; read >= 0 && into.position() < end; ) {
+        into.limit(Math.min(end, into.position() + READ_BYTES));
+        read = channel.read(into, offset + into.position() - begin);
       }
     }
     return into.position() - begin;
