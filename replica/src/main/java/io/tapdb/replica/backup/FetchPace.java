@@ -4,7 +4,8 @@ package io.tapdb.replica.backup;
 /**
  * Decides how fast a backup fetches files. From an idle source it keeps several chunks under way.
  * From one that takes writes it fetches one at a time and pauses after each, so that the writers
- * keep most of the disk and the processors.
+ * keep most of the disk and the processors. It also fetches one at a time until the network has
+ * proved fast enough for more.
  */
 final class FetchPace {
   private static final int UNDER_WAY = 4;
@@ -16,24 +17,29 @@ final class FetchPace {
   /** Smaller chunks cost the source too little to pause for. */
   private static final int LEAST_BYTES = 1 << 20;
 
+  /** At this rate all chunks that are under way still arrive well before their timeout. */
+  private static final int LEAST_BYTES_PER_MILLI = 1500;
+
   private final boolean fullSpeed;
+  private boolean fast;
   private boolean yields;
 
   FetchPace(boolean fullSpeed) {
     this.fullSpeed = fullSpeed;
   }
 
-  /** How many chunks may be under way. */
-  int underWay() {
-    return yields ? 1 : UNDER_WAY;
+  /** Whether another chunk may be requested while that many, with that many bytes, are due. */
+  boolean hasRoom(int chunks, long bytes) {
+    return chunks < (yields ? 1 : UNDER_WAY) && (fast || bytes < LEAST_BYTES);
   }
 
   /** Notes a chunk, and returns the milliseconds to wait before the next request. */
   long arrived(int bytes, long tookNanos, boolean sourceIsBusy) {
-    if (fullSpeed || bytes < LEAST_BYTES) {
+    if (bytes < LEAST_BYTES) {
       return 0;
     }
-    yields = sourceIsBusy;
+    fast = tookNanos / 1_000_000 < bytes / LEAST_BYTES_PER_MILLI;
+    yields = sourceIsBusy && !fullSpeed;
     return yields ? Math.min(PAUSE_FACTOR * tookNanos / 1_000_000, MOST_PAUSE_MILLIS) : 0;
   }
 }

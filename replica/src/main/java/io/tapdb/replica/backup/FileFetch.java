@@ -77,6 +77,7 @@ final class FileFetch implements Closeable {
   private final Deque<Chunk> asked = new ArrayDeque<>();
 
   private final NavigableMap<String, Long> present = new TreeMap<>();
+  private long askedBytes;
   private long nextOffset;
   private StoringFile writing;
 
@@ -182,13 +183,14 @@ final class FileFetch implements Closeable {
   }
 
   private void fetch() throws IOException {
-    while (asked.size() < pace.underWay() && !toFetch.isEmpty()) {
+    while (!toFetch.isEmpty() && pace.hasRoom(asked.size(), askedBytes)) {
       Chunk chunk = new Chunk(toFetch.element(), nextOffset);
       nextOffset = chunk.isLast() ? 0 : nextOffset + chunk.bytes;
       if (chunk.isLast()) {
         toFetch.remove();
       }
       asked.add(chunk);
+      askedBytes += chunk.bytes;
       chunk.askedNanos = parts.clock().nanos();
       calls.ask(
           source,
@@ -210,6 +212,7 @@ final class FileFetch implements Closeable {
     }
     chunk.content = content;
     while (!asked.isEmpty() && asked.element().content != null) {
+      askedBytes -= asked.element().bytes;
       write(asked.remove());
     }
     boolean busy = reply.get(BackupRequests.BUSY).sameBytes(Value.TRUE);
