@@ -70,6 +70,11 @@ public final class BackupRequests {
     return about(READ, id, file).put(OFFSET, offset).put(BYTES, bytes).build();
   }
 
+  /** Whether a command asks for a chunk of a file. */
+  public static boolean isRead(Doc command) {
+    return command.has(COMMAND) && command.has(READ);
+  }
+
   static Doc checksum(long id, StoredFile file) {
     return about(CHECKSUM, id, file).build();
   }

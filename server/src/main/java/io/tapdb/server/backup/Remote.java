@@ -2,6 +2,8 @@
 package io.tapdb.server.backup;
 
 import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.server.peer.ChunkPeers;
 import io.tapdb.server.peer.RemoteLogin;
 import io.tapdb.server.peer.RemotePeers;
 import io.tapdb.server.peer.RemoteTls;
@@ -99,10 +101,11 @@ public final class Remote {
    * The way to the members of a set. Commands run with the user's privileges, on {@code admin} or
    * the database in their field {@code $db}.
    */
-  public record Connection(RemotePeers peers, SourceAddress address) implements AutoCloseable {
+  public record Connection(Peers peers, SourceAddress address, Runnable closing)
+      implements AutoCloseable {
     @Override
     public void close() {
-      peers.close();
+      closing.run();
     }
   }
 
@@ -131,8 +134,19 @@ public final class Remote {
           .forEach(option -> warn("the URI's option " + option + " has no effect in this tool"));
       SourceAddress address = parsed.address();
       RemoteTls encryption = tls(parsed);
+      RemoteLogin login = login(parsed);
+      RemotePeers usual = RemotePeers.open(login, encryption, event -> {}, this::fault);
+      if (!encryption.equals(RemoteTls.NONE)) {
+        return new Connection(usual, address, usual::close);
+      }
+      ChunkPeers chunks = new ChunkPeers(usual, login);
       return new Connection(
-          RemotePeers.open(login(parsed), encryption, event -> {}, this::fault), address);
+          chunks,
+          address,
+          () -> {
+            chunks.close();
+            usual.close();
+          });
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
     }
