@@ -40,9 +40,14 @@ public final class RunningServer implements AutoCloseable {
     return start("", folder, parameters, security);
   }
 
+  /** Starts a node for the set of that name, which it has yet to initiate or be added to. */
+  public static RunningServer startMember(String set, Path folder) throws IOException {
+    return start(set, folder, Map.of(), Map.of());
+  }
+
   /** Starts a node, makes it a set of one, and waits until it is the primary. */
   public static RunningServer startSet(Path folder) throws IOException {
-    RunningServer server = start("rs0", folder, Map.of(), Map.of());
+    RunningServer server = startMember("rs0", folder);
     try (RawClient client = server.client()) {
       String member = "{_id: 0, host: '127.0.0.1:" + server.port() + "'}";
       client.run("admin", Json.parse("{replSetInitiate: {_id: 'rs0', members: [" + member + "]}}"));

@@ -59,7 +59,7 @@ class BackupToolsTest {
     hashes = client.ok("{dbHash: 1}").get("collections").doc();
     flush(client);
     backup = shared.resolve("backup");
-    printed = Tool.ok("backup", uri, "--dir", backup, "--no-progress");
+    printed = Tool.ok("backup", uri, "--dir", backup, "--no-progress", "--full-speed");
   }
 
   @AfterAll
@@ -356,6 +356,8 @@ class BackupToolsTest {
     assertThat(Tool.fails(2, "restore", "--dir", backup, "--check", "--drop"))
         .contains("--drop does not go with --check");
     assertThat(Tool.fails(2, "backup", uri, "--dir", data, "--keep", "0")).contains("at least 1");
+    assertThat(Tool.fails(2, "backup", uri, "--dir", data, "--follow", "--full-speed"))
+        .contains("--full-speed does not go with --follow");
     assertThat(Tool.fails(2, "backup", uri, "--dir", data, "--folow"))
         .contains("did you mean --follow?");
     assertThat(

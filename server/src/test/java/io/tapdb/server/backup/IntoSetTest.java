@@ -211,7 +211,7 @@ class IntoSetTest {
         .contains("Copied 2100 documents");
 
     assertThat(restore()).contains("partial");
-    assertThat(count("db1", "mt", "{day: {$lt: 7}, col1: {$exists: true}, col4: null}"))
+    assertThat(count("db1", "mt", "{day: {$lt: 7}, col1: {$exists: true}, col2: null, col4: null}"))
         .isEqualTo(count("db1", "mt", "{}"))
         .isEqualTo(2100);
     assertThat(count("shop", "ORDERS", "{}")).isZero();
