@@ -3,18 +3,26 @@ package io.tapdb.server.definitions;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.election.config.ConfigRefusal;
+import io.tapdb.election.config.ConfigRefusedException;
+import io.tapdb.election.config.ConfigRules;
+import io.tapdb.election.config.SetConfig;
+import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.job.Job;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Decides what makes the settings of a set match their files. What a file leaves out stays. */
 final class SettingChanges {
   private static final String ADMIN = "admin";
   private static final String JOURNAL = "writeConcernMajorityJournalDefault";
+  private static final String WRITE_CONCERN = "defaultWriteConcern";
 
   private SettingChanges() {}
 
@@ -54,16 +62,36 @@ final class SettingChanges {
             });
     Doc settings = merged(Docs.part(present, "settings"), Docs.part(wanted, "settings"), "", texts);
     Doc journal = new DocWriter().put(JOURNAL, wanted.get(JOURNAL)).build();
-    DocWriter config =
+    Doc config =
         new DocWriter()
             .copyAll(merged(Docs.without(present, "members", "settings"), journal, "", texts))
             .put("members", Docs.array(members.values()))
-            .put("settings", settings);
+            .put("settings", settings)
+            .build();
     if (!texts.isEmpty()) {
-      DocWriter command = new DocWriter().put("replSetReconfig", config.build());
-      changes.add(Change.of("set: change " + String.join(", ", texts), ADMIN, command));
+      changes.addAll(reconfiguration(present, config, String.join(", ", texts)));
     }
     return changes;
+  }
+
+  /** None if the two differ only in defaults that a set does not show. */
+  private static List<Change> reconfiguration(Doc present, Doc wanted, String text) {
+    Optional<ConfigRefusal> refusal;
+    try {
+      SetConfig next = SetConfig.parse(Json.toBsonDocument(wanted));
+      if (next.equals(SetConfig.parse(Json.toBsonDocument(present)))) {
+        return List.of();
+      }
+      // only the set knows whether it may have several arbiters
+      refusal = new ConfigRules(true).check(next);
+    } catch (ConfigRefusedException malformed) {
+      refusal = Optional.of(malformed.refusal());
+    }
+    return List.of(
+        refusal.isPresent()
+            ? Change.impossible("set: " + refusal.get().message())
+            : Change.of(
+                "set: change " + text, ADMIN, new DocWriter().put("replSetReconfig", wanted)));
   }
 
   static List<Change> ofParameters(Doc wanted, Doc present) {
@@ -79,20 +107,35 @@ final class SettingChanges {
               : Change.impossible("parameters: " + name + " is none that a running node can set"));
     }
     changes.addAll(
-        ofEach("cluster", wanted, present, one -> new DocWriter().put("setClusterParameter", one)));
-    changes.addAll(
         ofEach(
-            "concerns",
-            wanted,
-            present,
-            one -> new DocWriter().put("setDefaultRWConcern", 1).copyAll(one)));
+            Docs.part(wanted, "cluster"),
+            Docs.part(present, "cluster"),
+            one -> new DocWriter().put("setClusterParameter", one)));
+    changes.addAll(ofConcerns(Docs.part(wanted, "concerns"), Docs.part(present, "concerns")));
     return changes;
   }
 
-  private static List<Change> ofEach(
-      String part, Doc wanted, Doc present, Function<Doc, DocWriter> command) {
-    Doc values = Docs.part(wanted, part);
-    Doc now = Docs.part(present, part);
+  /** Compares them as a set shows them: a write concern in full, and an empty one not at all. */
+  private static List<Change> ofConcerns(Doc wanted, Doc present) {
+    DocWriter shown = new DocWriter();
+    for (String name : Docs.names(wanted)) {
+      Doc concern = Docs.part(wanted, name);
+      if (concern.isEmpty() && !present.has(name)) {
+        continue;
+      }
+      if (!name.equals(WRITE_CONCERN)) {
+        shown.put(name, concern);
+      } else if (concern.isEmpty()) {
+        return List.of(Change.impossible("parameters: " + name + " cannot be unset"));
+      } else {
+        shown.put(name, WriteConcern.parse(Value.of(concern), WriteConcern.MAJORITY).toDoc());
+      }
+    }
+    return ofEach(
+        shown.build(), present, one -> new DocWriter().put("setDefaultRWConcern", 1).copyAll(one));
+  }
+
+  private static List<Change> ofEach(Doc values, Doc now, Function<Doc, DocWriter> command) {
     return differences(now, values).stream()
         .map(
             name ->

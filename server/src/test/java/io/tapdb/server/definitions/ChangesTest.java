@@ -89,15 +89,17 @@ class ChangesTest {
   void configurationChangesOnlyMembersThatTheSetHas() {
     Doc present =
         Json.parse(
-            "{_id: 'b', members: [{_id: 4, host: 'h:1', priority: 1}], settings: {x: 1, y: 1}}");
+            "{_id: 'b', members: [{_id: 4, host: 'h:1', priority: 1}],"
+                + " settings: {heartbeatTimeoutSecs: 9, replicas: 1}}");
     Doc wanted =
         Json.parse(
-            "{_id: 'a', members: [{_id: 0, host: 'h:1', priority: 2}, {host: 'h:2'}], settings: {y: 2}}");
+            "{_id: 'a', members: [{_id: 0, host: 'h:1', priority: 2}, {host: 'h:2'}],"
+                + " settings: {replicas: 2}}");
 
     assertThat(shown(SettingChanges.ofSet(wanted, present)))
         .isEqualTo(
             "LEFT[{replSetReconfig: {_id: b, members: [{_id: 4, host: h:1, priority: 2}],"
-                + " settings: {x: 1, y: 2}}}]");
+                + " settings: {heartbeatTimeoutSecs: 9, replicas: 2}}}]");
   }
 
   @Test
