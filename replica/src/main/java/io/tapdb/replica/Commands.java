@@ -7,6 +7,7 @@ import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.CursorReplies;
+import io.tapdb.replica.command.JobGate;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.WriteParts;
@@ -217,7 +218,13 @@ public final class Commands {
   }
 
   private WriteParts writeParts() {
-    return new WriteParts(data, options, acknowledgement, node.counters(), node.workers());
+    return new WriteParts(
+        data,
+        options,
+        acknowledgement,
+        node.counters(),
+        node.workers(),
+        new JobGate(data, node.levels()));
   }
 
   private List<Command> documents() {
@@ -226,7 +233,7 @@ public final class Commands {
         new UpdateCommand(writeParts()),
         new DeleteCommand(writeParts()),
         new BulkWriteCommand(writeParts(), replies),
-        new FindAndModifyCommand(data, options, acknowledgement),
+        new FindAndModifyCommand(writeParts()),
         new FindCommand(reads, options, replies, node.counters()),
         new AggregateCommand(
             reads,

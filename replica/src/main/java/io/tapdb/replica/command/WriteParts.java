@@ -15,4 +15,5 @@ public record WriteParts(
     QueryOptions options,
     Acknowledgement acknowledgement,
     OpCounters counters,
-    Workers workers) {}
+    Workers workers,
+    JobGate jobs) {}

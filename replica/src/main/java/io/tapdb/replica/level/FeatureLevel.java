@@ -20,7 +20,10 @@ public final class FeatureLevel {
   /** Views, validators, collations, clustered collections and special kinds of indexes. */
   public static final int DEFINITIONS = 3;
 
-  /** Links between collections and sets, retention by age, clones, jobs and spare members. */
+  /**
+   * Links between collections and sets, retention by age, named readers, clones, jobs and spare
+   * members.
+   */
   public static final int LINKS = 4;
 
   /** The highest level that this version supports. */

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.TestNode;
 import io.tapdb.replica.access.TestClient;
+import io.tapdb.replica.level.FeatureLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -240,6 +241,15 @@ class JobsTest {
     secured.clock().advance(job.get().doc().get("nextRun").int64() - secured.clock().millis());
     secured.threads().advance(2000);
     return job.get().toString();
+  }
+
+  @Test
+  void theFirstJobThatIsValidRaisesTheFeatureLevel() {
+    assertThat(node.run("config", insert("at: 1, " + RUN)).has("writeErrors")).isTrue();
+    assertThat(node.node().levels().current()).isZero();
+
+    schedule("at: '22:30', " + RUN);
+    assertThat(node.node().levels().current()).isEqualTo(FeatureLevel.LINKS);
   }
 
   @Test

@@ -63,7 +63,16 @@ public final class BulkWriteCommand extends Command {
       steps.forEach(step -> TransactionParser.checkDatabase(step.namespace().database()));
     }
     WriteConcern concern = parts.acknowledgement().concern(invocation);
-    new Run(invocation, steps, arguments, concern).start();
+    boolean isDelayed = steps.stream().anyMatch(step -> waitsForLevel(invocation, step));
+    parts.jobs().pass(invocation, isDelayed, new Run(invocation, steps, arguments, concern)::start);
+  }
+
+  private boolean waitsForLevel(Invocation invocation, BulkStep step) {
+    if (step instanceof BulkStep.Insert insert) {
+      return parts.jobs().delays(invocation, insert.namespace(), insert.documents());
+    }
+    return step instanceof BulkStep.Update update
+        && parts.jobs().delays(invocation, update.statement());
   }
 
   /** The steps of one request. */

@@ -41,7 +41,9 @@ public final class ChangeStreamOpening {
     node.engine().listings().refuseView(request.namespace());
     // reports errors of the request before it waits
     var unused = ChangeStreamStage.parse(request, invocation, streams::now);
-    if (node.levels().hasStored(FeatureLevel.CHANGE_STREAMS)) {
+    // a named reader asks for its own level, which includes this one
+    if (ChangeStreamStage.reader(request) != null
+        || node.levels().hasStored(FeatureLevel.CHANGE_STREAMS)) {
       begin(invocation, request, batchSize);
       return;
     }

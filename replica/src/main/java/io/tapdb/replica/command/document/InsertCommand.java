@@ -11,6 +11,7 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.JobGate;
 import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
@@ -54,6 +55,20 @@ public final class InsertCommand extends Command {
     List<Doc> documents = arguments.documents("documents");
     parts.options().checkBatch(documents.size());
     WriteConcern concern = parts.acknowledgement().concern(invocation);
+    boolean ordered = arguments.flag("ordered", true);
+    JobGate jobs = parts.jobs();
+    jobs.pass(
+        invocation,
+        jobs.delays(invocation, namespace, documents),
+        () -> insert(invocation, namespace, documents, ordered, concern));
+  }
+
+  private void insert(
+      Invocation invocation,
+      Namespace namespace,
+      List<Doc> documents,
+      boolean ordered,
+      WriteConcern concern) {
     parts
         .data()
         .engine()
@@ -61,7 +76,7 @@ public final class InsertCommand extends Command {
         .insert(
             namespace,
             documents,
-            arguments.flag("ordered", true),
+            ordered,
             invocation.call(0),
             new WriteListener<>() {
               @Override

@@ -14,6 +14,7 @@ import io.tapdb.replica.feed.NamedReader;
 import io.tapdb.replica.feed.NamedReaders;
 import io.tapdb.replica.feed.NamedStream;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.watch.ResumeToken;
 import io.tapdb.replica.watch.Signal;
@@ -21,7 +22,10 @@ import io.tapdb.replica.watch.StreamErrors;
 import io.tapdb.replica.watch.StreamRequest;
 import java.util.function.BiConsumer;
 
-/** Opens the stream of a named reader, once a majority has its place. */
+/**
+ * Opens the stream of a named reader, once all members know such readers and a majority has its
+ * place.
+ */
 final class NamedStreamOpening implements WriteListener<ResumeToken> {
   private final NodeContext node;
   private final Invocation invocation;
@@ -62,7 +66,14 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
     }
     NamedReaders readers = node.feeds().readers();
     readers.requirePrimary();
-    readers.register(reader, namesPlace() ? asked.from() : null, invocation.operation(), this);
+    ResumeToken start = namesPlace() ? asked.from() : null;
+    node.levels()
+        .run(
+            FeatureLevel.LINKS,
+            "named change streams",
+            invocation.operation(),
+            () -> readers.register(reader, start, invocation.operation(), this),
+            this::failed);
   }
 
   @Override
