@@ -8,9 +8,14 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.follow.RangeDigest;
 import io.tapdb.oplog.OpTime;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests and messages of version 1, which later versions have to understand. */
 class FeedFormatTest {
@@ -43,6 +48,23 @@ class FeedFormatTest {
                           documents: L8, bytes: L99, lastRecordId: L9, retention: false}],
            views: [], dropped: false, about: {}}""");
 
+  private static final String COMPARING_REQUEST =
+      """
+      {_feed: 1, databases: ['shop', 'stock'], ofReplica: true, POSITION,
+       copy: 'FORM', definitions: true, current: true, waitMillis: L0}""";
+
+  private static final Doc DIGEST_MESSAGE =
+      parse(
+          """
+          {feed: 1,
+           origin: {setName: 'rs', setId: 'ab', process: 'cd', me: 'a:1', primary: 'a:1',
+                    members: ['a:1'], committed: {ts: {$timestamp: {t: 9, i: 2}}, t: L3}},
+           POSITION, entries: [],
+           range: {after: L6, upTo: L300, count: 2,
+                   digest: {$binary: {base64: 'XwU+KCFmuv8=', subType: '00'}}, rows: []},
+           passed: 0, exactFrom: {$timestamp: {t: 0, i: 0}},
+           collections: [], views: [], dropped: false, about: {}}""");
+
   private static Doc parse(String text) {
     return Json.parse(
         text.replace("POSITION", POSITION)
@@ -59,6 +81,32 @@ class FeedFormatTest {
     assertThat(request.position().after()).isEqualTo(OpTime.of(9, 2, 3));
     assertThat(request.toDoc().toByteArray()).isEqualTo(REQUEST.toByteArray());
     assertThat(message.toReply().build().toByteArray()).isEqualTo(MESSAGE.toByteArray());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DIGEST", "LONG_DIGEST", "NOTHING"})
+  void readsAndWritesARequestForDatabasesOfVersion1(String form) {
+    Doc command = parse(COMPARING_REQUEST.replace("FORM", form));
+    FeedRequest request = FeedRequest.parse(command);
+
+    assertThat(request.subject())
+        .isEqualTo(new FeedSubject.Databases(List.of("shop", "stock"), true));
+    assertThat(request.copy().name()).isEqualTo(form);
+    assertThat(request.current()).isTrue();
+    assertThat(request.toDoc().toByteArray()).isEqualTo(command.toByteArray());
+  }
+
+  @Test
+  void computesReadsAndWritesTheDigestOfVersion1() {
+    RangeDigest digest = new RangeDigest();
+    digest.add(7, Json.parse("{_id: 1}"));
+    digest.add(300, Json.parse("{_id: 2}"));
+    FeedMessage message = FeedMessage.parse(DIGEST_MESSAGE);
+
+    // CRC-32C, then CRC-32, of each record id in 8 bytes, big-endian, followed by its document
+    assertThat(HexFormat.of().formatHex(digest.finish())).isEqualTo("5f053e282166baff");
+    assertThat(message.range().digest().sameBytes(Value.binary(0, digest.finish()))).isTrue();
+    assertThat(message.toReply().build().toByteArray()).isEqualTo(DIGEST_MESSAGE.toByteArray());
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links that are stopped, fail, skip tasks and compare. */
@@ -169,17 +170,19 @@ class LinkRepairTest {
     node.checkValid("TO");
   }
 
-  @Test
-  void aDifferenceAfterManyEqualRangesIsFound() {
-    node.fill("FROM", 1, 20_000, "");
+  /** After 16 equal ranges of 1,000, one digest covers the next 16: it differs, or it matches. */
+  @ParameterizedTest
+  @CsvSource({"20000, 19500", "34000, 33500"})
+  void aDifferenceAfterManyEqualRangesIsFound(int documents, int deleted) {
+    node.fill("FROM", 1, documents, "");
     db.ok("{create: 'TO', mirror: 'FROM'}");
     db.pass(1000);
     db.control(STOP);
-    db.ok("{delete: 'FROM', deletes: [{q: {_id: 19500}, limit: 1}]}");
+    db.ok("{delete: 'FROM', deletes: [{q: {_id: " + deleted + "}, limit: 1}]}");
     writeMegabytes(8);
     db.control(START);
     assertThat(node.process().events()).anyMatch(event -> event.id() == 60303);
-    assertThat(db.documents("TO")).hasSize(19_999).isEqualTo(db.documents("FROM"));
+    assertThat(db.documents("TO")).hasSize(documents - 1).isEqualTo(db.documents("FROM"));
   }
 
   @Test

@@ -115,6 +115,24 @@ class RefusingOriginsTest {
   }
 
   @Test
+  void aReplicaOfAnOldOriginSaysSoAndGoesOnOnceThatIsUpgraded() {
+    String status = "{clusterReplicationStatus: 1}";
+    db.control("{setParameter: 1, clusterReplicationMasterCtl: 'far:1'}");
+    db.pass(60_000);
+    assertThat(db.admin(status).get("error").string())
+        .contains("far:1 is too old", "0.6.0")
+        .hasLineCount(1);
+
+    admin.ok("admin", "{setParameter: 1, clusterReplicationSlaveNum: 1}");
+    admin.ok("admin", "{setClusterReplication: 'test', enabled: true}");
+    admin.ok("test", "{insert: 'c', documents: [{_id: 1}]}");
+    way.client = admin;
+    db.control("{startClusterReplication: 1}");
+    db.pass(5000);
+    assertThat(db.documents("c")).hasSize(1);
+  }
+
+  @Test
   void tooManySourcesAreRefusedBeforeAnyIsAsked() {
     String sources =
         IntStream.range(0, 1001)
