@@ -5,6 +5,7 @@ import static io.tapdb.server.config.SecuritySetting.CA_FILE;
 import static io.tapdb.server.config.SecuritySetting.CERTIFICATE_FILE;
 import static io.tapdb.server.config.SecuritySetting.KEY_FILE;
 import static io.tapdb.server.config.SecuritySetting.TLS_MODE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +26,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.slow.Secrets;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.server.backup.Tool;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.PeerNetwork;
@@ -33,12 +35,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -204,6 +208,61 @@ class LinkLoginsTest {
       assertRefused(client.run("admin", Json.parse(vault)), 13, "find on vault.c");
       assertRefused(client.run("admin", Json.parse(clone + "wrong'}")), 18, "cannot log in");
     }
+  }
+
+  @Test
+  void mirrorsAndSourcesLogInAndKeepThePasswordOutOfDataReportsLogsAndBackups(@TempDir Path data)
+      throws IOException {
+    String from = "'tapdb://127.0.0.1:" + origin.port() + "/shop.c?credential=reader'";
+    Map<String, String> parameters =
+        Map.of(
+            "linkCredentialsFile",
+            credentials(),
+            "clusterReplicationExecutionPassword",
+            PASSWORD,
+            "slowOpThresholdMs",
+            "0");
+    try (RunningServer copy = RunningServer.start(data, parameters);
+        RawClient client = copy.client()) {
+      client.ok("{create: 'm', mirror: " + from + "}");
+      client.ok("{create: 's', sources: [" + from + "]}");
+      for (String target : List.of("m", "s")) {
+        // replies when the link has made a whole pass
+        Doc compare = Json.parse("{startReplication: 'test." + target + "', compare: true}");
+        assertThat(client.run("admin", compare).has("differed")).isTrue();
+        assertThat(client.ok("{count: '" + target + "'}").get("n")).hasToString("1");
+      }
+
+      assertThat(client.ok("{listCollections: 1}").toString())
+          .contains("credential=reader")
+          .doesNotContain(PASSWORD);
+      for (Doc shown :
+          List.of(
+              client.run("admin", Json.parse("{replicationReport: 1, dot: true}")),
+              client.run("config", Json.parse("{find: 'links'}")),
+              client.run("admin", Json.parse("{serverStatus: 1}")),
+              client.ok("{collStats: 'm'}"),
+              ok("config", "{find: 'feeds'}"))) {
+        assertThat(shown.toString()).doesNotContain("errmsg", PASSWORD);
+      }
+      Tool.ok("backup", "tapdb://127.0.0.1:" + copy.port(), "--dir", data.resolve("backup"));
+    }
+    assertThat(Files.readString(folder.resolve("log"))).doesNotContain(PASSWORD);
+    // the store is compressed, but what it holds is also in the oplog, which is not
+    assertThat(filesWith("credential=reader", data.resolve("data"))).isNotEmpty();
+    assertThat(filesWith(PASSWORD, data)).isEmpty();
+  }
+
+  private static List<Path> filesWith(String text, Path root) throws IOException {
+    List<Path> found = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (Files.readString(file, ISO_8859_1).contains(text)) {
+          found.add(file);
+        }
+      }
+    }
+    return found;
   }
 
   @Test
