@@ -343,5 +343,14 @@ class SourceTargetTest {
     target.modify("{writable: true}", Operation.UNSTOPPABLE);
     target.insert("{_id: 5}");
     assertHolds("{_id: 4}", "{_id: 5}");
+
+    target.modify("{writable: false}", Operation.UNSTOPPABLE);
+    assertThat(target.insert("{_id: 6}").errors())
+        .singleElement()
+        .asString()
+        .contains("only by its sources");
+    orders.origin.insert("{_id: 7}");
+    orders.catchUp();
+    assertHolds("{_id: 5}", "{_id: 7}");
   }
 }

@@ -16,8 +16,10 @@ import static io.tapdb.sim.scenario.Clusters.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -221,7 +223,10 @@ class ClusterReplicationTest {
   void theOriginServesAsManyReplicasAsConfigured() {
     follow("db");
     TestSet c = clusters.addReplica(1);
-    fill(a, "db.c", 1, 10);
+    for (int id = 1; id <= 10; id++) {
+      fill(a, "db.c", id, id);
+      clusters.advance(200);
+    }
     clusters.advance(90_000);
     assertThat(status(c).get("error").string()).contains(REPLICAS, "402");
     assertThat(status(c).get("state").string()).isEqualTo("ENABLED");
@@ -233,7 +238,20 @@ class ClusterReplicationTest {
     clusters.awaitEqual("db");
     c.member(0).restart();
     clusters.awaitEqual(a, c, "db");
-    assertThat(list(status(a), "replicas")).hasSize(2);
+
+    // the second replica has copied in one task what the first got in several
+    clusters.advance(15_000);
+    List<Long> last = new ArrayList<>();
+    for (TestSet replica : List.of(b, c)) {
+      last.add(number(status(replica), "lastFinishedTaskId"));
+    }
+    assertThat(list(status(b), "tasks").reversed())
+        .extracting(task -> number(task, "taskId"))
+        .isEqualTo(LongStream.rangeClosed(1, last.getFirst()).boxed().toList());
+    assertThat(last.getLast()).isLessThan(last.getFirst());
+    assertThat(list(status(a), "replicas"))
+        .extracting(replica -> number(replica, "lastFinishedTaskId"))
+        .containsExactlyInAnyOrderElementsOf(last);
   }
 
   @Test
