@@ -124,6 +124,14 @@ class LinksPageTest {
     return ToolRun.of((arguments + " " + node.uri("shop")).split(" ", -1)).out();
   }
 
+  private static void assertOnlyTheOriginsAreReported() {
+    assertThat(comparable(type("./tapdb report")))
+        .contains(
+            "| shop.ORDERS | Memory | | 0 | 0 | 0 B | 0 | 0 | MEMBERS |",
+            "| shop.RETURNS | Memory | | 0 | 0 | 0 B | 0 | 0 | MEMBERS |")
+        .doesNotContain("Source Collection");
+  }
+
   @Test
   @Order(1)
   void theSessionPrintsWhatThePageShows() throws IOException {
@@ -131,6 +139,9 @@ class LinksPageTest {
     assertThat(lines).hasSizeGreaterThan(7);
     for (MatchResult line : lines) {
       String typed = line.group(2);
+      if (typed.startsWith("db.createCollection(\"ARCHIVE\"")) {
+        assertOnlyTheOriginsAreReported();
+      }
       boolean isReport = typed.contains("report") || typed.endsWith("info()");
       if (isReport || !line.group(1).equals("$")) {
         String expected = comparable(line.group(3));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.shell.TestOutput;
+import io.tapdb.shell.ToolRun;
 import io.tapdb.shell.demo.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,11 +33,18 @@ class ClusterReplicationPageTest {
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| (.+?) \\| (origin|replica) \\| `(.+?)` \\|.*\\|$");
 
+  private static final Pattern TYPED =
+      Pattern.compile("(?m)^([AB])> (.*)\\n((?:(?![AB]> |```).*\\n)*+)");
+
+  /** Fewer than in the example, which takes the full number of prices as a sign that it is done. */
+  private static final int SECURITIES_OF_SESSION = 9;
+
   private static final String HELPERS =
       """
       var attempt = (call) => { try { return call() } catch (refused) { return refused.code } };
       var until = (holds) => { for (let i = 0; i < 1200 && !holds(); i++) sleep(50); return holds() };
       var status = () => db.adminCommand({clusterReplicationStatus: 1});
+      var isAtRest = () => status().metrics.unfinishedTasks == 0;
       var explained = (name) => db.adminCommand({getLog: 'global'}).log
           .some((line) => line.includes('not needed') && line.includes(name));
       """;
@@ -88,6 +96,19 @@ class ClusterReplicationPageTest {
       return engine.eval(script, "test").toString();
     }
 
+    /** Types a line of the page, and returns what the shell prints. */
+    String print(String line) {
+      String script =
+          line.replaceFirst("^use (\\w+)$", "use('$1')").replace("load(\"", "load(\"" + ROOT + "/");
+      new ResultPrinter(engine, output, ResultPrinter.Form.WHOLE)
+          .print(engine.eval(script, "page"));
+      return String.join("\n", output.take());
+    }
+
+    void await(String condition) {
+      assertThat(type("until(() => " + condition + ")")).as(condition).isEqualTo("true");
+    }
+
     /** Runs a file of the example, and returns what it has printed. */
     String run(String file, int securities) throws IOException {
       String script = Files.readString(ROOT.resolve("examples/cluster-replication").resolve(file));
@@ -109,6 +130,7 @@ class ClusterReplicationPageTest {
 
   @BeforeAll
   static void start() throws Exception {
+    ToolRun.silence();
     origin = Side.start("a", "--auth", "--setParameter", "clusterReplicationSlaveNum=1");
     origin.type(
         """
@@ -147,6 +169,56 @@ class ClusterReplicationPageTest {
         .doesNotContain("not-for-logs");
   }
 
+  /** The lines of a section that are typed into a shell, each with its side and its output. */
+  private static List<MatchResult> session(String heading) throws IOException {
+    String page = Files.readString(ROOT.resolve("docs/cluster-replication.md"));
+    int begin = page.indexOf("\n## " + heading);
+    return TYPED
+        .matcher(page.substring(begin, page.indexOf("\n## ", begin + 1)))
+        .results()
+        .toList();
+  }
+
+  /** Without times, what follows from them, and the widths of columns. */
+  private static String comparable(String output) {
+    return output
+        .replaceAll("\\d{4}-\\d\\d-\\d\\d[ T][\\d:.]+Z?|t: \\d+, i: \\d+", "TIME")
+        .replaceAll("moreKnown: (true|false)", "moreKnown: BOOLEAN")
+        .replaceAll("\\| (…|\\d+) ", "| NUMBER ")
+        .replaceAll("-+", "-")
+        .replaceAll("[ \\n]+", " ")
+        .replaceAll("ok: 1(, .*)? }$", "ok: 1 }")
+        .strip();
+  }
+
+  private static void assertPrintsWhatThePageShows(MatchResult line) {
+    String printed = (line.group(1).equals("A") ? origin : replica).print(line.group(2));
+    String shown = line.group(3).replace("1210000", "" + SECURITIES_OF_SESSION * 242).strip();
+    assertThat(comparable(printed))
+        .as("%s%n%s", line.group(2), printed)
+        .isEqualTo(comparable(shown));
+  }
+
+  @Test
+  @Order(2)
+  void theFirstSessionPrintsWhatThePageShows() throws IOException {
+    origin.type("db = db.getSiblingDB('test'); securities = " + SECURITIES_OF_SESSION);
+    List<MatchResult> lines = session("Setting it up");
+    assertThat(lines).hasSize(6);
+    for (MatchResult line : lines) {
+      assertPrintsWhatThePageShows(line);
+      // a person types more slowly than the replica follows
+      if (line.group(2).startsWith("setDatabase")) {
+        replica.await("status().databases[0]?.role == 'followed'");
+      } else if (line.group(2).startsWith("db.createCollection")) {
+        replica.await("db.getCollectionNames().includes('testTB') && isAtRest()");
+      } else if (line.group(2).startsWith("load")) {
+        replica.await(
+            "db.testTB.countDocuments() == " + SECURITIES_OF_SESSION * 242 + " && isAtRest()");
+      }
+    }
+  }
+
   private static void runExample(int securities) throws IOException {
     assertThat(origin.run("origin.js", securities))
         .contains("clusterReplicationEnabled: true", "inserted " + securities * 242 + " prices");
@@ -159,20 +231,20 @@ class ClusterReplicationPageTest {
   }
 
   @Test
-  @Order(2)
+  @Order(3)
   void theExampleRuns() throws IOException {
     runExample(10);
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   @Tag("soak")
   void theExampleRunsAtItsFullSize() throws IOException {
     runExample(5000);
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void eachRowOfTheTableDoesWhatItSays() throws IOException {
     Map<String, String> effects = new LinkedHashMap<>();
     EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
@@ -193,11 +265,18 @@ class ClusterReplicationPageTest {
   }
 
   @Test
-  @Order(5)
-  void theReplicaTakesOver() {
+  @Order(6)
+  void theReplicaTakesOverAndTurnsRoundAsThePageShows() throws IOException {
     assertThat(replica.type("attempt(() => db.testTB.insertOne({}))")).isEqualTo("371");
-    assertThat(replica.type("Object.keys(takeOverClusterReplication()).join()"))
-        .isEqualTo("takenOver,outdated,incomplete,reached,originReached,moreKnown");
-    assertThat(replica.type("db.testTB.insertOne({}).acknowledged")).isEqualTo("true");
+    List<MatchResult> lines = session("Losing the origin");
+    assertThat(lines).hasSize(3);
+    lines.forEach(ClusterReplicationPageTest::assertPrintsWhatThePageShows);
+    assertThat(replica.type("db.testTB.insertOne({_id: 'new'}).acknowledged")).isEqualTo("true");
+
+    origin.type(
+        "db.adminCommand({setParameter: 1, clusterReplicationMasterCtl: '"
+            + replica.node().host()
+            + "'})");
+    origin.await("db.testTB.countDocuments({_id: 'new'}) == 1");
   }
 }
