@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
+import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.backup.BackupRequests;
 import io.tapdb.replica.backup.SourceAddress;
 import io.tapdb.replica.peer.Peers;
-import io.tapdb.server.peer.ChunkPeers;
+import io.tapdb.server.peer.BulkPeers;
 import io.tapdb.server.peer.RemoteLogin;
 import io.tapdb.server.peer.RemotePeers;
 import io.tapdb.server.peer.RemoteTls;
@@ -139,17 +141,21 @@ public final class Remote {
       if (!encryption.equals(RemoteTls.NONE)) {
         return new Connection(usual, address, usual::close);
       }
-      ChunkPeers chunks = new ChunkPeers(usual, login);
+      BulkPeers bulk = new BulkPeers(usual, login, Remote::carriesData);
       return new Connection(
-          chunks,
+          bulk,
           address,
           () -> {
-            chunks.close();
+            bulk.close();
             usual.close();
           });
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
     }
+  }
+
+  private static boolean carriesData(Doc command) {
+    return BackupRequests.isRead(command) || SetEndpoint.carriesRounds(command);
   }
 
   private void warn(String line) {

@@ -30,8 +30,7 @@ final class SetEndpoint implements Endpoint {
   private static final long EXCHANGE_MILLIS = 30_000;
   private static final long PAUSE_MILLIS = 100;
 
-  /** Commands that never take long, so that silence means a lost member. */
-  private static final Set<String> SHORT = Set.of(FeedRequest.COMMAND, "_cloneRelay");
+  private static final Set<String> ROUNDS = Set.of(FeedRequest.COMMAND, "_cloneRelay");
 
   private final Peers peers;
   private final SourceAddress address;
@@ -57,7 +56,7 @@ final class SetEndpoint implements Endpoint {
     boolean mayLag = isOnlyRead && asked.firstName().equals(FeedRequest.COMMAND);
     Doc command = mayLag ? FeedRequest.parse(asked).current(false).toDoc() : asked;
     Doc sent = addressed(database, command);
-    long millis = SHORT.contains(command.firstName()) ? EXCHANGE_MILLIS : COMMAND_MILLIS;
+    long millis = carriesRounds(command) ? EXCHANGE_MILLIS : COMMAND_MILLIS;
     Long failedNanos = null;
     while (true) {
       try {
@@ -73,6 +72,11 @@ final class SetEndpoint implements Endpoint {
         pause();
       }
     }
+  }
+
+  /** Such commands never take long, so silence means a lost member. */
+  static boolean carriesRounds(Doc command) {
+    return ROUNDS.contains(command.firstName());
   }
 
   /** A call without a database goes to admin, so the rounds of a restore need not be copied. */

@@ -3,22 +3,23 @@ package io.tapdb.server.peer;
 
 import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 
 /**
  * A connection in MongoDB's wire protocol, without TLS, on which one thread runs one command at a
- * time. Any thread may close it. Deadlines are those of {@link System#nanoTime}.
+ * time. It has no timeout: another thread ends a wait by closing it.
  */
 final class BlockingConnection implements Closeable {
   private static final int OP_MSG = 2013;
@@ -27,9 +28,10 @@ final class BlockingConnection implements Closeable {
   private static final int PREFIX_BYTES = 21;
 
   private static final int LEAST_BYTES = 5;
-  private static final int MOST_BYTES = 16 << 20;
+  private static final int MOST_BYTES = 64 << 20;
   private static final int CONNECT_MILLIS = 2000;
-  private static final int NESTING = 20;
+  private static final int NESTING = 200;
+  private static final Doc ON_ADMIN = new DocWriter().put(IncomingLogin.DATABASE, "admin").build();
 
   private final Socket socket = new Socket(Proxy.NO_PROXY);
   private int requests;
@@ -40,31 +42,30 @@ final class BlockingConnection implements Closeable {
    * @param login null for none
    * @throws io.tapdb.document.TapdbException if the login is refused
    */
-  void open(HostPort to, RemoteLogin login, long deadline) throws IOException {
+  void open(HostPort to, RemoteLogin login) throws IOException {
     socket.setTcpNoDelay(true);
     socket.connect(new InetSocketAddress(to.host(), to.port()), CONNECT_MILLIS);
     if (login != null) {
       MemberSecurity.Proof proof = login.begin();
       for (Doc step = proof.next(null); step != null; ) {
-        step = proof.next(run(step, deadline));
+        step = proof.next(run(step));
       }
     }
   }
 
-  /** Runs a command that has {@code $db}. After an exception the connection is of no more use. */
-  Doc run(Doc command, long deadline) throws IOException {
-    ByteBuffer request = littleEndian(new byte[PREFIX_BYTES + command.length()]);
-    request.putInt(request.capacity()).putInt(++requests).putInt(0).putInt(OP_MSG);
-    request.position(PREFIX_BYTES).put(command.bytes(), command.offset(), command.length());
-    socket.getOutputStream().write(request.array());
-
-    ByteBuffer prefix = littleEndian(read(PREFIX_BYTES, deadline));
+  /**
+   * Runs a command on the database in its field {@code $db}, or else on {@code admin}. After an
+   * exception the connection is of no more use.
+   */
+  Doc run(Doc command) throws IOException {
+    send(command, command.has(IncomingLogin.DATABASE) ? Doc.EMPTY : ON_ADMIN);
+    ByteBuffer prefix = littleEndian(read(PREFIX_BYTES));
     int length = prefix.getInt(0) - PREFIX_BYTES;
     boolean answers = prefix.getInt(8) == requests && prefix.getInt(12) == OP_MSG;
     if (!answers || length < LEAST_BYTES || length > MOST_BYTES) {
       throw new IOException("the other end does not speak the wire protocol");
     }
-    byte[] reply = read(length, deadline);
+    byte[] reply = read(length);
     String problem = BsonCheck.problem(reply, 0, length, NESTING);
     if (problem != null) {
       throw new IOException("the reply is damaged: " + problem);
@@ -72,20 +73,24 @@ final class BlockingConnection implements Closeable {
     return new Doc(reply);
   }
 
-  private byte[] read(int length, long deadline) throws IOException {
+  /** Sends the fields of two documents as one, without copying large ones. */
+  private void send(Doc first, Doc second) throws IOException {
+    int length = first.length() + second.length() - LEAST_BYTES;
+    ByteBuffer head = littleEndian(new byte[PREFIX_BYTES + Integer.BYTES]);
+    head.putInt(PREFIX_BYTES + length).putInt(++requests).putInt(0).putInt(OP_MSG);
+    OutputStream out = new BufferedOutputStream(socket.getOutputStream());
+    out.write(head.putInt(PREFIX_BYTES, length).array());
+    for (Doc part : List.of(first, second)) {
+      out.write(part.bytes(), part.offset() + Integer.BYTES, part.length() - LEAST_BYTES);
+    }
+    out.write(0);
+    out.flush();
+  }
+
+  private byte[] read(int length) throws IOException {
     byte[] bytes = new byte[length];
-    InputStream in = socket.getInputStream();
-    for (int done = 0; done < length; ) {
-      long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-      if (left <= 0) {
-        throw new SocketTimeoutException("no answer in time");
-      }
-      socket.setSoTimeout((int) Math.min(left, Integer.MAX_VALUE));
-      int read = in.read(bytes, done, length - done);
-      if (read < 0) {
-        throw new EOFException("the other end closed the connection");
-      }
-      done += read;
+    if (socket.getInputStream().readNBytes(bytes, 0, length) < length) {
+      throw new EOFException("the other end closed the connection");
     }
     return bytes;
   }

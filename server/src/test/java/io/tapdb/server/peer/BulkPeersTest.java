@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.backup.BackupRequests;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
@@ -22,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ChunkPeersTest {
+class BulkPeersTest {
   private static final long PATIENCE = 60_000;
   private static final Doc BY_USUAL = Json.parse("{usual: true}");
 
@@ -39,12 +42,12 @@ class ChunkPeersTest {
       };
 
   @Test
-  void chunksAreFetchedAsTheUserOnConnectionsThatAreKept(@TempDir Path folder) throws IOException {
+  void callsThatCarryDataRunAsTheUser(@TempDir Path folder) throws IOException {
     try (RunningServer node =
             RunningServer.start(folder, Map.of(), Map.of(SecuritySetting.AUTH, "enabled"));
-        ChunkPeers right = new ChunkPeers(usual, new RemoteLogin("bak", "pencil", "admin"));
-        ChunkPeers wrong = new ChunkPeers(usual, new RemoteLogin("bak", "pen", "admin"));
-        ChunkPeers nobody = new ChunkPeers(usual, null)) {
+        BulkPeers right = peers(new RemoteLogin("bak", "pencil", "admin"));
+        BulkPeers wrong = peers(new RemoteLogin("bak", "pen", "admin"));
+        BulkPeers nobody = peers(null)) {
       try (RawClient first = node.client()) {
         first.run("admin", Json.parse("{createUser: 'bak', pwd: 'pencil', roles: ['backup']}"));
       }
@@ -64,7 +67,7 @@ class ChunkPeersTest {
   @Test
   void theUsualPeersTakeOverWhereOnlyHttpGetsThrough() throws IOException {
     try (ServerSocket proxy = listen();
-        ChunkPeers peers = new ChunkPeers(usual, null)) {
+        BulkPeers peers = peers(null)) {
       CompletableFuture<Doc> first = call(peers, proxy.getLocalPort(), READ, PATIENCE);
       try (Socket connection = proxy.accept()) {
         connection.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
@@ -78,15 +81,24 @@ class ChunkPeersTest {
   @Test
   void theTimeoutIsNotSpentTwice() throws IOException {
     try (ServerSocket silent = listen();
-        ChunkPeers peers = new ChunkPeers(usual, null)) {
+        BulkPeers peers = peers(null)) {
       assertThat(failure(call(peers, silent.getLocalPort(), READ, 50))).endsWith("in time");
+    }
+  }
+
+  @Test
+  void theTimeoutAlsoEndsARequestThatIsNotRead() throws IOException {
+    Doc large = new DocWriter().copyAll(READ).put("x", Value.binary(0, new byte[12 << 20])).build();
+    try (ServerSocket frozen = listen();
+        BulkPeers peers = peers(null)) {
+      assertThat(failure(call(peers, frozen.getLocalPort(), large, 200))).endsWith("in time");
     }
   }
 
   @Test
   void closingEndsACallThatWaits() throws IOException {
     try (ServerSocket silent = listen()) {
-      ChunkPeers peers = new ChunkPeers(usual, null);
+      BulkPeers peers = peers(null);
       CompletableFuture<Doc> waiting = call(peers, silent.getLocalPort(), READ, Integer.MAX_VALUE);
       try (Socket connection = silent.accept()) {
         assertThat(connection.getInputStream().read()).isNotNegative();
@@ -94,6 +106,10 @@ class ChunkPeersTest {
         assertThat(failure(waiting)).startsWith("no answer from 127.0.0.1");
       }
     }
+  }
+
+  private BulkPeers peers(RemoteLogin login) {
+    return new BulkPeers(usual, login, BackupRequests::isRead);
   }
 
   private static ServerSocket listen() throws IOException {

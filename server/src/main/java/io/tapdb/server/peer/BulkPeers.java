@@ -3,32 +3,34 @@ package io.tapdb.server.peer;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
-import io.tapdb.replica.backup.BackupRequests;
 import io.tapdb.replica.peer.Peers;
 import java.io.IOException;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
- * Fetches the chunks of a backup on blocking connections of their own, and leaves all other calls
- * to the usual peers. In a tool that runs for seconds, gRPC is mostly interpreted, and costs more
- * than the bytes do. If such a connection fails, the usual peers take over for that node: they get
- * through where only HTTP/2 does, and can say what is wrong. Not for TLS. Thread-safe.
+ * Makes a tool's calls that carry data on blocking connections of their own, and leaves all others
+ * to the usual peers. In a process that runs for seconds, gRPC is mostly interpreted, and costs
+ * more than the bytes do. If such a connection fails, the usual peers repeat the call and take over
+ * for that node: they get through where only HTTP/2 does, and can say what is wrong. Not for TLS.
+ * Thread-safe.
  */
-public final class ChunkPeers extends CallsOnly implements AutoCloseable {
+public final class BulkPeers extends CallsOnly implements AutoCloseable {
   private static final Executor THREADS =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("chunks-", 1).factory());
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("bulk-call-", 1).factory());
 
   private final Peers usual;
   private final RemoteLogin login;
+  private final Predicate<Doc> isBulk;
   private final Set<BlockingConnection> open = ConcurrentHashMap.newKeySet();
   private final Map<HostPort, Deque<BlockingConnection>> idle = new ConcurrentHashMap<>();
   private final Set<HostPort> failed = ConcurrentHashMap.newKeySet();
@@ -38,27 +40,28 @@ public final class ChunkPeers extends CallsOnly implements AutoCloseable {
    * Opens no connection yet.
    *
    * @param login that of the usual peers; null for none
+   * @param isBulk selects the commands that carry data; they must bear being repeated
    */
-  public ChunkPeers(Peers usual, RemoteLogin login) {
+  public BulkPeers(Peers usual, RemoteLogin login, Predicate<Doc> isBulk) {
+    this.isBulk = isBulk;
     this.usual = usual;
     this.login = login;
   }
 
   @Override
   public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
-    if (BackupRequests.isRead(command) && !failed.contains(to)) {
+    if (isBulk.test(command) && !failed.contains(to)) {
       long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-      THREADS.execute(() -> fetch(to, command, deadline, listener));
+      THREADS.execute(() -> callBy(deadline, to, command, listener));
     } else {
       usual.call(to, command, timeoutMillis, listener);
     }
   }
 
-  private void fetch(HostPort to, Doc command, long deadline, ReplyListener listener) {
+  private void callBy(long deadline, HostPort to, Doc command, ReplyListener listener) {
     Doc reply;
     try {
-      Doc request = new DocWriter().copyAll(command).put(IncomingLogin.DATABASE, "admin").build();
-      reply = run(to, request, deadline);
+      reply = run(to, command, deadline);
     } catch (IOException | TapdbException broken) {
       failed.add(to);
       long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
@@ -72,25 +75,37 @@ public final class ChunkPeers extends CallsOnly implements AutoCloseable {
     listener.replied(reply);
   }
 
-  private Doc run(HostPort to, Doc request, long deadline) throws IOException {
+  private Doc run(HostPort to, Doc command, long deadline) throws IOException {
     Deque<BlockingConnection> free = idle.computeIfAbsent(to, any -> new ConcurrentLinkedDeque<>());
     BlockingConnection reused = free.poll();
     BlockingConnection connection = reused == null ? new BlockingConnection() : reused;
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    var unused =
+        ended
+            .orTimeout(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+            .whenComplete(
+                (inTime, late) -> {
+                  if (late != null) {
+                    connection.close();
+                  }
+                });
     try {
       if (reused == null) {
         open.add(connection);
         if (closed) {
           throw new IOException("the peers are closed");
         }
-        connection.open(to, login, deadline);
+        connection.open(to, login);
       }
-      Doc reply = connection.run(request, deadline);
+      Doc reply = connection.run(command);
       free.push(connection);
       return reply;
     } catch (IOException | TapdbException broken) {
       open.remove(connection);
       connection.close();
       throw broken;
+    } finally {
+      ended.complete(null);
     }
   }
 
