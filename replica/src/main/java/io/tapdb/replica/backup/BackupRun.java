@@ -70,7 +70,10 @@ public final class BackupRun {
   private FileFetch fetch;
   private Description.End firstEnd;
   private OpTime earliest = OpTime.NULL;
-  private long movedNanos;
+
+  /** When the first attempt since the last progress failed; null if none has. */
+  private Long failingSince;
+
   private long done;
   private long received;
   private long chunks;
@@ -124,7 +127,6 @@ public final class BackupRun {
           ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
           "another backup into " + parts.folder().disk().show("") + " is under way");
     }
-    movedNanos = parts.clock().nanos();
     attempt();
   }
 
@@ -180,7 +182,7 @@ public final class BackupRun {
   private final class Fetching implements FileFetch.Listener {
     @Override
     public void moved(long more, int transferred) {
-      movedNanos = parts.clock().nanos();
+      failingSince = null;
       done += more;
       received += transferred;
       chunks += transferred > 0 ? 1 : 0;
@@ -213,8 +215,9 @@ public final class BackupRun {
   }
 
   private void broken(PeerCalls.Failure failure) {
-    if (attempts >= MOST_ATTEMPTS
-        || parts.clock().nanos() - movedNanos > address.patienceMillis() * 1_000_000) {
+    long now = parts.clock().nanos();
+    failingSince = failingSince == null ? Long.valueOf(now) : failingSince;
+    if (attempts >= MOST_ATTEMPTS || now - failingSince >= address.patienceMillis() * 1_000_000) {
       fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
       return;
     }

@@ -117,6 +117,8 @@ class BackupOfSetTest {
     tool.start(Preference.PRIMARY, 0);
     tool.until(() -> !tool.opened.isEmpty());
     insert(2, 10);
+    // the loss of a machine shows only when a request has timed out
+    tool.advance(31_000);
     set.primary().kill();
     tool.slow = request -> false;
 
