@@ -9,6 +9,7 @@ import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.job.Job;
 import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.level.StoredLevel;
 import io.tapdb.replica.node.FeatureLevels;
 import java.util.List;
 
@@ -35,7 +36,12 @@ public final class JobGate {
   /** Whether an update has to wait for the level. */
   public boolean delays(Invocation invocation, UpdateStatement statement) {
     return guards(invocation, statement.target().namespace())
-        && (statement.upsert() || Targets.exists(data, Job.STORED));
+        && (statement.upsert() || changesBelowLevel());
+  }
+
+  /** Once the data have the level, changing a job needs no majority, which may be missing. */
+  private boolean changesBelowLevel() {
+    return Targets.exists(data, Job.STORED) && StoredLevel.read(data.engine()) < FeatureLevel.LINKS;
   }
 
   private boolean guards(Invocation invocation, Namespace namespace) {

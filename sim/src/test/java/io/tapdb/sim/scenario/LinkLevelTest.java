@@ -90,6 +90,21 @@ class LinkLevelTest {
   }
 
   @Test
+  void aJobCanBePausedWithoutAMajorityAfterARestart() {
+    try (TestSet set = TestSet.of(3).initiate("arbiterOnly: true")) {
+      set.ok("config", INSERT_JOB);
+      TestMember survivor = set.primary();
+      set.member(survivor == set.member(0) ? 1 : 0).kill();
+      survivor.kill();
+      survivor.restart();
+
+      String pause = "updates: [{q: {}, u: {$set: {enabled: false}}}], writeConcern: {w: 1}";
+      assertThat(set.ok("config", "{update: 'jobs', " + pause + "}").get("nModified").int32())
+          .isOne();
+    }
+  }
+
+  @Test
   void anOriginCarriesNoDatabaseUntilAllMembersKnowHow() {
     try (Clusters clusters = new Clusters(3, 1)) {
       TestSet origin = clusters.origin;
