@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.peer;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.peer.Peers;
 import java.io.IOException;
@@ -27,6 +29,9 @@ import java.util.function.Predicate;
 public final class BulkPeers extends CallsOnly implements AutoCloseable {
   private static final Executor THREADS =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("bulk-call-", 1).factory());
+
+  /** A node drops large replies while those of its other wire clients fill their budget. */
+  private static final Value DROPPED = Value.of(ErrorCode.RESOURCE_EXHAUSTED.code());
 
   private final Peers usual;
   private final RemoteLogin login;
@@ -64,15 +69,16 @@ public final class BulkPeers extends CallsOnly implements AutoCloseable {
       reply = run(to, command, deadline);
     } catch (IOException | TapdbException broken) {
       failed.add(to);
-      long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-      if (closed || left <= 0) {
-        listener.failed("no answer from " + to + " in time");
-      } else {
-        usual.call(to, command, left, listener);
-      }
-      return;
+      reply = null;
     }
-    listener.replied(reply);
+    long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+    if (reply != null && !reply.get("code").sameBytes(DROPPED)) {
+      listener.replied(reply);
+    } else if (closed || left <= 0) {
+      listener.failed("no answer from " + to + " in time");
+    } else {
+      usual.call(to, command, left, listener);
+    }
   }
 
   private Doc run(HostPort to, Doc command, long deadline) throws IOException {

@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -75,6 +77,22 @@ class BulkPeersTest {
       }
 
       assertThat(call(peers, proxy.getLocalPort(), READ, PATIENCE).getNow(null)).isSameAs(BY_USUAL);
+    }
+  }
+
+  @Test
+  void theUsualPeersRepeatACallWhoseReplyWasDropped() throws IOException {
+    Doc dropped = Json.parse("{ok: 0, code: " + ErrorCode.RESOURCE_EXHAUSTED.code() + "}");
+    ByteBuffer reply = ByteBuffer.allocate(21 + dropped.length()).order(ByteOrder.LITTLE_ENDIAN);
+    reply.putInt(reply.capacity()).putInt(7).putInt(1).putInt(2013).putInt(0).put((byte) 0);
+    try (ServerSocket node = listen();
+        BulkPeers peers = peers(null)) {
+      CompletableFuture<Doc> first = call(peers, node.getLocalPort(), READ, PATIENCE);
+      try (Socket connection = node.accept()) {
+        connection.getOutputStream().write(reply.put(dropped.toByteArray()).array());
+        assertThat(first.join()).isSameAs(BY_USUAL);
+        assertThat(call(peers, node.getLocalPort(), READ, PATIENCE)).isNotDone();
+      }
     }
   }
 
