@@ -54,7 +54,7 @@ public final class BackupBenchmark implements Callable<Integer> {
   @Option(names = "--rounds", description = "of backups; the median counts (default: 3)")
   private int rounds = 3;
 
-  @Option(names = "--restores", description = "into a folder, and of NATS (default: 1)")
+  @Option(names = "--restores", description = "of each kind; the median counts (default: 1)")
   private int restoreRounds = 1;
 
   @Option(
@@ -78,7 +78,7 @@ public final class BackupBenchmark implements Callable<Integer> {
     RANDOM,
     /** The same for documents that are all the same. */
     REPETITIVE,
-    /** With either, once: a restore into a running set. */
+    /** With either: restores into a running set. */
     RUNNING,
     /** With either, once: an online copy into a running set, and a backup of the collection. */
     COPIES,
@@ -135,6 +135,9 @@ public final class BackupBenchmark implements Callable<Integer> {
       set.awaitEqual();
       Alternation backups;
       Alternation restores = new Alternation().with(INTO_FOLDER, ours::intoFolder);
+      if (parts.contains(Part.RUNNING)) {
+        restores.with(INTO_SET, this::intoNewSet);
+      }
       try (NatsStream nats =
           natsProgram.isEmpty() ? null : new NatsStream(natsProgram.get(), folder)) {
         if (nats != null) {
@@ -153,8 +156,14 @@ public final class BackupBenchmark implements Callable<Integer> {
       if (restoreRounds > 0) {
         judge(restores, INTO_FOLDER, NATS_RESTORE, 0.7);
       }
-      if (parts.contains(Part.RUNNING) || parts.contains(Part.COPIES)) {
-        intoSet(backups, restores);
+      if (restoreRounds > 0 && parts.contains(Part.RUNNING)) {
+        judge(restores, INTO_SET, NATS_RESTORE, 4);
+        double offline = backups.median(WITH_START) + restores.median(INTO_SET);
+        note("offline: whole backup and restore", offline);
+        report.line(data + "offline: the folder has " + (ours.bytes() >> 20) + " MiB");
+      }
+      if (parts.contains(Part.COPIES)) {
+        copies();
       }
     }
 
@@ -210,24 +219,22 @@ public final class BackupBenchmark implements Callable<Integer> {
       report.targets().atMost(data + "second backup / first: bytes", 0.05, added, "");
     }
 
-    /** Also the figures that compare the online and the offline way. */
-    private void intoSet(Alternation backups, Alternation restores)
-        throws IOException, InterruptedException {
+    /** The set is a new one each time, as after a disaster, so its code is not compiled yet. */
+    private double intoNewSet() throws IOException, InterruptedException {
       try (TemporaryFolder others = TemporaryFolder.of("restored");
           TestCluster other = TestCluster.start(others.path(), SetShape.of(3))) {
         other.awaitHealthy();
-        if (parts.contains(Part.RUNNING)) {
-          double seconds = note(INTO_SET, ours.intoSet(other));
-          restores.add(INTO_SET, seconds);
-          judge(restores, INTO_SET, NATS_RESTORE, 4);
-          note("offline: whole backup and restore", backups.median(WITH_START) + seconds);
-          report.line(data + "offline: the folder has " + (ours.bytes() >> 20) + " MiB");
-        }
-        if (parts.contains(Part.COPIES)) {
-          note("online: restore --from", ours.online(other));
-          note("offline: a backup with --ns, instead of a whole one", ours.partial());
-        }
+        return ours.intoSet(other);
       }
+    }
+
+    private void copies() throws IOException, InterruptedException {
+      try (TemporaryFolder others = TemporaryFolder.of("restored");
+          TestCluster other = TestCluster.start(others.path(), SetShape.of(3))) {
+        other.awaitHealthy();
+        note("online: restore --from", ours.online(other));
+      }
+      note("offline: a backup with --ns, instead of a whole one", ours.partial());
     }
 
     /** The rate without a backup is the mean of that before and after it. */
