@@ -76,10 +76,11 @@ final class BlockingConnection implements Closeable {
   /** Sends the fields of two documents as one, without copying large ones. */
   private void send(Doc first, Doc second) throws IOException {
     int length = first.length() + second.length() - LEAST_BYTES;
-    ByteBuffer head = littleEndian(new byte[PREFIX_BYTES + Integer.BYTES]);
-    head.putInt(PREFIX_BYTES + length).putInt(++requests).putInt(0).putInt(OP_MSG);
+    byte[] head = new byte[PREFIX_BYTES + Integer.BYTES];
+    ByteBuffer fields = littleEndian(head).putInt(PREFIX_BYTES + length).putInt(++requests);
+    fields.putInt(0).putInt(OP_MSG).putInt(PREFIX_BYTES, length);
     OutputStream out = new BufferedOutputStream(socket.getOutputStream());
-    out.write(head.putInt(PREFIX_BYTES, length).array());
+    out.write(head);
     for (Doc part : List.of(first, second)) {
       out.write(part.bytes(), part.offset() + Integer.BYTES, part.length() - LEAST_BYTES);
     }
