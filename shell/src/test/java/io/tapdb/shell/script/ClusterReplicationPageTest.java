@@ -162,11 +162,15 @@ class ClusterReplicationPageTest {
     assertThat(replica.type("until(() => attempt(status).tasks?.length > 0)")).isEqualTo("true");
     assertThat(replica.type("String(getSlaveReplicationStatus())"))
         .contains("FAILED", "not authorized");
-    origin.type("admin.grantRolesToUser('reader', ['readAnyDatabase'])");
-    replica.type("startClusterReplication()");
-    assertThat(replica.type("until(() => status().reached != null)")).isEqualTo("true");
+    grantTheRight();
     assertThat(replica.type("tojson([status(), db.adminCommand({getLog: 'global'})])"))
         .doesNotContain("not-for-logs");
+  }
+
+  private static void grantTheRight() {
+    origin.type("admin.grantRolesToUser('reader', ['readAnyDatabase'])");
+    replica.type("startClusterReplication()");
+    replica.await("status().reached != null");
   }
 
   /** The lines of a section that are typed into a shell, each with its side and its output. */
@@ -240,6 +244,9 @@ class ClusterReplicationPageTest {
   @Order(4)
   @Tag("soak")
   void theExampleRunsAtItsFullSize() throws IOException {
+    // a soak runs without the tests before this one
+    replica.await("attempt(status).tasks?.length > 0");
+    grantTheRight();
     runExample(5000);
   }
 
