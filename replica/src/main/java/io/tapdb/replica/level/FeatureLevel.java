@@ -9,7 +9,8 @@ import java.util.List;
  */
 public final class FeatureLevel {
   /** The first version that supports each level. */
-  private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.4.0", "0.5.0", "0.6.0");
+  private static final List<String> VERSIONS =
+      List.of("0.1.0", "0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0");
 
   /** Transactions, whose commits are single oplog entries. */
   public static final int TRANSACTIONS = 2;
@@ -25,6 +26,9 @@ public final class FeatureLevel {
    * members.
    */
   public static final int LINKS = 4;
+
+  /** Links that act with the privileges of their author. */
+  public static final int AUTHORS = 5;
 
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;

@@ -46,7 +46,7 @@ class DataFolderTest {
     assertThatThrownBy(() -> DataFolder.open(folder, "rocksdb"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("format 7")
-        .hasMessageContaining("format 1 to 5");
+        .hasMessageContaining("format 1 to 6");
   }
 
   @Test
