@@ -106,7 +106,7 @@
     <!-- the modules that decide say false here -->
     <may.touch.the.machine>true</may.touch.the.machine>
 
-    <excluded.test.groups>soak</excluded.test.groups>
+    <excluded.test.groups>full,soak</excluded.test.groups>
     <test.groups/>
   </properties>
 
@@ -815,6 +815,15 @@
       </activation>
       <properties>
         <google-java-format.version>1.35.0</google-java-format.version>
+      </properties>
+    </profile>
+
+    <!-- mvn verify -Pfull: the tests that are too slow for every build, and only those. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <excluded.test.groups>soak</excluded.test.groups>
+        <test.groups>full</test.groups>
       </properties>
     </profile>
 
