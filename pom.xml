@@ -85,6 +85,9 @@
     <jnats.version>2.26.4</jnats.version>
     <ycsb.version>0.17.0</ycsb.version>
 
+    <!-- packages: its jar has the texts of the SPDX licence list -->
+    <cyclonedx.version>12.2.0</cyclonedx.version>
+
     <!-- tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>

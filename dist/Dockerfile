@@ -9,6 +9,7 @@ ADD tapdb-*-linux-*.tar.gz /opt/
 RUN useradd --system --user-group --uid 999 --home-dir /data --no-create-home --shell /usr/sbin/nologin tapdb \
  && install -d -o tapdb -g tapdb -m 750 /data \
  && ln -s /opt/tapdb-*/bin/tapdb /usr/bin/tapdb
+ENV LANG=C.UTF-8
 USER tapdb
 VOLUME /data
 EXPOSE 27017

@@ -48,7 +48,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>class-path-of-node</id>
+            <id>class-path</id>
             <phase>package</phase>
             <goals>
               <goal>build-classpath</goal>
@@ -64,21 +64,22 @@
             </configuration>
           </execution>
           <execution>
-            <id>class-path-of-tools</id>
+            <!-- for the file NOTICE of the packages; it is not shipped -->
+            <id>licence-texts</id>
             <phase>package</phase>
             <goals>
-              <goal>build-classpath</goal>
+              <goal>copy</goal>
             </goals>
             <configuration>
-              <includeScope>runtime</includeScope>
-              <excludeTypes>pom</excludeTypes>
-              <!-- without these, libraries log where the tools switch it off -->
-              <excludeGroupIds>ch.qos.logback,org.slf4j</excludeGroupIds>
-              <!-- the launcher puts the folder in the place of this name -->
-              <prefix>@lib@</prefix>
-              <fileSeparator>/</fileSeparator>
-              <pathSeparator>:</pathSeparator>
-              <outputFile>${dist.dir}/tools.classpath</outputFile>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.cyclonedx</groupId>
+                  <artifactId>cyclonedx-core-java</artifactId>
+                  <version>${cyclonedx.version}</version>
+                  <destFileName>licence-texts.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${dist.dir}</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # its caller sets variables
 #
 # To be sourced: chooses the JVM flags of a node or a tool for this machine. Expects java_version, and the folder
 # of this file in jvm_folder. Sets flags, memory and processors.
@@ -27,7 +27,8 @@ each_group() {
 lower_memory() {
   local name limit
   for name in memory.max memory.high memory.limit_in_bytes; do
-    [[ -r $1/$name ]] && read -r limit <"$1/$name" || continue
+    [[ -r $1/$name ]] || continue
+    read -r limit <"$1/$name" || continue
     [[ $limit != max ]] && ((limit / 1048576 < memory)) && memory=$((limit / 1048576))
   done
   return 0
@@ -50,10 +51,10 @@ lower_processors() {
 
 # Sets memory to the MiB that this process may use.
 measure_memory() {
-  local name value unit
+  local name value
   memory=4096
   if [[ -r $proc/meminfo ]]; then
-    while read -r name value unit; do
+    while read -r name value _; do
       [[ $name == MemTotal: ]] && memory=$((value / 1024)) && break
     done <"$proc/meminfo"
   elif value=$(sysctl -n hw.memsize 2>/dev/null); then
@@ -75,6 +76,16 @@ common_flags() {
   # with compact headers, these versions miscompile some byte array copies (JDK-8380060); some builds enable them
   ((java_version == 25 || java_version == 26)) && flags+=(-XX:-UseCompactObjectHeaders)
   return 0
+}
+
+# Whether the user's flags choose a garbage collector. The JVM refuses to start with two.
+has_collector() {
+  [[ "${TAPDB_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ -XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC ]]
+}
+
+# Limits the heap to so many MiB, unless the user's flags name an initial size, which may be larger.
+with_heap() {
+  [[ ${TAPDB_JAVA_OPTS:-} == *-Xms* ]] || flags+=("-Xmx$1m")
 }
 
 # Whether transparent huge pages are available: they make a growing heap much cheaper.
@@ -101,7 +112,7 @@ node_flags() {
   ((heap > memory / 2)) && heap=$((memory / 2))
   # Netty would record the stack trace of every hundredth buffer to find leaks
   flags+=("-Xmx${heap}m" "-Xms$((heap < 64 ? heap : 64))m" -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled)
-  if ((processors < 4)) && [[ ${TAPDB_JAVA_OPTS:-} != *-XX:+Use*GC* ]]; then
+  if ((processors < 4)) && ! has_collector; then
     # objects that survive one collection live until the next flush, so they are copied only once
     flags+=(-XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
   fi
@@ -125,11 +136,11 @@ tool_flags() {
   common_flags
   # the module flags of a node would disable the JVM's archived module graph
   ((java_version >= 24)) && flags+=(--illegal-native-access=allow)
-  flags+=(-Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dpolyglot.engine.WarnInterpreterOnly=false)
+  with_heap 768
+  has_collector || flags+=(-XX:+UseSerialGC)
+  # libraries log nothing: the tools report failures themselves
+  flags+=(-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=WARN)
+  flags+=(-XX:TieredStopAtLevel=1 -Dpolyglot.engine.WarnInterpreterOnly=false)
   # the shell needs no folder in the home of its user, which a service may not have
   flags+=(-Dpolyglotimpl.AttachLibraryFailureAction=ignore)
 }
-
-# Prefix of a command that gets the operating system's messages in English, whatever the user's language, because
-# the log expects that. The encoding of file names does not change.
-readonly in_english=(env -u LC_ALL -u LANGUAGE "LC_CTYPE=${LC_ALL:-${LC_CTYPE:-${LANG:-}}}" LC_MESSAGES=C)

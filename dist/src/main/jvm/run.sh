@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # its caller sets variables
 #
 # To be sourced, after flags.sh: runs the processes of TapDB, from a checkout or an installed package. Its caller
 # defines prepare, which sets
-#   current       the folder with the jars in lib/, the class paths and the archives of classes
+#   current       the folder with the jars in lib/, the class path and the archives of classes
 #   java_home     the Java runtime, and java_version its feature version
 #   launcher      the script that starts further nodes
+
+# shellcheck source=dist/src/main/jvm/locale.sh
+source "${BASH_SOURCE[0]%/*}/locale.sh"
 
 say() { printf 'tapdb: %s\n' "$*" >&2; }
 
@@ -67,12 +70,12 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
 TEXT
 }
 
-# --- class paths and archives of classes ---
+# --- the class path and archives of classes ---
 
-# Sets class_path for a node or a tool, from the folder of a build.
+# Sets class_path from the folder of a build. The tools use that of a node, so none of them can lack a library.
 class_path() {
   local path
-  read -r path <"$1/$2.classpath" || [[ -n $path ]]
+  read -r path <"$1/node.classpath" || [[ -n $path ]]
   class_path=${path//@lib@/$1/lib}
 }
 
@@ -90,6 +93,7 @@ with_archive() {
 }
 
 # Typical shell commands, so that their classes are in the archive.
+# shellcheck disable=SC2016 # operators of the database
 readonly rehearsal='
 db.c.insertMany([{_id: 1, n: NumberLong(1)}, {_id: ObjectId(), d: ISODate()}]);
 db.c.updateOne({_id: 1}, {$set: {n: 2}});
@@ -101,7 +105,7 @@ db.c.find()'
 # Starts the node whose classes are archived, and sets its port when it accepts connections.
 start_rehearsal() {
   local folder=$1 line patience=600
-  class_path "$folder" node
+  class_path "$folder"
   node_flags
   with_natives "$folder"
   "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$folder/recording/node" -cp "$class_path" \
@@ -119,7 +123,7 @@ start_rehearsal() {
 # Runs the shell whose classes are archived against that node. A busy machine may need a minute.
 rehearse_shell() {
   local folder=$1 uri="tapdb://127.0.0.1:$port/test?serverSelectionTimeoutMS=60000"
-  class_path "$folder" tools
+  class_path "$folder"
   tool_flags
   "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$folder/recording/tools" -cp "$class_path" \
     io.tapdb.shell.Main shell "$uri" --quiet --json --eval "$rehearsal" </dev/null >"$folder/tools.log" 2>&1 9>&- &
@@ -130,7 +134,7 @@ rehearse_shell() {
 # The same for a backup of that node.
 rehearse_backup() {
   local folder=$1
-  class_path "$folder" node
+  class_path "$folder"
   backup_tool_flags
   with_natives "$folder"
   "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$folder/recording/backup" -cp "$class_path" \
@@ -143,7 +147,7 @@ rehearse_backup() {
 # Creates archives of the classes that a node and the tools load in a folder with jars. They only speed up starts;
 # without them, this fails.
 archive_classes() {
-  local folder=$1 node= tool= port= name status=0
+  local folder=$1 node='' tool='' port='' name status=0
   rm -rf "$folder/recording"
   mkdir "$folder/recording"
   if start_rehearsal "$folder"; then
@@ -164,14 +168,15 @@ archive_classes() {
 # Executes java with the flags of a node, those of the user, and these arguments; priority is a prefix for that.
 priority=
 become_node() {
+  speak_english
   # shellcheck disable=SC2086
-  exec "${in_english[@]}" $priority "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} "$@"
+  exec $priority "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} "$@"
 }
 
 # Sets arguments to the given ones, but moves those with a password to the environment: every user of the machine
 # can read a command line. The tool puts them back.
 hide_passwords() {
-  local argument before= count=0 script='pwd|[.](auth|changeUserPassword) *[(]'
+  local argument before='' count=0 script='pwd|[.](auth|changeUserPassword) *[(]'
   arguments=()
   for argument; do
     if [[ $before == -p || $before == --*[Pp]assword || $argument == -p?* || $argument == *[Pp]assword=* ||
@@ -187,10 +192,10 @@ hide_passwords() {
 
 become_tool() {
   prepare
-  class_path "$current" tools
+  class_path "$current"
   tool_flags
   with_archive tools
-  local streams= arguments
+  local streams='' arguments
   hide_passwords "$@"
   [[ -t 0 ]] && streams+=0
   [[ -t 1 ]] && streams+=1
@@ -205,12 +210,12 @@ become_backup_tool() {
   local arguments heap=256 classes=backup
   [[ $1 == restore ]] && heap=512 classes=node
   prepare
-  class_path "$current" node
+  class_path "$current"
   backup_tool_flags
   with_natives "$current"
   with_archive "$classes"
   hide_passwords "$@"
-  flags+=("-Xmx${heap}m")
+  with_heap "$heap"
   # a whole backup without TLS only moves bytes: little is worth compiling, and chunks die young
   if [[ $1 == backup && ! ${*:2} =~ tls|ssl|--ns|--query|--fields ]]; then
     flags+=(-XX:TieredStopAtLevel=1 -XX:SurvivorRatio=4 -XX:MaxTenuringThreshold=15)
@@ -225,14 +230,18 @@ become_backup_tool() {
 # Runs a command that every installation has; version and usage are functions of the caller.
 run_command() {
   local command=${1:-}
+  choose_locale
+  check_texts "$@"
   (($# == 0)) || shift
   case $command in
     start)
       prepare
-      class_path "$current" node
+      class_path "$current"
       node_flags
       with_natives "$current"
       with_archive node
+      # the signal that rotates the log would end a JVM that has not yet installed its handler
+      trap '' USR1
       become_node -cp "$class_path" io.tapdb.server.Main "$@"
       ;;
     shell | import | export | demo | cluster | stat | top | report | rollback)
@@ -243,7 +252,7 @@ run_command() {
       ;;
     inspect | user)
       prepare
-      class_path "$current" tools
+      class_path "$current"
       tool_flags
       with_natives "$current"
       with_archive tools
@@ -251,7 +260,7 @@ run_command() {
       ;;
     sim)
       prepare
-      class_path "$current" node
+      class_path "$current"
       node_flags
       with_natives "$current"
       become_node -cp "$class_path" io.tapdb.sim.Main "$@"

@@ -57,7 +57,7 @@ class LauncherBuildTest {
       echo '[INFO] Building TapDB dist 1.0 [1/1]'
       [[ -z ${ENDLESS:-} ]] || tail -f /dev/null
       mkdir "$folder/lib"
-      echo @lib@/a.jar | tee "$folder/node.classpath" >"$folder/tools.classpath"
+      echo @lib@/a.jar >"$folder/node.classpath"
       """;
 
   private record Run(int code, String out, String err) {}
@@ -80,7 +80,7 @@ class LauncherBuildTest {
             .replaceAll(" (/usr/|/opt/|/Library/)", " /none$1");
     program(root.resolve("tapdb"), script);
     Path flags = Files.createDirectories(root.resolve("dist/src/main/jvm"));
-    for (String file : List.of("flags.sh", "run.sh", "modules.flags")) {
+    for (String file : List.of("flags.sh", "run.sh", "locale.sh", "modules.flags")) {
       Files.copy(PROJECT.resolve("dist/src/main/jvm").resolve(file), flags.resolve(file));
     }
     Files.writeString(root.resolve("pom.xml"), "<version>1.0</version>\n");

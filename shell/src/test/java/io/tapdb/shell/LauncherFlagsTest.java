@@ -135,12 +135,27 @@ class LauncherFlagsTest {
     assertThat(flags("java_version=25; java_home=$root; ")).doesNotContain(compiler);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "TAPDB_JAVA_OPTS, -Xmx1g -XX:+UseZGC, false",
+    "JAVA_TOOL_OPTIONS, -XX:+UseG1GC, false",
+    "JDK_JAVA_OPTIONS, -XX:+UseParallelGC, false",
+    "TAPDB_JAVA_OPTS, -XX:+UseNUMA -XX:+DisableExplicitGC, true"
+  })
+  void noProcessGetsASecondCollector(String variable, String value, boolean serial)
+      throws Exception {
+    for (String kind : List.of("node_flags", "tool_flags", "backup_tool_flags")) {
+      String script = "nproc() { echo 2; }; java_version=25; " + kind + "; echo \"${flags[@]}\"";
+      String flags = run(script, Map.of(variable, value)).getFirst();
+      assertThat(flags.contains("-XX:+UseSerialGC")).as(kind).isEqualTo(serial);
+    }
+  }
+
   @Test
-  void theSystemSpeaksEnglishToANodeAndSpellsFileNamesAsTheUser() throws Exception {
-    String script = "\"${in_english[@]}\" env";
-    assertThat(run(script, Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "de", "LANG", "fr_FR")))
-        .contains("LC_CTYPE=C.UTF-8", "LC_MESSAGES=C")
-        .noneMatch(line -> line.startsWith("LC_ALL=") || line.startsWith("LANGUAGE="));
+  void theInitialHeapOfANodeDoesNotExceedTheLimitOfATool() throws Exception {
+    String script = "java_version=25; tool_flags; echo \"${flags[@]}\"";
+    assertThat(run(script, Map.of()).getFirst()).contains("-Xmx768m");
+    assertThat(run(script, Map.of("TAPDB_JAVA_OPTS", "-Xms1g")).getFirst()).doesNotContain("-Xmx");
   }
 
   /** Except for the heap size, and the reaction when the heap is full. */
