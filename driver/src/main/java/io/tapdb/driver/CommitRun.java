@@ -4,6 +4,7 @@ package io.tapdb.driver;
 import io.tapdb.driver.internal.bson.CommandWriter;
 import io.tapdb.driver.internal.command.Replies;
 import io.tapdb.driver.internal.topology.Dispatcher;
+import io.tapdb.driver.internal.wire.Refusals;
 import io.tapdb.driver.internal.wire.Reply;
 import io.tapdb.driver.internal.wire.Request;
 import io.tapdb.driver.internal.wire.Request.RetryPolicy;
@@ -97,19 +98,29 @@ final class CommitRun extends CompletableFuture<Void> {
     }
   }
 
-  /** The first failure, if the second attempt did not reach a server or had no effect there. */
+  /**
+   * The failure of an earlier attempt, if this one did not reach a server or had no effect there:
+   * the transaction may be committed all the same.
+   */
   private Throwable toReport(Throwable failure) {
     boolean wasDone =
         failure instanceof TapNetworkException
-            || (failure instanceof TapCommandException command
-                && !command.hasErrorLabel("NoWritesPerformed"));
-    return firstFailure == null || wasDone ? failure : firstFailure;
+            || (failure instanceof TapCommandException && !Refusals.hadNoEffect(failure));
+    if (wasDone) {
+      return failure;
+    }
+    if (firstFailure != null) {
+      return firstFailure;
+    }
+    Throwable open = transaction.unknownOutcome();
+    return open != null && Refusals.isOverload(failure) ? open : failure;
   }
 
   private void fail(Throwable failure) {
     transaction.failed(failure);
     if (failure instanceof TapException known && CommitRules.isUnknown(known)) {
       known.addErrorLabels(Set.of(TapException.UNKNOWN_TRANSACTION_COMMIT_RESULT));
+      transaction.unknownOutcome(known);
     }
     completeExceptionally(failure);
   }

@@ -29,6 +29,7 @@ final class SessionTransaction implements CommandObserver {
   private volatile Phase phase = Phase.ACTIVE;
   private volatile boolean begun;
   private volatile Throwable firstFailure;
+  private volatile TapException unknownOutcome;
 
   SessionTransaction(long number, TapTransactionOptions options) {
     this.number = number;
@@ -58,6 +59,15 @@ final class SessionTransaction implements CommandObserver {
     boolean repeated = phase == Phase.COMMITTED;
     phase = Phase.COMMITTED;
     return repeated;
+  }
+
+  /** The last failure of a commit that left open whether it took effect, or null. */
+  TapException unknownOutcome() {
+    return unknownOutcome;
+  }
+
+  void unknownOutcome(TapException failure) {
+    unknownOutcome = failure;
   }
 
   /** Ends it without effect. */

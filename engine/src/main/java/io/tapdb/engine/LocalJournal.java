@@ -44,7 +44,7 @@ final class LocalJournal implements Journal {
       throw new TapdbException(
           ErrorCode.OUT_OF_DISK_SPACE,
           "the disk is full: the write was applied in memory but is not on disk yet;"
-              + " free space and try again");
+              + " free space, and do not repeat it");
     }
     return OpTime.NULL;
   }

@@ -19,6 +19,7 @@ final class ErrorLabels {
           .openArray(FIELD)
           .add("SystemOverloadedError")
           .add("RetryableError")
+          .add(NOTHING_WRITTEN)
           .close()
           .build();
 
@@ -26,7 +27,8 @@ final class ErrorLabels {
 
   /**
    * The error for a request that an overloaded node did not start. Drivers that know its labels
-   * retry any such request after a pause.
+   * retry any such request after a pause; if they give up, they report the failure of an earlier
+   * attempt that may have written.
    */
   static TapdbException overloaded(ErrorCode code, String message) {
     return new TapdbException(code, message, OF_OVERLOAD);

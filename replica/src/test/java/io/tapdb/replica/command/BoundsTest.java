@@ -181,7 +181,7 @@ class BoundsTest {
       assertThat(second.get("code").int32()).as("%s", second).isEqualTo(402);
       assertThat(TestNode.show(second, "errorLabels"))
           .as("drivers send it again by themselves")
-          .isEqualTo("[\"SystemOverloadedError\", \"RetryableError\"]");
+          .isEqualTo("[\"SystemOverloadedError\", \"RetryableError\", \"NoWritesPerformed\"]");
       assertThat(second.get("errmsg").string()).contains("" + MEGABYTE);
       node.ok("{ping: 1}");
       node.threads().settle();

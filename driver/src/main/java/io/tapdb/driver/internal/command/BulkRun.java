@@ -8,6 +8,7 @@ import io.tapdb.driver.internal.bson.CommandWriter;
 import io.tapdb.driver.internal.topology.Dispatcher;
 import io.tapdb.driver.internal.topology.ServerLimits;
 import io.tapdb.driver.internal.wire.CommandObserver;
+import io.tapdb.driver.internal.wire.Refusals;
 import io.tapdb.driver.internal.wire.Reply;
 import io.tapdb.driver.internal.wire.Request;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,7 @@ public final class BulkRun extends CompletableFuture<TapWriteResult> {
 
   private int position;
   private int batchStart;
+  private boolean hasExecuted;
   private volatile Future<?> underWay;
 
   private BulkRun(Dispatcher dispatcher, BulkPlan plan) {
@@ -201,9 +203,14 @@ public final class BulkRun extends CompletableFuture<TapWriteResult> {
   }
 
   private void answered(Void nothing, Throwable failure) {
-    if (failure != null) {
+    if (hasExecuted
+        && failure instanceof TapCommandException refusal
+        && Refusals.hadNoEffect(refusal)) {
+      fail(Refusals.ofRest(refusal));
+    } else if (failure != null) {
       fail(failure);
     } else {
+      hasExecuted = true;
       next();
     }
   }

@@ -2,12 +2,14 @@
 package io.tapdb.driver.internal.topology;
 
 import io.tapdb.driver.TapCommandException;
+import io.tapdb.driver.internal.wire.Refusals;
 
 /**
  * When a command is sent again that an overloaded server has refused without starting it.
  *
- * <p>That is safe for every command, also for those that are not retried otherwise. Pauses and
- * their number are those of MongoDB's drivers.
+ * <p>That is safe for every command, also for those that are not retried otherwise. So unlike in
+ * MongoDB's drivers, which also give up sooner, {@code retryWrites} and {@code retryReads} do not
+ * switch it off.
  */
 final class Overload {
   private static final int MOST_RETRIES = 5;
@@ -25,10 +27,7 @@ final class Overload {
    * @param waiting number of commands that wait for a retry
    */
   static boolean allowsRetry(TapCommandException failure, int refusals, int waiting) {
-    return failure.hasErrorLabel("SystemOverloadedError")
-        && failure.hasErrorLabel("RetryableError")
-        && refusals < MOST_RETRIES
-        && waiting < MOST_WAITING;
+    return Refusals.isOverload(failure) && refusals < MOST_RETRIES && waiting < MOST_WAITING;
   }
 
   /**

@@ -2,6 +2,8 @@
 package io.tapdb.driver.internal.wire;
 
 import io.tapdb.driver.TapCommandException;
+import io.tapdb.driver.TapNetworkException;
+import io.tapdb.driver.TapTimeoutException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
@@ -82,7 +84,9 @@ public final class PendingCall<R> extends CompletableFuture<R> {
       selectionStartNanos = System.nanoTime();
     }
     retries++;
-    previousFailure = failure;
+    if (previousFailure == null || !Refusals.hadNoEffect(failure)) {
+      previousFailure = failure;
+    }
   }
 
   /**
@@ -112,7 +116,7 @@ public final class PendingCall<R> extends CompletableFuture<R> {
     return retries;
   }
 
-  /** The failure before the retry, or null. */
+  /** The last failure before the retry that may have had an effect, else the first; or null. */
   public Throwable previousFailure() {
     return previousFailure;
   }
@@ -122,8 +126,7 @@ public final class PendingCall<R> extends CompletableFuture<R> {
    * attempt had no effect, because then only an earlier attempt may have had one.
    */
   public RuntimeException failureToReport(TapCommandException failure) {
-    return failure.errorLabels().contains("NoWritesPerformed")
-            && previousFailure instanceof RuntimeException before
+    return Refusals.hadNoEffect(failure) && previousFailure instanceof RuntimeException before
         ? before
         : failure;
   }
@@ -188,10 +191,24 @@ public final class PendingCall<R> extends CompletableFuture<R> {
     }
     CallbackThread delivery = CallbackThread.enter();
     try {
-      completeExceptionally(failure);
+      completeExceptionally(hidesWrite(failure) ? outcomeUnknown(failure) : failure);
     } finally {
       delivery.leave();
     }
+  }
+
+  /** Whether a failure says that nothing was sent, although an earlier attempt may have written. */
+  private boolean hidesWrite(Throwable failure) {
+    return request.retryPolicy() == Request.RetryPolicy.NUMBERED
+        && previousFailure != null
+        && !Refusals.hadNoEffect(previousFailure)
+        && !(failure instanceof TapNetworkException || failure instanceof TapTimeoutException);
+  }
+
+  private TapNetworkException outcomeUnknown(Throwable failure) {
+    return new TapNetworkException(
+        "The write may have taken effect, and could not be retried: " + failure.getMessage(),
+        previousFailure);
   }
 
   /** Completes with a failure and cancels the command on the server. */

@@ -263,13 +263,19 @@ final class SessionStream {
     SessionLeg open = leg;
     if (open != null) {
       leg = null;
-      open.table().takeAll(this::failClosed);
+      open.table().takeAll(this::failUnanswered);
       open.abort();
     }
     abandoned.clear();
     for (PendingCall<?> call = waiting.poll(); call != null; call = waiting.poll()) {
       failClosed(call);
     }
+  }
+
+  /** The server may have executed it, which a plain {@link TapException} would deny. */
+  private void failUnanswered(PendingCall<?> call) {
+    released(1);
+    call.fail(new TapNetworkException("The client was closed."));
   }
 
   private void failClosed(PendingCall<?> call) {
