@@ -7,6 +7,7 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.config.AuditOptions;
 import io.tapdb.server.config.ConfigFile;
 import io.tapdb.server.config.ServerOptions;
+import io.tapdb.server.log.Rotation;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.metrics.MetricsEndpoint;
 import io.tapdb.server.metrics.ScrapeLogin;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -115,6 +117,14 @@ final class StartCommand implements Callable<Integer> {
   private Path logpath;
 
   @Option(
+      names = "--logRotate",
+      paramLabel = "HOW",
+      description =
+          "what SIGUSR1 and logRotate do with the log files: rename, or reopen after another"
+              + " program has renamed them (default: rename)")
+  private String logRotate;
+
+  @Option(
       names = "--config",
       paramLabel = "FILE",
       description = "reads options from a YAML file; the command line takes precedence")
@@ -134,14 +144,18 @@ final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    RotationSignal signal = new RotationSignal();
+    signal.install();
+    ConfigFile file = ConfigFile.NONE;
     try {
-      ConfigFile file = config == null ? ConfigFile.NONE : ConfigFile.read(config);
+      file = config == null ? file : ConfigFile.read(config);
       ServerOptions options = options(file.options());
       AuditOptions.Wanted audited = audit.wanted(file.options()).orElse(null);
-      ServerLog log = ServerLog.open(options.logFile());
+      ServerLog log = ServerLog.open(options.logFile(), rotation(file.options().get("logRotate")));
       if (audited != null) {
         log.openAudit(audited.path(), audited.filter());
       }
+      signal.setLog(log);
       warnOf(file, log);
       NodeProcess process =
           NodeProcess.start(options, spec.commandLine().getParseResult().originalArgs(), log);
@@ -150,8 +164,16 @@ final class StartCommand implements Callable<Integer> {
       if (log.isToFile()) {
         System.out.println(log.lastLine(NodeProcess.READY));
       }
-    } catch (IOException | TapdbException refused) {
+    } catch (IOException refused) {
       System.err.println("tapdb: " + explain(refused));
+      return 1;
+    } catch (TapdbException refused) {
+      String why = explain(refused);
+      String place =
+          file.lineOfParameterIn(why)
+              .map(line -> " (line " + line + " of " + config + ")")
+              .orElse("");
+      System.err.println("tapdb: " + why + place);
       return 1;
     }
     awaitEnd();
@@ -246,6 +268,17 @@ final class StartCommand implements Callable<Integer> {
         logFile == null ? null : Path.of(logFile),
         set,
         SecurityFlags.options(spec, file));
+  }
+
+  private Rotation rotation(String fromFile) {
+    String how = choose(logRotate, fromFile, Rotation.RENAME.toString());
+    return Stream.of(Rotation.values())
+        .filter(each -> each.toString().equals(how))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    spec.commandLine(), "--logRotate is rename or reopen, not " + how));
   }
 
   private String setName(String fromFile) {

@@ -190,6 +190,8 @@ class DocsTest {
     Set<String> keys = Docs.found(code, "\"([a-z]\\w+(?:\\.\\w+)+)\"");
     assertThat(keys).contains("storage.dbPath", "systemLog.destination");
     keys.addAll(Docs.found(source(SECURITY_SETTINGS), "\"([a-z]\\w+(?:\\.\\w+)+)\""));
+    Source ignored = source("server/src/main/java/io/tapdb/server/config/IgnoredKeys.java");
+    keys.addAll(Docs.found(ignored, "\"([a-z]\\w+(?:\\.\\w+)+)\""));
     keys.add("setParameter.NAME");
     assertDescribed("docs/configuration.md", "## Configuration file", keys);
   }

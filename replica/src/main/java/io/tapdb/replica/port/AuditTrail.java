@@ -17,7 +17,7 @@ public interface AuditTrail {
   void append(Doc event) throws IOException;
 
   /**
-   * Renames the file to a name with the time, and begins a new one.
+   * Begins a new file, and renames the old one unless that is left to another program.
    *
    * @throws IOException if that fails; events then continue to go to the old file
    */

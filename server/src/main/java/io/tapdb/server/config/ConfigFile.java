@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A configuration file in mongod's format, with its keys mapped to command-line options. Unknown
@@ -17,18 +20,20 @@ import java.util.Map;
  *
  * @param options option names as on the command line, parameters as {@code setParameter.name}
  * @param withoutEffect keys of mongod that mean nothing to TapDB, and whose absence does no harm
+ * @param parameterLines the line of each parameter below {@code setParameter}, by its name
  */
-public record ConfigFile(Map<String, String> options, List<String> withoutEffect) {
+public record ConfigFile(
+    Map<String, String> options, List<String> withoutEffect, Map<String, Integer> parameterLines) {
   /** No file. */
-  public static final ConfigFile NONE = new ConfigFile(Map.of(), List.of());
+  public static final ConfigFile NONE = new ConfigFile(Map.of(), List.of(), Map.of());
 
   private static final String BYTE_ORDER_MARK = "\ufeff";
 
   /**
    * Reads a file.
    *
-   * @throws IOException if the file cannot be read, is malformed, or has an unknown key or a key
-   *     without a value; the message names the line
+   * @throws IOException if the file cannot be read, is malformed, or has an unknown key or a value
+   *     that its key does not take; the message names the line
    */
   public static ConfigFile read(Path path) throws IOException {
     // a comment in another encoding does no harm
@@ -40,22 +45,36 @@ public record ConfigFile(Map<String, String> options, List<String> withoutEffect
         PlainSettings.isPlain(text)
             ? PlainSettings.read(path, text)
             : YamlSettings.read(path, text);
-    ConfigFile file = new ConfigFile(new LinkedHashMap<>(), new ArrayList<>());
+    ConfigFile file =
+        new ConfigFile(new LinkedHashMap<>(), new ArrayList<>(), new LinkedHashMap<>());
     for (String key : settings.values().keySet()) {
       file.add(settings, key);
     }
     return file;
   }
 
+  /** The line of the parameter that an error message names, if the file sets one. */
+  public Optional<Integer> lineOfParameterIn(String message) {
+    return Stream.of(message.split("[^\\w.]+"))
+        .map(parameterLines::get)
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
+
   private void add(ConfigSettings settings, String key) throws IOException {
     String value = settings.values().get(key);
     String option = ConfigKeys.option(key).orElse(null);
+    ValueKind kind = ConfigKeys.kind(key);
+    if (!kind.takes(value)) {
+      throw settings.refused("sets " + key + " to '" + value + "'", key, "; it takes " + kind);
+    }
     if (key.equals(ConfigKeys.ENGINE) && value.equals("wiredTiger")) {
       withoutEffect.add(key);
     } else if (key.equals(ConfigKeys.ALL_ADDRESSES)) {
       addAllAddresses(settings, value);
     } else if (key.startsWith(ConfigKeys.PARAMETER)) {
       options.put(key, value);
+      parameterLines.put(key.substring(ConfigKeys.PARAMETER.length()), settings.lines().get(key));
     } else if (option != null) {
       options.put(option, value);
     } else if (ConfigKeys.fixed(key).isPresent()) {
@@ -64,7 +83,7 @@ public record ConfigFile(Map<String, String> options, List<String> withoutEffect
         throw settings.refused(
             "sets " + key + " to " + value, key, "; TapDB only supports " + only);
       }
-    } else if (ConfigKeys.isWithoutEffect(key)) {
+    } else if (IgnoredKeys.kind(key).isPresent()) {
       withoutEffect.add(key);
     } else {
       throw unknown(settings, key);
@@ -92,6 +111,7 @@ public record ConfigFile(Map<String, String> options, List<String> withoutEffect
         "has the unknown key " + key,
         key,
         ConfigKeys.similar(key)
+            .or(() -> ConfigKeys.misplaced(key))
             .map(similar -> "; did you mean " + similar + "?")
             .orElse("; the keys are listed in docs/configuration.md"));
   }

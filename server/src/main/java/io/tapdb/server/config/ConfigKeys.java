@@ -4,6 +4,7 @@ package io.tapdb.server.config;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The keys of mongod's configuration file, and what TapDB makes of them. */
@@ -11,6 +12,7 @@ final class ConfigKeys {
   static final String PARAMETER = "setParameter.";
   static final String ENGINE = "storage.engine";
   static final String AUDIT_FILTER = "auditLog.filter";
+  static final String LOG_ROTATE = "systemLog.logRotate";
   static final String BIND_IP = "net.bindIp";
   static final String ALL_ADDRESSES = "net.bindIpAll";
 
@@ -32,6 +34,7 @@ final class ConfigKeys {
           Map.entry("operationProfiling.slowOpThresholdMs", PARAMETER + "slowOpThresholdMs"),
           Map.entry("operationProfiling.slowOpSampleRate", PARAMETER + "slowOpSampleRate"),
           Map.entry("systemLog.path", "logpath"),
+          Map.entry(LOG_ROTATE, "logRotate"),
           Map.entry("systemLog.verbosity", PARAMETER + "logLevel"),
           Map.entry("auditLog.destination", "auditDestination"),
           Map.entry("auditLog.path", "auditPath"),
@@ -49,31 +52,14 @@ final class ConfigKeys {
           Map.entry("operationProfiling.mode", "off"),
           Map.entry("net.ssl.mode", "disabled"));
 
-  /** Keys, or the beginnings of keys, whose values do not matter to TapDB. */
-  private static final List<String> WITHOUT_EFFECT =
-      List.of(
-          "cloud.",
-          "net.compression.",
-          "net.http.",
-          "net.ipv6",
-          "net.maxIncomingConnections",
-          "net.serviceExecutor",
-          "net.unixDomainSocket.",
-          "net.wireObjectCheck",
-          "processManagement.",
-          "security.javascriptEnabled",
-          "storage.directoryPerDB",
-          "storage.indexBuildRetry",
-          "storage.inMemory.",
-          "storage.journal.commitIntervalMs",
-          "storage.mmapv1.",
-          "storage.wiredTiger.",
-          "systemLog.component.",
-          "systemLog.logRotate",
-          "systemLog.quiet",
-          "systemLog.syslogFacility",
-          "systemLog.timeStampFormat",
-          "systemLog.traceAllExceptions");
+  /** The keys that take a truth value, besides those for security and those without effect. */
+  private static final Set<String> FLAGS =
+      Set.of(
+          ALL_ADDRESSES,
+          "replication.enableMajorityReadConcern",
+          "security.redactClientLogData",
+          "storage.journal.enabled",
+          "systemLog.logAppend");
 
   /** Sections of mongod's file whose other keys are refused, because they would be missed. */
   private static final List<String> MISSING =
@@ -92,17 +78,22 @@ final class ConfigKeys {
     return Optional.ofNullable(FIXED.get(key));
   }
 
-  static boolean isWithoutEffect(String key) {
-    return WITHOUT_EFFECT.stream().anyMatch(known -> matches(known, key));
+  /** What a key takes, as far as the file decides that; options check their own values. */
+  static ValueKind kind(String key) {
+    SecuritySetting security = SecuritySetting.byKey(key).orElse(null);
+    if (security == SecuritySetting.AUTH) {
+      return ValueKind.ENABLED;
+    }
+    if (key.equals(LOG_ROTATE)) {
+      return ValueKind.ROTATION;
+    }
+    boolean isFlag = FLAGS.contains(key) || (security != null && security.isFlag());
+    return isFlag ? ValueKind.FLAG : IgnoredKeys.kind(key).orElse(ValueKind.TEXT);
   }
 
   /** Whether it is a feature of MongoDB that TapDB lacks. */
   static boolean isMissing(String key) {
-    return MISSING.stream().anyMatch(known -> matches(known, key));
-  }
-
-  private static boolean matches(String known, String key) {
-    return known.endsWith(".") ? key.startsWith(known) : key.equals(known);
+    return MISSING.stream().anyMatch(key::startsWith);
   }
 
   /** Whether that is the name of a section, which may be empty. */
@@ -118,7 +109,7 @@ final class ConfigKeys {
             security,
             List.of(ALL_ADDRESSES),
             FIXED.keySet(),
-            WITHOUT_EFFECT,
+            IgnoredKeys.all(),
             MISSING)
         .flatMap(java.util.Collection::stream);
   }
@@ -126,5 +117,12 @@ final class ConfigKeys {
   /** The key that was probably meant; empty if none is similar. */
   static Optional<String> similar(String key) {
     return SimilarNames.closest(key, known().filter(each -> !each.endsWith(".")));
+  }
+
+  /** The only key with the same last name, which this one probably is under the wrong heading. */
+  static Optional<String> misplaced(String key) {
+    String name = "." + key.substring(key.lastIndexOf('.') + 1);
+    List<String> found = known().filter(each -> each.endsWith(name)).toList();
+    return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
   }
 }

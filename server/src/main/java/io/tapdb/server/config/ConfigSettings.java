@@ -13,6 +13,14 @@ import java.util.Map;
  */
 record ConfigSettings(Path path, Map<String, String> values, Map<String, Integer> lines) {
 
+  /** Adds a setting whose line is noted; a second value for a key would silently undo the first. */
+  void put(String key, String value) throws IOException {
+    String before = values.put(key, value);
+    if (before != null && !before.equals(value)) {
+      throw refused("sets " + key + " a second time", key, "");
+    }
+  }
+
   /** An error with the line of a key. */
   IOException refused(String what, String key, String advice) {
     Integer line = lines.get(key);

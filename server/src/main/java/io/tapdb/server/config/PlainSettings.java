@@ -5,14 +5,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the format that mongod had before YAML: a line {@code option = value} for each option. */
 final class PlainSettings {
   private static final Pattern LINE = Pattern.compile("([A-Za-z_][\\w.]*)\\s*=\\s*(.*)");
-  private static final String YES = "true";
+  private static final Set<String> YES = Set.of("true", "yes", "on", "1", "");
+  private static final Set<String> NO = Set.of("false", "no", "off", "0");
 
   /** Options whose names are not those of TapDB's command line. */
   private static final Map<String, String> KEYS =
@@ -21,6 +24,8 @@ final class PlainSettings {
           Map.entry("storageEngine", "storage.engine"),
           Map.entry("directoryperdb", "storage.directoryPerDB"),
           Map.entry("journal", "storage.journal.enabled"),
+          Map.entry("nojournal", "storage.journal.enabled"),
+          Map.entry("noauth", "security.authorization"),
           Map.entry("smallfiles", "storage.mmapv1.smallFiles"),
           Map.entry("noprealloc", "storage.mmapv1.preallocDataFiles"),
           Map.entry("nssize", "storage.mmapv1.nsSize"),
@@ -35,6 +40,7 @@ final class PlainSettings {
           Map.entry("oplogSize", "replication.oplogSizeMB"),
           Map.entry("logpath", "systemLog.path"),
           Map.entry("logappend", "systemLog.logAppend"),
+          Map.entry("logRotate", "systemLog.logRotate"),
           Map.entry("quiet", "systemLog.quiet"),
           Map.entry("slowms", "operationProfiling.slowOpThresholdMs"),
           Map.entry("fork", "processManagement.fork"),
@@ -74,24 +80,41 @@ final class PlainSettings {
     return settings;
   }
 
-  private static void add(ConfigSettings settings, String option, String value, int line) {
-    String key =
-        SecuritySetting.byOptionName(option)
-            .map(SecuritySetting::key)
-            .orElse(KEYS.getOrDefault(option, option));
-    String meant = value;
-    if (option.equals("auth") || option.equals("noauth")) {
-      key = "security.authorization";
-      meant = value.equals(YES) == option.equals("auth") ? "enabled" : "disabled";
-    } else if (option.equals("nojournal")) {
-      key = "storage.journal.enabled";
-      meant = String.valueOf(!value.equals(YES));
-    } else if (option.equals("setParameter")) {
-      int equals = Math.max(0, value.indexOf('='));
-      key = ConfigKeys.PARAMETER + value.substring(0, equals);
-      meant = value.substring(Math.min(value.length(), equals + 1));
-    }
-    settings.values().put(key, meant);
+  private static void add(ConfigSettings settings, String option, String value, int line)
+      throws IOException {
+    String key = key(option, value);
     settings.lines().put(key, line);
+    settings.put(
+        key,
+        switch (option) {
+          case "auth" -> isOn(settings, key, value) ? "enabled" : "disabled";
+          case "noauth" -> isOn(settings, key, value) ? "disabled" : "enabled";
+          case "nojournal" -> String.valueOf(!isOn(settings, key, value));
+          case "setParameter" -> value.substring(value.indexOf('=') + 1);
+          default ->
+              ConfigKeys.kind(key) == ValueKind.FLAG
+                  ? String.valueOf(isOn(settings, key, value))
+                  : value;
+        });
+  }
+
+  private static String key(String option, String value) {
+    if (option.equals("setParameter")) {
+      return ConfigKeys.PARAMETER + value.substring(0, Math.max(0, value.indexOf('=')));
+    }
+    return SecuritySetting.byOptionName(option)
+        .map(SecuritySetting::key)
+        .orElse(KEYS.getOrDefault(option, option));
+  }
+
+  /** In this format mongod takes more truth values than in YAML. */
+  private static boolean isOn(ConfigSettings settings, String key, String value)
+      throws IOException {
+    String word = value.toLowerCase(Locale.ROOT);
+    if (!YES.contains(word) && !NO.contains(word)) {
+      throw settings.refused(
+          "has '" + value + "' for " + key, key, "; it takes true or false, yes or no, on or off");
+    }
+    return YES.contains(word);
   }
 }

@@ -95,9 +95,9 @@ final class YamlSettings {
       }
       Object value = single(key, entry.getValue());
       if (!(value instanceof Map<?, ?> inner)) {
-        settings.values().put(key, passwords.getOrDefault(key, value.toString()));
+        settings.put(key, passwords.getOrDefault(key, value.toString()));
       } else if (prefix.equals(ConfigKeys.PARAMETER) || key.equals(ConfigKeys.AUDIT_FILTER)) {
-        settings.values().put(key, Json.write(document(key, inner)));
+        settings.put(key, Json.write(document(key, inner)));
       } else {
         flatten(key + ".", inner);
       }

@@ -9,9 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +25,7 @@ final class AuditFile implements AuditTrail {
 
   private final Path path;
   private final Doc filter;
+  private final Rotation rotation;
 
   /** A stream, because a channel is closed for good when a thread that writes is interrupted. */
   private FileOutputStream file;
@@ -35,7 +33,8 @@ final class AuditFile implements AuditTrail {
   private boolean isSyncPending;
   private IOException syncFailure;
 
-  private AuditFile(Path path, Doc filter, FileOutputStream file) {
+  private AuditFile(Path path, Doc filter, Rotation rotation, FileOutputStream file) {
+    this.rotation = rotation;
     this.path = path;
     this.filter = filter;
     this.file = file;
@@ -47,9 +46,9 @@ final class AuditFile implements AuditTrail {
    * @param path the file to append to, or null for standard output
    * @throws IOException if the file cannot be written
    */
-  static AuditFile open(Path path, Doc filter) throws IOException {
+  static AuditFile open(Path path, Doc filter, Rotation rotation) throws IOException {
     try {
-      return new AuditFile(path, filter, path == null ? null : create(path));
+      return new AuditFile(path, filter, rotation, path == null ? null : create(path));
     } catch (IOException refused) {
       throw new IOException(
           "the audit log "
@@ -60,14 +59,7 @@ final class AuditFile implements AuditTrail {
   }
 
   private static FileOutputStream create(Path path) throws IOException {
-    if (!Files.exists(path)) {
-      Files.createDirectories(path.toAbsolutePath().getParent());
-      if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-        Files.createFile(
-            path,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      }
-    }
+    Rotation.create(path);
     return new FileOutputStream(path.toFile(), true);
   }
 
@@ -121,16 +113,14 @@ final class AuditFile implements AuditTrail {
 
   @Override
   public synchronized void rotate() throws IOException {
-    if (path == null || (Files.exists(path) && !Files.isRegularFile(path))) {
-      return;
+    if (path != null) {
+      rotation.rotate(path, ROTATED, this::reopen);
     }
-    file.getFD().sync();
-    // another program may have renamed the file already
-    if (Files.exists(path)) {
-      String now = ROTATED.format(LocalDateTime.now(ZoneOffset.UTC));
-      Files.move(path, path.resolveSibling(path.getFileName() + "." + now));
-    }
+  }
+
+  private void reopen() throws IOException {
     FileOutputStream old = file;
+    old.getFD().sync();
     file = create(path);
     old.close();
   }

@@ -11,6 +11,7 @@ import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.core.Event;
 import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.NodeLog;
@@ -19,11 +20,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +34,8 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
  * libraries alike.
  */
 public final class ServerLog implements NodeLog {
+  private static final int LOG_ROTATED = 7310075;
+  private static final int LOG_NOT_ROTATED = 7310076;
   private static final int RECENT = 1024;
   private static final DateTimeFormatter ROTATED =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss", Locale.ROOT);
@@ -45,10 +45,12 @@ public final class ServerLog implements NodeLog {
   private final RecentLines warnings = new RecentLines(RECENT);
   private final Encoder<ILoggingEvent> encoder;
   private final FileAppender<ILoggingEvent> file;
+  private final Rotation rotation;
   private volatile boolean starting = true;
   private volatile AuditFile audit;
 
-  private ServerLog(LoggerContext context, Path path) {
+  private ServerLog(LoggerContext context, Path path, Rotation rotation) {
+    this.rotation = rotation;
     this.encoder = encoder(context);
     this.file = path == null ? null : new FileAppender<>();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
@@ -69,12 +71,17 @@ public final class ServerLog implements NodeLog {
    * @throws IOException if the file cannot be written
    */
   public static ServerLog open(Path file) throws IOException {
+    return open(file, Rotation.RENAME);
+  }
+
+  /** The same with a choice of how its files are rotated. */
+  public static ServerLog open(Path file, Rotation rotation) throws IOException {
     if (file != null) {
       checkWritable(file);
     }
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
-    return new ServerLog((LoggerContext) LoggerFactory.getILoggerFactory(), file);
+    return new ServerLog((LoggerContext) LoggerFactory.getILoggerFactory(), file, rotation);
   }
 
   /** Drops what libraries log, in a tool that reports failures itself. */
@@ -89,10 +96,7 @@ public final class ServerLog implements NodeLog {
    */
   private static void checkWritable(Path file) throws IOException {
     try {
-      Path parent = file.toAbsolutePath().getParent();
-      if (parent != null) {
-        Files.createDirectories(parent);
-      }
+      Rotation.create(file);
       FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
     } catch (FileSystemException refused) {
       String reason = refused.getReason();
@@ -159,7 +163,7 @@ public final class ServerLog implements NodeLog {
    * @throws IOException if the file cannot be written
    */
   public void openAudit(Path path, Doc filter) throws IOException {
-    audit = AuditFile.open(path, filter);
+    audit = AuditFile.open(path, filter, rotation);
   }
 
   /** The audit log, if there is one. */
@@ -177,26 +181,44 @@ public final class ServerLog implements NodeLog {
     return file != null;
   }
 
+  /** How its files are rotated. */
+  public Rotation rotation() {
+    return rotation;
+  }
+
   /**
-   * Rotates the file: renames it with a timestamp and starts a new one. No line is lost: until the
-   * new file exists, lines go to the old one.
+   * Rotates the file of the log.
    *
-   * @throws IOException if a file of that name exists already, or the folder cannot be written
+   * @throws IOException if the folder cannot be written; lines then go to the old file
    */
-  public void rotate() throws IOException {
-    if (file == null) {
-      return;
+  public synchronized void rotate() throws IOException {
+    if (file != null) {
+      rotation.rotate(Path.of(file.getFile()), ROTATED, () -> file.openFile(file.getFile()));
+      info(
+          Component.CONTROL,
+          LOG_ROTATED,
+          "Log rotated",
+          new DocWriter().put("logRotate", rotation.toString()));
     }
-    Path present = Path.of(file.getFile());
-    Path aside =
-        present.resolveSibling(
-            present.getFileName() + "." + ROTATED.format(LocalDateTime.now(ZoneOffset.UTC)));
-    Files.move(present, aside);
+  }
+
+  /** Rotates the log and the audit log, for a caller that cannot be told of a failure. */
+  public void rotateAll() {
+    attempt(this::rotate);
+    if (audit != null) {
+      attempt(audit::rotate);
+    }
+  }
+
+  private void attempt(Rotation.Step rotating) {
     try {
-      file.openFile(present.toString());
+      rotating.run();
     } catch (IOException refused) {
-      Files.move(aside, present);
-      throw refused;
+      warn(
+          Component.CONTROL,
+          LOG_NOT_ROTATED,
+          "A log was not rotated; its lines go on to the old file",
+          new DocWriter().put("error", refused.toString()));
     }
   }
 

@@ -113,6 +113,7 @@ final class RealProcess implements ProcessFacts {
       shown
           .open("systemLog")
           .put("destination", "file")
+          .put("logRotate", log.rotation().toString())
           .put("path", options.logFile().toString())
           .close();
     }

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigFileTest {
   @TempDir Path folder;
@@ -251,5 +253,64 @@ class ConfigFileTest {
     assertThatThrownBy(() -> read("net: {port: "))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("not valid YAML");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          processManagement:~  fork: true~#security:~  authorization: enabled | in line 4; did you mean security.authorization?
+          storage:~  wiredTiger:~    replication:~      replSetName: a | in line 4; did you mean replication.replSetName?
+          net:~  compression:~    tls: {mode: requireTLS} | unknown key net.compression.tls.mode in line 3
+          systemLog:~  component:~    querry: {verbosity: 1} | did you mean systemLog.component.query.verbosity?
+          cloud:~  keyFile: /k | in line 2; did you mean security.keyFile?
+          net:~  bindIpAll: yes | to 'yes' in line 2; it takes true or false
+          net:~  ipv6: ture | to 'ture' in line 2; it takes true or false
+          net:~  tls:~    allowInvalidHostnames: 1 | to '1' in line 3; it takes true or false
+          security:~  authorization: true | to 'true' in line 2; it takes enabled or disabled
+          net:~  maxIncomingConnections: many | in line 2; it takes a number
+          security.authorization: enabled~security:~  authorization: disabled | a second time in line 3
+          port = 1~auth = ture | 'ture' for security.authorization in line 2
+          auth = true~noauth = true | a second time in line 2
+          """)
+  void whatMongodRefusesIsRefusedWithItsLine(String text, String message) {
+    assertThatThrownBy(() -> read(text.replace('~', '\n'))).hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"yes, no", "On, OFF", "1, 0", "True, False", "'', false"})
+  void theFormatBeforeYamlHasMoreTruthValues(String on, String off) throws IOException {
+    assertThat(read("auth = " + on + "\nbind_ip_all = " + on + "\nnojournal = " + off))
+        .containsOnly(Map.entry("auth", "enabled"), Map.entry("bind_ip", "*"));
+    assertThat(read("noauth = " + off + "\ntransitionToAuth = " + off))
+        .containsOnly(Map.entry("auth", "enabled"), Map.entry("transitionToAuth", "false"));
+  }
+
+  @Test
+  void keysOfOtherVersionsAndEditionsAreTakenInTheirPlace() throws IOException {
+    String yaml =
+        """
+        cloud: {monitoring: {free: {state: off}}}
+        net:
+          http: {enabled: false}
+          unixDomainSocket: {enabled: "true", filePermissions: 0700}
+        storage:
+          inMemory: {engineConfig: {inMemorySizeGB: 0.5}}
+          mmapv1: {smallFiles: true, quota: {maxFilesPerDB: 8}}
+          wiredTiger:
+            engineConfig:
+            collectionConfig: {blockCompressor: zstd}
+        systemLog: {component: {storage: {journal: {verbosity: -1}}}}
+        """;
+    assertThat(file(yaml).withoutEffect()).hasSize(9);
+  }
+
+  @Test
+  void theLineOfARefusedParameterIsKnown() throws IOException {
+    ConfigFile file = file("setParameter:\n  syncdelay: 5\n  authorization: enabled\n");
+    assertThat(file.lineOfParameterIn("unknown parameter 'authorization'")).contains(3);
+    assertThat(file.lineOfParameterIn("the port is taken")).isEmpty();
   }
 }

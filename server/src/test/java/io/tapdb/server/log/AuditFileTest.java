@@ -27,8 +27,8 @@ class AuditFileTest {
   @Test
   void appendsLinesThatOnlyItsOwnerReads() throws IOException {
     Path path = folder.resolve("logs/audit.json");
-    AuditFile.open(path, Doc.EMPTY).append(Json.parse("{msg: 'one\\ntwo'}"));
-    AuditFile.open(path, Doc.EMPTY).append(Json.parse("{n: 2}"));
+    AuditFile.open(path, Doc.EMPTY, Rotation.RENAME).append(Json.parse("{msg: 'one\\ntwo'}"));
+    AuditFile.open(path, Doc.EMPTY, Rotation.RENAME).append(Json.parse("{n: 2}"));
     assertThat(Files.readAllLines(path)).containsExactly("{\"msg\": \"one\\ntwo\"}", "{\"n\": 2}");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
         .isEqualTo("rw-------");
@@ -37,7 +37,7 @@ class AuditFileTest {
   @Test
   void rotatesAlsoAfterAnotherProgramHasMovedTheFile() throws IOException {
     Path path = folder.resolve("audit.json");
-    AuditFile audit = AuditFile.open(path, Doc.EMPTY);
+    AuditFile audit = AuditFile.open(path, Doc.EMPTY, Rotation.RENAME);
     audit.append(Json.parse("{n: 1}"));
     audit.rotate();
     audit.append(Json.parse("{n: 2}"));
@@ -50,5 +50,32 @@ class AuditFileTest {
       contents.add(Files.readString(folder.resolve(name)).strip());
     }
     assertThat(contents).containsExactly("{\"n\": 3}", "{\"n\": 1}", "{\"n\": 2}");
+  }
+
+  @Test
+  void reopeningRenamesNothing() throws IOException {
+    Path path = folder.resolve("audit.json");
+    AuditFile audit = AuditFile.open(path, Doc.EMPTY, Rotation.REOPEN);
+    audit.append(Json.parse("{n: 1}"));
+    Files.move(path, folder.resolve("moved"));
+    Files.createFile(path);
+    audit.rotate();
+    audit.append(Json.parse("{n: 2}"));
+    audit.rotate();
+    assertThat(names()).containsExactly("audit.json", "moved");
+    assertThat(path).hasContent("{\"n\": 2}");
+  }
+
+  @Test
+  void quickRotationsKeepEveryFileAndThePermissions() throws IOException {
+    Path path = folder.resolve("audit.json");
+    AuditFile audit = AuditFile.open(path, Doc.EMPTY, Rotation.RENAME);
+    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-r-----"));
+    for (int i = 0; i < 10; i++) {
+      audit.rotate();
+    }
+    assertThat(names()).hasSize(11);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+        .isEqualTo("rw-r-----");
   }
 }

@@ -67,6 +67,31 @@ class AdministrationTest {
     }
   }
 
+  @Test
+  @Timeout(120)
+  void sigusr1ReopensBothLogsAfterAnotherProgramHasRenamedThem() throws Exception {
+    Path log = folder.resolve("node.log");
+    Path audit = folder.resolve("audit.json");
+    String config =
+        "systemLog: {path: '%s', logRotate: reopen}%nauditLog: {destination: file, path: '%s'}"
+            .formatted(log, audit);
+    Path file = Files.writeString(folder.resolve("conf"), config);
+    try (ChildNode node = ChildNode.start(folder, "--config", file.toString())) {
+      Files.move(log, folder.resolve("node.log.1"));
+      Files.createFile(log);
+      Files.move(audit, folder.resolve("audit.json.1"));
+      assertThat(new ProcessBuilder("sh", "-c", "kill -USR1 " + node.pid()).start().waitFor())
+          .isZero();
+      while (!Files.exists(audit)) {
+        admin(node, "{ping: 1}");
+      }
+      admin(node, "{logApplicationMessage: 'after'}");
+      assertThat(Files.readString(audit)).contains("after").doesNotContain("startup");
+      assertThat(Files.readString(log)).contains("Log rotated").doesNotContain("Waiting for");
+      assertThat(folder).isDirectoryNotContaining("glob:**/node.log.2*");
+    }
+  }
+
   private static void checkStatus(ChildNode node) {
     Document status = admin(node, "{serverStatus: 1}");
     assertThat(status.getLong("pid")).isEqualTo(node.pid());
