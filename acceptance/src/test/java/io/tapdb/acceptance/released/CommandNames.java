@@ -31,6 +31,8 @@ final class CommandNames {
       Pattern.compile("BSON field '[\\w.]+\\.(\\w+)' is an unknown field\\.");
   private static final Pattern SETS = Pattern.compile("Set\\.of\\(([^;]*)\\)");
   private static final Pattern WORDS = Pattern.compile("\"([a-zA-Z]\\w*)\"");
+  private static final Pattern ROWS = Pattern.compile("(?m)^\\| `[^|]*");
+  private static final Pattern QUOTED = Pattern.compile("`([a-zA-Z]\\w*)`");
   private static final String NOBODY_HAS = "aFieldThatNoCommandHas";
 
   /** The array in a command whose elements have fields of their own. */
@@ -124,7 +126,10 @@ final class CommandNames {
     }
   }
 
-  /** All words in sets of strings, because that is how the source code lists fields. */
+  /**
+   * All words in sets of strings, because that is how the source code lists most fields, and those
+   * in the tables of fields in the docs.
+   */
   private static Set<String> wordsOfSources() {
     Set<String> words = new TreeSet<>();
     try (Stream<Path> files = Files.walk(SOURCES)) {
@@ -135,6 +140,10 @@ final class CommandNames {
             .flatMap(set -> WORDS.matcher(set).results())
             .forEach(word -> words.add(word.group(1)));
       }
+      ROWS.matcher(Files.readString(Released.ROOT.resolve("docs/commands.md")))
+          .results()
+          .flatMap(row -> QUOTED.matcher(row.group()).results())
+          .forEach(word -> words.add(word.group(1)));
     } catch (IOException unread) {
       throw new UncheckedIOException(unread);
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,8 @@ final class OutputNames {
     names.shell(uri);
     names.cluster(cluster);
     names.readyLine(log);
+    names.report(uri);
+    names.backup(uri, cluster.resolve("backup").toString(), cluster.resolve("restored").toString());
     return names.today;
   }
 
@@ -65,6 +69,32 @@ final class OutputNames {
     today.add("cluster status --json: state is " + members.getFirst().get("state"));
     ToolRun none = ToolRun.of("cluster", "status", "--dir", folder.resolve("none").toString());
     today.add("cluster status without a set: exit " + none.code());
+  }
+
+  private void report(String uri) {
+    ToolRun.of("shell", uri, "--eval", "db.reported.insertOne({})");
+    Document report = Document.parse(ToolRun.of("report", uri, "--json").out());
+    report.keySet().forEach(name -> today.add("report --json: " + name));
+    fields("report --json: collections.", report.getList("collections", Document.class).getFirst());
+  }
+
+  private void backup(String uri, String dir, String dbpath) {
+    exit("backup", "backup", uri, "--dir", dir);
+    exit("backup, nobody there", "backup", NOBODY, "--dir", dir);
+    exit("backup, wrong option", "backup", "--nonsense");
+    exit("restore --check", "restore", "--dir", dir, "--check");
+    exit("restore --check without a folder", "restore", "--dir", dbpath, "--check");
+    exit("restore --dbpath", "restore", "--dir", dir, "--dbpath", dbpath);
+    exit("restore --dbpath, not empty", "restore", "--dir", dir, "--dbpath", dbpath);
+    exit("inspect", "inspect", dbpath);
+    exit("inspect, no data folder", "inspect", dir);
+    ToolRun overview = ToolRun.of("inspect", dbpath, "--json");
+    assertThat(overview.out()).as("%s after %s", overview, today).isNotEmpty();
+    fields("inspect --json: ", Document.parse(overview.out()));
+  }
+
+  private void exit(String what, String... tool) {
+    today.add(what + ": exit " + ToolRun.of(tool).code());
   }
 
   private void readyLine(Path log) throws IOException {

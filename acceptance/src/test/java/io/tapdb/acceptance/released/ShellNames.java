@@ -16,6 +16,7 @@ final class ShellNames {
         mongo: () => db.getMongo(), session: () => db.getMongo().startSession(),
         cursor: () => db.c.find(), aggregation: () => db.c.aggregate([]), explain: () => db.c.explain(),
         bulk: () => db.c.initializeOrderedBulkOp(), bulkFind: () => db.c.initializeOrderedBulkOp().find({}),
+        changes: () => db.c.watch(),
         ObjectId: () => ObjectId(), UUID: () => UUID(), Timestamp: () => Timestamp(1, 1), BinData: () => BinData(0, ''),
         NumberLong: () => NumberLong(1), NumberInt: () => NumberInt(1), NumberDecimal: () => NumberDecimal('1'),
       };
