@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
+import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapReadPreference;
 import java.nio.ByteBuffer;
@@ -15,19 +16,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
 
 /**
- * The content of a node: for each collection the number of documents, two hashes of them, and the
- * indexes with the number of documents that each finds.
+ * The content of a node: for each collection and view its options, the number of documents, two
+ * hashes of them, and the indexes with the number of documents that each finds.
  */
 final class Inventory {
   private static final Set<String> OWN = Set.of("admin", "config", "local");
 
   private static final String COUNTED = "documentsByThisIndex";
 
-  /** The number for a hidden index, and for values missing in others' inventories. */
+  /**
+   * The number for an index that cannot be a hint, and for values missing in others' inventories.
+   */
   private static final Integer NOT_COUNTED = -1;
 
   private Inventory() {}
@@ -36,15 +40,30 @@ final class Inventory {
     Document inventory = new Document();
     for (String name : client.listDatabaseNames().stream().sorted().toList()) {
       if (!OWN.contains(name)) {
-        TapDatabase database =
-            client.database(name).withReadPreference(TapReadPreference.SECONDARY_PREFERRED);
-        Document hashes = database.runCommand(new Document("dbHash", 1));
-        for (Document each : listed(database, new Document("listCollections", 1))) {
-          inventory.append(name + "." + each.getString("name"), collection(database, each, hashes));
-        }
+        add(client, name, namespace -> !namespace.contains(".system."), inventory);
       }
     }
     return inventory;
+  }
+
+  /** The same for some collections of the database {@code local}. */
+  static Document ofLocal(TapClient client, Set<String> namespaces) {
+    Document inventory = new Document();
+    add(client, "local", namespaces::contains, inventory);
+    return inventory;
+  }
+
+  private static void add(TapClient client, String name, Predicate<String> wanted, Document to) {
+    TapDatabase database =
+        client.database(name).withReadPreference(TapReadPreference.SECONDARY_PREFERRED);
+    Document hashes = database.runCommand(new Document("dbHash", 1));
+    for (Document each : listed(database, new Document("listCollections", 1))) {
+      String namespace = name + "." + each.getString("name");
+      if (wanted.test(namespace)) {
+        // as it is read from a file, where small numbers have one type
+        to.append(namespace, Document.parse(collection(database, each, hashes).toJson()));
+      }
+    }
   }
 
   /** Fails with the name of the first collection that differs. */
@@ -53,6 +72,7 @@ final class Inventory {
     for (String name : found.keySet()) {
       Document now = found.get(name, Document.class);
       Document then = before.get(name, Document.class);
+      now.keySet().retainAll(then.keySet());
       forgetWhatWasNotCounted(now, then);
       assertThat(now).as(name).isEqualTo(then);
       assertThat(keys(now)).as("keys of the indexes of " + name).isEqualTo(keys(then));
@@ -60,8 +80,8 @@ final class Inventory {
   }
 
   private static void forgetWhatWasNotCounted(Document now, Document then) {
-    Document indexes = now.get("indexes", Document.class);
-    then.get("indexes", Document.class)
+    Document indexes = now.get("indexes", new Document());
+    then.get("indexes", new Document())
         .forEach(
             (name, index) -> {
               boolean counted = !NOT_COUNTED.equals(((Document) index).get(COUNTED));
@@ -74,7 +94,7 @@ final class Inventory {
   /** The keys of all indexes as text, because the order of their fields matters. */
   private static Map<String, String> keys(Document collection) {
     Map<String, String> keys = new TreeMap<>();
-    Document indexes = collection.get("indexes", Document.class);
+    Document indexes = collection.get("indexes", new Document());
     indexes
         .keySet()
         .forEach(
@@ -99,16 +119,20 @@ final class Inventory {
       digest.update(bytes(each));
       count++;
     }
+    Document content =
+        new Document("count", count)
+            .append("sha256OfDocuments", HexFormat.of().formatHex(digest.digest()))
+            .append("options", listed.get("options"));
+    if (listed.getString("type").equals("view")) {
+      return content;
+    }
     Document indexes = new Document();
     for (Document index : listed(database, new Document("listIndexes", name))) {
       String called = index.getString("name");
-      boolean hidden = index.getBoolean("hidden", false);
-      index.append(COUNTED, hidden ? NOT_COUNTED : countBy(all, called));
-      indexes.append(called, index);
+      indexes.append(called, index.append(COUNTED, countBy(all, called)));
     }
-    return new Document("count", count)
+    return content
         .append("dbHash", hashes.get("collections", Document.class).getString(name))
-        .append("sha256OfDocuments", HexFormat.of().formatHex(digest.digest()))
         .append("indexes", indexes);
   }
 
@@ -118,8 +142,12 @@ final class Inventory {
 
   private static int countBy(TapCollection<RawBsonDocument> collection, String index) {
     int count = 0;
-    for (RawBsonDocument each : collection.find().hint(index)) {
-      count += each.isEmpty() ? 0 : 1;
+    try {
+      for (RawBsonDocument each : collection.find().hint(index)) {
+        count += each.isEmpty() ? 0 : 1;
+      }
+    } catch (TapCommandException hiddenOrSpecial) {
+      return NOT_COUNTED;
     }
     return count;
   }

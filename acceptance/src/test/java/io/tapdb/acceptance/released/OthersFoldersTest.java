@@ -4,19 +4,17 @@ package io.tapdb.acceptance.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.driver.TapCommandException;
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.bson.BsonDocument;
-import org.bson.BsonInt64;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,107 +22,151 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Goal: folders that other people created with a release, including whole sets, open completely.
- * Method: archives in a folder next to the project, if there are any, are opened and compared with
- * their inventories. The members of their sets have fixed ports, so only one such test can run at a
- * time.
+ * Goal: nodes, sets and backups that other people created with a release open completely. Method:
+ * archives in a folder next to the project, if there are any, are opened and compared with what is
+ * {@link Expected}. A set is started twice, the second time with access control if it has users.
+ * Its members have fixed ports, so only one such test can run at a time.
  */
-@Tag("soak")
+@Tag("full")
 class OthersFoldersTest {
   private static final Path OTHERS = Released.ROOT.resolveSibling("shared").resolve("released");
   private static final String ENDING = ".tar.xz";
-  private static final int FIRST_PORT = 26_301;
-  private static final int MEMBERS = 3;
 
   @TempDir private Path folder;
 
-  static List<Path> archives() throws IOException {
+  private static List<Path> archives(String kind) throws IOException {
     if (!Files.isDirectory(OTHERS)) {
       return List.of();
     }
     try (Stream<Path> all = Files.walk(OTHERS.toRealPath())) {
-      return all.filter(each -> each.toString().endsWith(ENDING)).sorted().toList();
+      return all.filter(each -> each.toString().endsWith(ENDING) && name(each).startsWith(kind))
+          .sorted()
+          .toList();
     }
   }
 
-  @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("archives")
-  void anArchiveOpensWhole(Path archive) throws Exception {
+  static List<Path> nodes() throws IOException {
+    return archives("node");
+  }
+
+  static List<Path> sets() throws IOException {
+    return archives("set");
+  }
+
+  static List<Path> backups() throws IOException {
+    return archives("backup");
+  }
+
+  static List<Path> releases() throws IOException {
+    return archives("").stream().map(Path::getParent).distinct().toList();
+  }
+
+  private static String name(Path archive) {
+    return archive.getFileName().toString().replace(ENDING, "");
+  }
+
+  private Expected unpack(Path archive) throws Exception {
     Process tar =
         new ProcessBuilder("tar", "-xJf", archive.toString(), "-C", folder.toString())
             .inheritIO()
             .start();
     assertThat(tar.waitFor()).isZero();
-    Document expected = Document.parse(Files.readString(archive.resolveSibling("expected.json")));
-    String name = archive.getFileName().toString().replace(ENDING, "");
-    boolean isSet = Files.exists(folder.resolve("fixture0"));
+    return new Expected(archive.getParent());
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("releases")
+  void nothingThatIsExpectedGoesUnchecked(Path release) throws IOException {
+    Expected expected = new Expected(release);
+    Set<String> opened = new TreeSet<>();
+    Stream.concat(nodes().stream(), sets().stream())
+        .filter(archive -> archive.startsWith(release))
+        .forEach(archive -> opened.add(name(archive)));
+    expected.moments().forEach(moment -> opened.add(moment.getString("collections")));
+
+    assertThat(expected.inventories()).isEqualTo(opened);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("nodes")
+  void aNodeOpensWhole(Path archive) throws Exception {
+    Expected expected = unpack(archive);
     for (int start = 0; start < 2; start++) {
-      List<ChildProcess> nodes = new ArrayList<>();
-      try {
-        startAll(isSet, nodes);
-        check(nodes, expected, name, isSet);
-      } finally {
-        nodes.forEach(ChildProcess::close);
+      try (RunningFolders node =
+          RunningFolders.start(Map.of(folder.resolve("node"), 0), List.of(), "")) {
+        expected.checkInventory(node.primary(), name(archive));
       }
     }
   }
 
-  private void startAll(boolean isSet, List<ChildProcess> nodes) throws IOException {
-    if (!isSet) {
-      nodes.add(NodeOnFolder.process(folder.resolve("node"), List.of()));
-      return;
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("sets")
+  void aSetOpensWholeAndGoesOnWorking(Path archive) throws Exception {
+    Expected expected = unpack(archive);
+    Map<Path, Integer> ports = new HashMap<>();
+    expected.ports().forEach(port -> ports.put(folder.resolve("fixture" + ports.size()), port));
+    List<String> options = new ArrayList<>(List.of("--replSet", "fixture"));
+    try (RunningFolders set = RunningFolders.start(ports, options, "")) {
+      expected.checkRetriedWrite(set.primary());
+      checkContent(set, expected, name(archive));
     }
-    for (int i = 0; i < MEMBERS; i++) {
-      List<String> options = List.of("--replSet", "fixture", "--port", "" + (FIRST_PORT + i));
-      nodes.add(NodeOnFolder.process(folder.resolve("fixture" + i), options));
+    expected.checkRollback(folder);
+    if (!expected.root().isEmpty()) {
+      options.addAll(List.of("--auth", "--keyFile", keyFile().toString()));
+    }
+    try (RunningFolders set = RunningFolders.start(ports, options, expected.root())) {
+      checkContent(set, expected, name(archive));
+      expected.checkUsers(set);
+      expected.checkNamedReader(set.primary());
+      expected.checkRefused(set.primary());
+      expected.checkLinks(set.primary());
+      expected.checkJob(set.primary(), false);
+      set.kill();
     }
   }
 
-  private static void check(
-      List<ChildProcess> nodes, Document expected, String name, boolean isSet) {
-    List<TapClient> clients = nodes.stream().map(NodeOnFolder::connect).toList();
-    try {
-      if (isSet) {
-        TestCluster.await("a primary", () -> clients.stream().anyMatch(OthersFoldersTest::leads));
-        TapClient primary =
-            clients.stream().filter(OthersFoldersTest::leads).findAny().orElseThrow();
-        repeat(primary, expected.get("retriedWrite", Document.class).getString("command"));
-        // the members catch up first
-        TestCluster.await("members to be equal", () -> areEqual(clients));
+  private static void checkContent(RunningFolders set, Expected expected, String name) {
+    set.awaitEqual();
+    for (TapClient member : set.all()) {
+      expected.checkInventory(member, name);
+      expected.checkQueries(member);
+      expected.checkChangeStream(member);
+    }
+    expected.checkLocal(set);
+  }
+
+  private Path keyFile() throws IOException {
+    Path file = Files.writeString(folder.resolve("keys"), "theKeyOfTheMembersOfThisSet");
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("backups")
+  void aBackupRestoresEachOfItsMoments(Path archive) throws Exception {
+    Expected expected = unpack(archive);
+    String dir = folder.resolve("backup").toString();
+    assertThat(ToolRun.of("restore", "--dir", dir, "--check").out()).endsWith("no damage");
+    assertThat(expected.moments()).isNotEmpty();
+    for (Document moment : expected.moments()) {
+      String name = moment.getString("collections");
+      Path dbpath = folder.resolve("restored-" + name);
+      List<String> choice = moment.getList("options", String.class);
+      Stream<String> restore = Stream.of("restore", "--dir", dir, "--dbpath", dbpath.toString());
+      ToolRun run = ToolRun.of(Stream.concat(restore, choice.stream()).toArray(String[]::new));
+      assertThat(run.code()).as("%s", run).isZero();
+      List<String> options = expected.root().isEmpty() ? List.of() : List.of("--auth");
+      try (RunningFolders node =
+          RunningFolders.start(Map.of(dbpath, 0), options, expected.root())) {
+        expected.checkInventory(node.primary(), name);
+        if (choice.isEmpty()) {
+          expected.checkQueries(node.primary());
+          expected.checkUsers(node);
+          expected.checkRefused(node.primary());
+          expected.startLinks(node.primary());
+          expected.checkLinks(node.primary());
+          expected.checkJob(node.primary(), true);
+        }
       }
-      for (TapClient client : clients) {
-        Inventory.compare(Inventory.take(client), expected.get(name, Document.class));
-      }
-    } finally {
-      clients.forEach(TapClient::close);
     }
-  }
-
-  private static boolean leads(TapClient client) {
-    return client
-        .database("admin")
-        .runCommand(new Document("hello", 1))
-        .getBoolean("isWritablePrimary");
-  }
-
-  private static boolean areEqual(List<TapClient> clients) {
-    Set<String> hashes = new HashSet<>();
-    try {
-      for (TapClient each : clients) {
-        Document reply = each.database("shop").runCommand(new Document("dbHash", 1));
-        hashes.add(reply.getString("md5"));
-      }
-      return hashes.size() == 1;
-    } catch (TapCommandException notNow) {
-      // the member may be in the middle of a rollback
-      return false;
-    }
-  }
-
-  private static void repeat(TapClient primary, String write) {
-    BsonDocument command = BsonDocument.parse("{" + write + "}");
-    command.append("txnNumber", new BsonInt64(command.getNumber("txnNumber").longValue()));
-    Document reply = primary.database("shop").runCommand(command);
-    assertThat(reply).containsEntry("n", 2).doesNotContainKey("writeErrors");
   }
 }

@@ -8,7 +8,6 @@ import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.perf.node.ChildProcess;
 import io.tapdb.perf.set.TestCluster;
-import io.tapdb.server.process.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +35,7 @@ class ReleasedDataTest {
   @BeforeAll
   static void writeThoseOfThisVersion() throws IOException {
     if (Released.REWRITE) {
-      new FolderWriter(scratch, KEPT.resolve(Version.TEXT)).write();
+      new FolderWriter(scratch, KEPT.resolve(Released.version())).write();
     }
   }
 

@@ -2,7 +2,8 @@
 /**
  * What was released keeps working: {@link io.tapdb.acceptance.released.ReleasedNamesTest} looks for
  * every name that programs and scripts may use, {@link
- * io.tapdb.acceptance.released.ReleasedDataTest} opens data folders of released versions. For a
+ * io.tapdb.acceptance.released.ReleasedDataTest} opens data folders of released versions, and
+ * {@link io.tapdb.acceptance.released.ReleasedLinksTest} sets that follow each other. For a
  * release, {@code -Dreleased=rewrite} records the names and data of the current version.
  */
 package io.tapdb.acceptance.released;

@@ -1,0 +1,288 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapCommandException;
+import io.tapdb.driver.TapDatabase;
+import io.tapdb.driver.TapReadPreference;
+import io.tapdb.perf.set.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonInt64;
+import org.bson.BsonString;
+import org.bson.BsonValue;
+import org.bson.Document;
+import org.bson.codecs.BsonDocumentCodec;
+
+/**
+ * The file {@code expected.json} next to others' archives, with a check for each of its keys. A
+ * check whose key the file lacks does nothing.
+ */
+final class Expected {
+  private static final Set<String> CHECKED =
+      Set.of(
+          "ports",
+          "moments",
+          "local",
+          "queries",
+          "refused",
+          "users",
+          "changeStream",
+          "namedReader",
+          "links",
+          "job",
+          "rollback",
+          "retriedWrite");
+
+  private static final List<Integer> USUAL_PORTS = List.of(26_301, 26_302, 26_303);
+
+  private final BsonDocument all;
+
+  Expected(Path folder) throws IOException {
+    all = BsonDocument.parse(Files.readString(folder.resolve("expected.json")));
+  }
+
+  /** The keys that have no check of their own, and so must be inventories. */
+  Set<String> inventories() {
+    Set<String> names = new TreeSet<>(all.keySet());
+    names.removeAll(CHECKED);
+    return names;
+  }
+
+  List<Integer> ports() {
+    return all.containsKey("ports")
+        ? all.getArray("ports").stream().map(port -> port.asInt32().getValue()).toList()
+        : USUAL_PORTS;
+  }
+
+  /** The restores of the backup, each with {@code options} and the name of its inventory. */
+  List<Document> moments() {
+    return list("moments").stream().map(Expected::plain).toList();
+  }
+
+  /** {@code USER:PASSWORD@} of the first user, who may do everything; empty without users. */
+  String root() {
+    return list("users").stream().findFirst().map(Expected::login).orElse("");
+  }
+
+  void checkInventory(TapClient node, String name) {
+    Inventory.compare(Inventory.take(node), plain(all.getDocument(name)));
+  }
+
+  void checkLocal(RunningFolders set) {
+    for (BsonDocument byPort : list("local")) {
+      byPort.forEach(
+          (port, inventory) -> {
+            Document wanted = plain(inventory.asDocument());
+            Document found = Inventory.ofLocal(set.at(Integer.parseInt(port)), wanted.keySet());
+            Inventory.compare(found, wanted);
+          });
+    }
+  }
+
+  void checkQueries(TapClient node) {
+    for (BsonDocument query : list("queries")) {
+      BsonDocument reply = run(node, text(query, "db"), query.getDocument("command"));
+      BsonValue answer =
+          query.containsKey("field")
+              ? relaxed(reply).get(text(query, "field"))
+              : relaxed(reply).getDocument("cursor").get("firstBatch");
+      assertThat(answer).as(text(query, "name")).isEqualTo(query.get("answer"));
+    }
+  }
+
+  void checkRefused(TapClient primary) {
+    list("refused").forEach(write -> checkCode(primary, write));
+  }
+
+  void checkUsers(RunningFolders set) {
+    for (BsonDocument user : list("users")) {
+      try (TapClient client = set.primaryAs(login(user), text(user, "db"))) {
+        List<Document> roles =
+            RunningFolders.run(client, "admin", "{connectionStatus: 1}")
+                .get("authInfo", Document.class)
+                .getList("authenticatedUserRoles", Document.class);
+        assertThat(roles)
+            .map(role -> role.get("db") + "." + role.get("role"))
+            .containsExactlyInAnyOrderElementsOf(plain(user).getList("roles", String.class));
+        user.getArray("commands", new BsonArray())
+            .forEach(command -> checkCode(client, command.asDocument()));
+      }
+    }
+  }
+
+  void checkChangeStream(TapClient member) {
+    for (BsonDocument stream : list("changeStream")) {
+      List<BsonValue> wanted = stream.getArray("events");
+      assertThat(events(member, text(stream, "ns"), stream.getDocument("options"), wanted.size()))
+          .isEqualTo(wanted);
+    }
+  }
+
+  /** Reading acknowledges, so this holds once. */
+  void checkNamedReader(TapClient primary) {
+    for (BsonDocument reader : list("namedReader")) {
+      List<BsonValue> wanted = reader.getArray("nextKeys");
+      BsonDocument options = new BsonDocument("name", reader.get("name"));
+      assertThat(events(primary, text(reader, "ns"), options, wanted.size()))
+          .map(event -> event.asDocument().get("documentKey"))
+          .isEqualTo(wanted);
+    }
+  }
+
+  /** Enables the links that a restore has left disabled. */
+  void startLinks(TapClient primary) {
+    for (BsonDocument link : list("links")) {
+      String target = text(link, "target");
+      BsonDocument report = run(primary, "admin", BsonDocument.parse("{replicationReport: 1}"));
+      assertThat(plain(report).getList("links", Document.class))
+          .filteredOn(each -> each.get("target").equals(target))
+          .isNotEmpty()
+          .allMatch(each -> each.get("state").equals("DISABLED"));
+      run(primary, "admin", new BsonDocument("startReplication", new BsonString(target)));
+    }
+  }
+
+  void checkLinks(TapClient primary) {
+    for (BsonDocument link : list("links")) {
+      String origin = text(link, "origin");
+      String target = text(link, "target");
+      Document inserted = plain(link.getDocument("insert"));
+      primary.database(database(origin)).collection(collection(origin)).insertOne(inserted);
+      RunningFolders.awaitIn(primary, database(target), collection(target), inserted);
+    }
+  }
+
+  void checkJob(TapClient primary, boolean isPaused) {
+    for (BsonDocument job : list("job")) {
+      BsonDocument find = BsonDocument.parse("{find: 'jobs'}");
+      BsonArray jobs = run(primary, "config", find).getDocument("cursor").getArray("firstBatch");
+      assertThat(jobs).hasSize(1);
+      Document stored = plain(jobs.getFirst().asDocument());
+      assertThat(stored).containsAllEntriesOf(plain(job));
+      assertThat(stored.getBoolean("enabled", true)).isEqualTo(!isPaused);
+
+      String origin = text(job.getDocument("run"), "from");
+      String target = text(job.getDocument("run"), "cloneCollection");
+      primary.database(database(target)).collection(collection(target)).deleteMany(new Document());
+      run(primary, "admin", new BsonDocument("runJob", job.get("_id")));
+      assertThat(count(primary, target)).isPositive().isEqualTo(count(primary, origin));
+    }
+  }
+
+  /** Reads the files of a member in the folder of its set. */
+  void checkRollback(Path set) {
+    for (BsonDocument rollback : list("rollback")) {
+      String dbpath = set.resolve(text(rollback, "folder")).toString();
+      ToolRun shown =
+          ToolRun.of("rollback", "show", "--dbpath", dbpath, "--ns", text(rollback, "ns"));
+      List<BsonValue> changes = new ArrayList<>();
+      for (String line : shown.out().lines().toList()) {
+        BsonDocument change = BsonDocument.parse(line);
+        change.keySet().retainAll(Set.of("before", "after"));
+        changes.add(change);
+      }
+      assertThat(changes)
+          .as(shown.err())
+          .containsExactlyInAnyOrderElementsOf(rollback.getArray("changes"));
+    }
+  }
+
+  /** The session belongs to no user, so this needs a client without a login. */
+  void checkRetriedWrite(TapClient primary) {
+    for (BsonDocument write : list("retriedWrite")) {
+      BsonDocument command = BsonDocument.parse("{" + text(write, "command") + "}");
+      command.append("txnNumber", new BsonInt64(command.getNumber("txnNumber").longValue()));
+      Document reply = primary.database("shop").runCommand(command);
+      assertThat(reply).containsEntry("n", 2).doesNotContainKey("writeErrors");
+    }
+  }
+
+  private static void checkCode(TapClient client, BsonDocument asked) {
+    int code;
+    try {
+      BsonDocument reply = run(client, text(asked, "db"), asked.getDocument("command"));
+      BsonArray errors = reply.getArray("writeErrors", new BsonArray());
+      code = errors.isEmpty() ? 0 : errors.getFirst().asDocument().getInt32("code").getValue();
+    } catch (TapCommandException refused) {
+      code = refused.code();
+    }
+    assertThat(code).as(asked.toJson()).isEqualTo(asked.getInt32("code").getValue());
+  }
+
+  private static List<BsonValue> events(
+      TapClient node, String namespace, BsonDocument options, int count) {
+    BsonDocument open =
+        new BsonDocument("aggregate", new BsonString(collection(namespace)))
+            .append("pipeline", new BsonArray(List.of(new BsonDocument("$changeStream", options))))
+            .append("cursor", new BsonDocument());
+    BsonDocument cursor = run(node, database(namespace), open).getDocument("cursor");
+    List<BsonValue> events = new ArrayList<>(relaxed(cursor).getArray("firstBatch"));
+    BsonDocument more =
+        new BsonDocument("getMore", cursor.get("id")).append("collection", open.get("aggregate"));
+    TestCluster.await(
+        count + " events of " + namespace,
+        () -> {
+          if (events.size() < count) {
+            BsonDocument next = run(node, database(namespace), more).getDocument("cursor");
+            events.addAll(relaxed(next).getArray("nextBatch"));
+          }
+          return events.size() >= count;
+        });
+    return events.subList(0, count);
+  }
+
+  private static BsonDocument run(TapClient node, String database, BsonDocument command) {
+    TapDatabase any =
+        node.database(database).withReadPreference(TapReadPreference.SECONDARY_PREFERRED);
+    return any.runCommand(command, new BsonDocumentCodec());
+  }
+
+  private static long count(TapClient node, String namespace) {
+    return node.database(database(namespace))
+        .collection(collection(namespace))
+        .countDocuments(new Document());
+  }
+
+  /** The documents under a key: none, one, or those of an array. */
+  private List<BsonDocument> list(String key) {
+    BsonValue value = all.get(key, new BsonArray());
+    return value.isArray()
+        ? value.asArray().stream().map(BsonValue::asDocument).toList()
+        : List.of(value.asDocument());
+  }
+
+  /** With the types that numbers have after a round through the file's format. */
+  private static BsonDocument relaxed(BsonDocument document) {
+    return BsonDocument.parse(document.toJson());
+  }
+
+  private static Document plain(BsonDocument document) {
+    return Document.parse(document.toJson());
+  }
+
+  private static String login(BsonDocument user) {
+    return text(user, "user") + ":" + text(user, "password") + "@";
+  }
+
+  private static String text(BsonDocument document, String field) {
+    return document.getString(field).getValue();
+  }
+
+  private static String database(String namespace) {
+    return namespace.substring(0, namespace.indexOf('.'));
+  }
+
+  private static String collection(String namespace) {
+    return namespace.substring(namespace.indexOf('.') + 1);
+  }
+}
