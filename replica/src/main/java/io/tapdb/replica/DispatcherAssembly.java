@@ -55,6 +55,7 @@ public final class DispatcherAssembly {
                 times,
                 node.requestHooks().audit(),
                 node.access().isEnforced(),
+                node.process()::zone,
                 node.log()));
     Steps steps =
         new Steps(

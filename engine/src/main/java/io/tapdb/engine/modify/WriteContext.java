@@ -99,7 +99,7 @@ public record WriteContext(
 
   /** The document that is stored for one that a client inserts or updates; usually the same. */
   Doc admit(CollectionEntry collection, Doc before, Doc after) {
-    Doc stored = validation.checkConfig(collection.namespace(), after);
+    Doc stored = validation.checkConfig(collection.namespace(), before, after);
     validate(collection, before, stored);
     return stored;
   }

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 
 /**
  * How the writes of one request meet validators, and what they have to report. All reports of a
@@ -27,12 +26,23 @@ public final class ValidationRequest {
   /** A document that was stored although it is not valid. */
   public record Warning(Namespace namespace, Doc errInfo) {}
 
+  /** Checks the documents of the {@code config} database. */
+  @FunctionalInterface
+  public interface ConfigCheck {
+    /**
+     * Returns the document to store.
+     *
+     * @param before its stored version; null for an insert
+     */
+    Doc admit(Namespace namespace, Doc before, Doc after);
+  }
+
   /** A write may be planned more than once, and warns each time. */
   private record Subject(Namespace namespace, ByteBuffer id) {}
 
   private final boolean bypasses;
   private final boolean keepsEmptyTimestamps;
-  private BiFunction<Namespace, Doc, Doc> ofConfig = (namespace, document) -> document;
+  private ConfigCheck ofConfig = (namespace, before, document) -> document;
   private int reported;
   private Map<Subject, Warning> warnings = Map.of();
 
@@ -59,14 +69,14 @@ public final class ValidationRequest {
    * Sets what checks the documents for the {@code config} database and returns them as they are
    * stored, before the first write. It cannot be bypassed.
    */
-  public ValidationRequest checkingConfig(BiFunction<Namespace, Doc, Doc> check) {
+  public ValidationRequest checkingConfig(ConfigCheck check) {
     ofConfig = check;
     return this;
   }
 
   /** The document to store; one that the node would act on is refused if it is wrong. */
-  public Doc checkConfig(Namespace namespace, Doc document) {
-    return namespace.database().equals("config") ? ofConfig.apply(namespace, document) : document;
+  public Doc checkConfig(Namespace namespace, Doc before, Doc after) {
+    return namespace.database().equals("config") ? ofConfig.admit(namespace, before, after) : after;
   }
 
   public boolean keepsEmptyTimestamps() {

@@ -20,8 +20,11 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** One run of one command: the request, and the one reply that ends it. Safe for many threads. */
 public final class Invocation {
@@ -34,6 +37,7 @@ public final class Invocation {
   private Command found;
   private GenericFields fields;
   private Clearance clearance = Clearance.UNRESTRICTED;
+  private Supplier<ZoneId> serverZone = () -> ZoneOffset.UTC;
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /**
@@ -117,6 +121,15 @@ public final class Invocation {
   /** The fields that any request may have, once they have been checked. */
   GenericFields fields() {
     return fields;
+  }
+
+  void serverZone(Supplier<ZoneId> zone) {
+    serverZone = zone;
+  }
+
+  /** The time zone of the node that runs the request. */
+  ZoneId serverZone() {
+    return serverZone.get();
   }
 
   ReplySink sink() {

@@ -14,6 +14,8 @@ import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
 import io.tapdb.replica.slow.SlowOperations;
+import java.time.ZoneId;
+import java.util.function.Supplier;
 
 /** Completes, counts and sends the replies to requests. */
 public final class RequestEnd implements Invocation.Consumer {
@@ -29,6 +31,7 @@ public final class RequestEnd implements Invocation.Consumer {
       ReplyTimes times,
       Audit audit,
       boolean enforcesAccess,
+      Supplier<ZoneId> zone,
       NodeLog log) {}
 
   public RequestEnd(Parts parts) {
@@ -38,6 +41,7 @@ public final class RequestEnd implements Invocation.Consumer {
   /** A run that ends here. */
   Invocation begin(RunningOperation operation, ReplySink sink) {
     Invocation invocation = new Invocation(operation, sink, this);
+    invocation.serverZone(parts.zone());
     if (parts.enforcesAccess()) {
       invocation.clearance(Clearance.NONE);
     }

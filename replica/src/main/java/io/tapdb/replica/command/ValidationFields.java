@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.ValidationRequest;
+import io.tapdb.replica.job.Job;
 import io.tapdb.replica.port.NodeLog;
 
 /** Reads what a request says about validators, and logs what they warn of. */
@@ -20,7 +21,13 @@ final class ValidationFields {
             isSet(command.get("bypassDocumentValidation")),
             isSet(command.get("bypassEmptyTsReplacement")))
         .checkingConfig(
-            (namespace, document) -> CloneRights.checkConfigWrite(invocation, namespace, document));
+            (namespace, before, after) ->
+                CloneRights.checkConfigWrite(
+                    invocation,
+                    namespace,
+                    namespace.equals(Job.STORED)
+                        ? Job.withDays(after, before, invocation.serverZone())
+                        : after));
   }
 
   private static boolean isSet(Value flag) {

@@ -30,6 +30,8 @@ public final class Job {
   private static final int MOST_NAME_CHARS = 200;
   private static final int MOST_STEPS = 1000;
   private static final int MOST_BYTES = 1 << 20;
+  private static final long DAY_MILLIS = 86_400_000;
+  private static final long MOST_DAYS = Long.MAX_VALUE / DAY_MILLIS;
   private static final LocalDate EARLIEST = LocalDate.of(1970, 1, 1);
   private static final LocalDate LATEST = LocalDate.of(9999, 12, 31);
   private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-3]):[0-5]\\d(:[0-5]\\d)?");
@@ -87,7 +89,31 @@ public final class Job {
     return new Schedule(time, zone, first, fields.flag("enabled", true) ? last : EARLIEST);
   }
 
-  /** {@code ISODate("2030-12-31")} means that day of the calendar, in whatever zone. */
+  /**
+   * The document to store for a job that a client writes. A day is stored as its midnight in UTC,
+   * as {@code ISODate("2030-12-31")} has it; any other time stands for its day in the job's zone.
+   *
+   * @param before the stored job, whose dates keep their meaning; null for a new one
+   */
+  public static Doc withDays(Doc written, Doc before, ZoneId serverZone) {
+    ZoneId zone = new Fields("job", written).zone().orElse(serverZone);
+    Doc job = written;
+    for (String field : List.of("from", "until")) {
+      Value given = job.get(field);
+      boolean isKept = before != null && given.sameBytes(before.get(field));
+      if (given.type() == BsonTypes.DATE && given.int64() % DAY_MILLIS != 0 && !isKept) {
+        LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(given.int64()), zone);
+        job =
+            with(
+                job,
+                field,
+                Value.date(Math.clamp(day.toEpochDay(), -MOST_DAYS, MOST_DAYS) * DAY_MILLIS));
+      }
+    }
+    return job;
+  }
+
+  /** A stored date means its day in UTC, whatever the job's zone is. */
   private LocalDate day(String field, LocalDate otherwise) {
     return time(fields, field)
         .map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC))

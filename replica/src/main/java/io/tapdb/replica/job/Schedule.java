@@ -32,8 +32,10 @@ record Schedule(LocalTime at, ZoneId zone, LocalDate first, LocalDate last) {
 
   /** The time of the first run after that moment, if there is one. */
   private Optional<Instant> after(Instant moment) {
-    LocalDate day = dayOf(moment).isBefore(first) ? first : dayOf(moment);
-    if (!on(day).isAfter(moment)) {
+    // a gap that ends at midnight moves a run into the next day
+    LocalDate yesterday = dayOf(moment).minusDays(1);
+    LocalDate day = yesterday.isBefore(first) ? first : yesterday;
+    while (!on(day).isAfter(moment)) {
       day = day.plusDays(1);
     }
     return day.isAfter(last) ? Optional.empty() : Optional.of(on(day));
@@ -49,8 +51,10 @@ record Schedule(LocalTime at, ZoneId zone, LocalDate first, LocalDate last) {
     if (planned.isEmpty() || planned.get().isAfter(now) || !isRun(planned.get())) {
       return planned.equals(next(latest, now)) ? Due.NOTHING : Due.PLAN;
     }
-    Instant today = on(dayOf(now));
-    return isRun(today) && !today.isAfter(now) ? Due.RUN : Due.MISSED;
+    Instant midnight = dayOf(now).atStartOfDay(zone).toInstant();
+    boolean isDueToday =
+        after(midnight.minusMillis(1)).filter(run -> !run.isAfter(now)).isPresent();
+    return isDueToday ? Due.RUN : Due.MISSED;
   }
 
   /** The time to store as that of the next run. */

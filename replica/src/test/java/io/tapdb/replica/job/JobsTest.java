@@ -3,8 +3,13 @@ package io.tapdb.replica.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.modify.DocumentEdit;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.TestNode;
 import io.tapdb.replica.access.TestClient;
 import io.tapdb.replica.level.FeatureLevel;
@@ -12,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +47,26 @@ class JobsTest {
   private void schedule(String fields) {
     node.ok("config", insert(fields));
     node.threads().advance(1000);
+  }
+
+  /** Stores a job without the checks of a client's write, as an earlier version may have. */
+  private void storeUnchecked(Doc job) {
+    Function<DocumentEdit, Doc> put =
+        edit -> {
+          edit.put(Job.STORED, job);
+          return job;
+        };
+    WriteListener<Doc> listener =
+        new WriteListener<>() {
+          @Override
+          public void committed(Doc answer, OpTime at) {}
+
+          @Override
+          public void failed(RuntimeException failure) {
+            throw failure;
+          }
+        };
+    node.engine().system().edit(Operation.UNSTOPPABLE, false, put, listener);
   }
 
   private void moveTo(Instant time) {
@@ -80,6 +106,47 @@ class JobsTest {
     assertThat(copied()).isEqualTo("[2]");
     assertThat(job("lastRun")).contains("\"ok\": 1", "\"documents\": 1");
     assertThat(job("nextRun")).contains(evening.plus(Duration.ofDays(1)).toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          UTC              | timezone: 'Asia/Seoul',  | 2026-03-05T00:00:00+09:00 | 2026-03-05T02:00:00Z
+          Asia/Seoul       | ""                       | 2026-03-05T00:00:00+09:00 | 2026-03-05T02:00:00Z
+          America/New_York | ""                       | 2026-03-05T23:00:00-05:00 | 2026-03-05T16:00:00Z
+          America/New_York | ""                       | 2026-03-05T00:00:00Z      | 2026-03-05T16:00:00Z
+          """)
+  void aTimeStandsForItsDayInTheZoneOfTheJob(String server, String zone, String day, Instant run) {
+    node.process().zone(ZoneId.of(server));
+    String date = "{$date: '" + day + "'}";
+
+    schedule("at: '11:00', " + zone + " from: " + date + ", until: " + date + ", " + RUN);
+
+    assertThat(job("nextRun")).contains(run.toString());
+    assertThat(job("until")).contains("2026-03-05T00:00:00Z");
+  }
+
+  @Test
+  void aStoredTimeKeepsItsDayUntilItIsChanged() {
+    String stored = "from: {$date: '2026-03-04T15:00:00Z'}";
+    schedule("at: '11:00', timezone: 'Asia/Seoul', " + RUN);
+    Doc old =
+        Json.parse(
+            "{_id: 'syncDB', at: '11:00', timezone: 'Asia/Seoul', " + stored + ", " + RUN + "}");
+    storeUnchecked(old);
+    node.threads().advance(2000);
+
+    node.ok("config", "{update: 'jobs', updates: [{q: {}, u: {$set: {at: '12:00'}}}]}");
+    node.threads().advance(1000);
+    assertThat(job("nextRun")).contains("2026-03-04T03:00:00Z");
+
+    String changed = stored.replace("03-04", "03-09");
+    node.ok("config", "{update: 'jobs', updates: [{q: {}, u: {$set: {" + changed + "}}}]}");
+    node.threads().advance(1000);
+    assertThat(job("nextRun")).contains("2026-03-10T03:00:00Z");
   }
 
   @Test

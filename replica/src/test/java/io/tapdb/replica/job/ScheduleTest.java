@@ -32,7 +32,9 @@ class ScheduleTest {
     "22:30, UTC, 2030-12-31T23:00:00Z,",
     // the clocks skip the time, and repeat it
     "02:30, America/New_York, 2026-03-08T05:00:00Z, 2026-03-08T07:30:00Z",
-    "01:30, America/New_York, 2026-11-01T05:30:00Z, 2026-11-02T06:30:00Z"
+    "01:30, America/New_York, 2026-11-01T05:30:00Z, 2026-11-02T06:30:00Z",
+    // the gap ends at midnight
+    "23:15, America/Nuuk, 2028-03-26T01:05:00Z, 2028-03-26T01:15:00Z"
   })
   void nextRun(String time, String zone, Instant now, Instant next) {
     assertThat(at(time, zone).next(Instant.EPOCH, now)).isEqualTo(Optional.ofNullable(next));
@@ -51,6 +53,30 @@ class ScheduleTest {
   void due(Instant planned, Instant now, Schedule.Due due) {
     assertThat(at("22:30", "UTC").due(Optional.ofNullable(planned), Instant.EPOCH, now))
         .isEqualTo(due);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"23:15, America/Nuuk", "00:15, America/Santiago", "02:30, Europe/Berlin"})
+  void everyDayOfAYearHasItsRun(String time, String zone) {
+    Schedule year =
+        new Schedule(
+            LocalTime.parse(time),
+            ZoneId.of(zone),
+            LocalDate.of(2028, 1, 1),
+            LocalDate.of(2028, 12, 31));
+    int runs = 0;
+    Instant latest = Instant.EPOCH;
+    Optional<Instant> planned = year.next(latest, latest);
+    while (planned.isPresent()) {
+      Instant now = planned.get().plusSeconds(1);
+      assertThat(year.due(planned, latest, now.minusSeconds(2))).isEqualTo(Schedule.Due.NOTHING);
+      assertThat(year.due(planned, latest, now)).as("%s", now).isEqualTo(Schedule.Due.RUN);
+      runs++;
+      latest = now;
+      planned = year.next(latest, now);
+    }
+
+    assertThat(runs).isEqualTo(366);
   }
 
   @Test
