@@ -3,6 +3,7 @@ package io.tapdb.oplog.io;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -30,6 +31,11 @@ public final class DurableFolders {
   public static void force(Path folder) throws IOException {
     try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
       names.force(true);
+    } catch (FileSystemException named) {
+      throw named;
+    } catch (IOException failed) {
+      throw new IOException(
+          "the folder " + folder + " cannot be synced: " + failed.getMessage(), failed);
     }
   }
 }

@@ -35,6 +35,9 @@ public final class BackupRun {
     /** That many bytes of the files of this attempt are in the folder. */
     default void moved(long bytes) {}
 
+    /** That many more bytes need not be fetched, because the folder has them; before a move. */
+    default void found(long bytes) {}
+
     /** An attempt has failed, and another follows. */
     default void retrying(String reason) {}
 
@@ -186,7 +189,10 @@ public final class BackupRun {
       done += more;
       received += transferred;
       chunks += transferred > 0 ? 1 : 0;
-      shared += transferred > 0 ? 0 : more;
+      if (transferred == 0) {
+        shared += more;
+        listener.found(more);
+      }
       listener.moved(done);
     }
 

@@ -38,6 +38,16 @@ public record Description(
   /** The field in that one with the name of the set, which is empty for a standalone node. */
   public static final String PARTIAL_SET = "set";
 
+  /** The source of a partial backup is the tool's own node, which cannot tell what it lacks. */
+  private static final List<String> NOT_IN_A_PART =
+      List.of(
+          "what was not selected",
+          "users and roles",
+          "jobs",
+          "links",
+          "the set's configuration",
+          "parameters");
+
   /**
    * The member that a backup was taken from.
    *
@@ -91,8 +101,9 @@ public record Description(
         partial.isEmpty()
             ? details
             : new DocWriter().put(PARTIAL, partial).copyAll(details).build();
+    List<String> lacking = partial.isEmpty() ? omitted : NOT_IN_A_PART;
     return new Description(
-        newName, source, end, content, parts, List.copyOf(fetched), omitted, all);
+        newName, source, end, content, parts, List.copyOf(fetched), lacking, all);
   }
 
   Description withEnd(End other) {

@@ -253,6 +253,11 @@ public final class Following {
   }
 
   private final class Taking implements BackupRun.Listener {
+    @Override
+    public void connected() {
+      listener.connected();
+    }
+
     /** The oplog is fetched meanwhile, because the files may take longer than it reaches. */
     @Override
     public void opened(Description backup) {
@@ -268,6 +273,11 @@ public final class Following {
     @Override
     public void moved(long bytes) {
       listener.moved(bytes);
+    }
+
+    @Override
+    public void found(long bytes) {
+      listener.found(bytes);
     }
 
     @Override

@@ -30,13 +30,13 @@ final class CloneTasks {
     Namespace target = request.target();
     if (moment.catalog().view(target) != null) {
       throw new TapdbException(
-          ErrorCode.NAMESPACE_EXISTS, "View \"" + target + "\" already exist; drop it first");
+          ErrorCode.NAMESPACE_EXISTS, "View \"" + target + "\" already exists; drop it first");
     }
     CollectionEntry present = moment.find(target);
     if (present != null && request.mode() == CloneRequest.Mode.CREATE) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS,
-          "Collection \"" + target + "\" already exist; give drop or upsert");
+          "Collection \"" + target + "\" already exists; give drop or upsert");
     }
     if (request.mode() == CloneRequest.Mode.DROP) {
       Retention.checkPurge(present);

@@ -114,7 +114,7 @@ final class DatabaseClone {
       if (isKept || moment.find(view.getKey()) != null) {
         throw new TapdbException(
             ErrorCode.NAMESPACE_EXISTS,
-            "\"" + view.getKey() + "\" already exist, and is a view at the origin");
+            "\"" + view.getKey() + "\" already exists, and is a view at the origin");
       }
     }
   }

@@ -98,7 +98,7 @@ class CloneTest {
     node.ok("copy", "{insert: 'c', documents: [{_id: 3, v: 'old'}, {_id: 4, v: 'old'}]}");
 
     assertThat(node.fails("admin", 48, CLONE + "}"))
-        .isEqualTo("Collection \"copy.c\" already exist; give drop or upsert");
+        .isEqualTo("Collection \"copy.c\" already exists; give drop or upsert");
     clone(", upsert: true");
     assertThat(documents("copy", "c"))
         .hasSize(4)

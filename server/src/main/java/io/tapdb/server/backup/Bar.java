@@ -11,6 +11,9 @@ public final class Bar implements AutoCloseable {
   private static final long REDRAW_NANOS = 100_000_000;
   private static final long LINE_NANOS = 1_000_000_000;
 
+  /** A shorter time gives no speed, since most of such work was done before the bar began. */
+  private static final long MEASURED_NANOS = 100_000_000;
+
   private final PrintWriter out;
   private final boolean redraws;
   private final long total;
@@ -18,6 +21,7 @@ public final class Bar implements AutoCloseable {
   private final long begun;
   private long shown;
   private long done;
+  private long skipped;
   private boolean lineOpen;
 
   Bar(PrintWriter out, boolean redraws, long total, LongSupplier nanos) {
@@ -38,6 +42,11 @@ public final class Bar implements AutoCloseable {
     }
   }
 
+  /** That many more bytes are done without work, so they do not count for the speed. */
+  synchronized void skip(long bytes) {
+    skipped += bytes;
+  }
+
   /** All is done. */
   public synchronized void finish() {
     done = total;
@@ -47,15 +56,19 @@ public final class Bar implements AutoCloseable {
 
   private void show(int percent) {
     shown = clock.getAsLong();
-    String speed = Sizes.bytes((long) (done * 1e9 / Math.max(1, shown - begun))) + "/s";
+    long nanos = shown - begun;
+    String speed =
+        nanos < MEASURED_NANOS
+            ? ""
+            : Sizes.bytes((long) (Math.max(0, done - skipped) * 1e9 / nanos)) + "/s";
     if (redraws) {
       int filled = WIDTH * percent / 100;
       String bar = "=".repeat(filled) + " ".repeat(WIDTH - filled);
       out.print(String.format(Locale.ROOT, "\r%11s [%s] %3d%%", speed, bar, percent));
       lineOpen = true;
     } else {
-      out.println(
-          Sizes.bytes(done) + " of " + Sizes.bytes(total) + ", " + speed + ", " + percent + "%");
+      String part = Sizes.bytes(done) + " of " + Sizes.bytes(total);
+      out.println(part + (speed.isEmpty() ? "" : ", " + speed) + ", " + percent + "%");
     }
     out.flush();
   }

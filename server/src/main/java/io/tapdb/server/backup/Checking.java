@@ -27,6 +27,11 @@ final class Checking {
       bar.finish();
     }
     check.backups().forEach(each -> terminal.say(line(each)));
+    if (!check.backups().isEmpty()) {
+      terminal.say("Timeline:");
+      Timeline.lines(check.backups().stream().map(Timeline.Point::of).toList())
+          .forEach(terminal::say);
+    }
     if (folder.hasUnfinished()) {
       terminal.say("A later backup was begun and is not complete");
     }

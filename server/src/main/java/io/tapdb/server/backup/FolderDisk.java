@@ -2,12 +2,12 @@
 package io.tapdb.server.backup;
 
 import io.tapdb.oplog.io.BulkWriter;
-import io.tapdb.oplog.io.DurableFolders;
 import io.tapdb.replica.backup.BackupDisk;
 import io.tapdb.replica.backup.BackupFolder;
 import io.tapdb.replica.backup.StoredFile;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -48,18 +49,28 @@ public final class FolderDisk implements BackupDisk {
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
 
   private final Path folder;
+  private final FolderSync sync;
   private final Deque<CompletableFuture<Void>> unsettled = new ArrayDeque<>();
   private final Set<Path> renamedIn = new HashSet<>();
   private final BulkWriter drafts = new BulkWriter();
 
-  private FolderDisk(Path folder) {
+  FolderDisk(Path folder, FolderSync sync) {
     this.folder = folder;
+    this.sync = sync;
   }
 
-  /** A folder to write backups into. If it is new, only its owner can read it: it has all data. */
-  public static BackupFolder writable(Path folder) throws IOException {
+  /**
+   * A folder to write backups into. If it is new, only its owner can read it: it has all data.
+   *
+   * @param warn is told once if its file system cannot sync folders
+   */
+  public static BackupFolder writable(Path folder, Consumer<String> warn) throws IOException {
+    return writable(folder, new FolderSync(warn));
+  }
+
+  static BackupFolder writable(Path folder, FolderSync sync) throws IOException {
     if (!Files.exists(folder)) {
-      DurableFolders.create(folder);
+      sync.create(folder);
       try {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
       } catch (UnsupportedOperationException | FileSystemException withoutPermissions) {
@@ -69,16 +80,20 @@ public final class FolderDisk implements BackupDisk {
     if (Files.isDirectory(folder.resolve("oplog"))) {
       throw new IOException(folder + " is the data folder of a node; give another --dir");
     }
-    return existing(folder);
+    return existing(folder, sync);
   }
 
   /** A folder to read backups from. */
   public static BackupFolder existing(Path folder) throws IOException {
+    return existing(folder, new FolderSync(warning -> {}));
+  }
+
+  private static BackupFolder existing(Path folder, FolderSync sync) throws IOException {
     if (!Files.isDirectory(folder)) {
       throw new IOException(
           folder + (Files.exists(folder) ? " is not a folder" : " does not exist"));
     }
-    return new BackupFolder(new FolderDisk(folder));
+    return new BackupFolder(new FolderDisk(folder, sync));
   }
 
   /** The message of a failure; that of a file system is often just the path. */
@@ -96,6 +111,13 @@ public final class FolderDisk implements BackupDisk {
         };
   }
 
+  /** A failed read, write or fsync names no file by itself. */
+  private static IOException at(Path file, IOException failed) {
+    return failed instanceof FileSystemException
+        ? failed
+        : new IOException(file + ": " + failed.getMessage(), failed);
+  }
+
   @Override
   public Map<String, Long> list(String subfolder) throws IOException {
     Map<String, Long> found = new TreeMap<>();
@@ -111,8 +133,9 @@ public final class FolderDisk implements BackupDisk {
 
   @Override
   public InputStream read(String name) throws IOException {
+    Path file = folder.resolve(name);
     try {
-      return new BufferedInputStream(Files.newInputStream(folder.resolve(name)));
+      return new BufferedInputStream(new Reading(file));
     } catch (NoSuchFileException none) {
       return null;
     }
@@ -129,7 +152,7 @@ public final class FolderDisk implements BackupDisk {
       settleOldest();
     }
     for (Path each : renamedIn) {
-      DurableFolders.force(each);
+      sync.force(each);
     }
     renamedIn.clear();
   }
@@ -145,14 +168,14 @@ public final class FolderDisk implements BackupDisk {
   @Override
   public Output create(String name) throws IOException {
     Writing file = new Writing(folder.resolve(name), false);
-    DurableFolders.force(file.path.toAbsolutePath().getParent());
+    sync.force(file.path.toAbsolutePath().getParent());
     return file;
   }
 
   @Override
   public void delete(String name) throws IOException {
     if (Files.deleteIfExists(folder.resolve(name))) {
-      DurableFolders.force(folder.resolve(name).toAbsolutePath().getParent());
+      sync.force(folder.resolve(name).toAbsolutePath().getParent());
     }
   }
 
@@ -170,9 +193,9 @@ public final class FolderDisk implements BackupDisk {
     return null;
   }
 
-  private static FileChannel open(Path file) throws IOException {
+  private FileChannel open(Path file) throws IOException {
     try {
-      DurableFolders.create(file.toAbsolutePath().getParent());
+      sync.create(file.toAbsolutePath().getParent());
       return FileChannel.open(
           file,
           StandardOpenOption.CREATE,
@@ -186,6 +209,25 @@ public final class FolderDisk implements BackupDisk {
   @Override
   public String show(String name) {
     return folder.resolve(name).toString();
+  }
+
+  /** For a buffer, which reads only arrays. */
+  private static final class Reading extends FilterInputStream {
+    private final Path file;
+
+    Reading(Path file) throws IOException {
+      super(Files.newInputStream(file));
+      this.file = file;
+    }
+
+    @Override
+    public int read(byte[] into, int from, int length) throws IOException {
+      try {
+        return super.read(into, from, length);
+      } catch (IOException failed) {
+        throw at(file, failed);
+      }
+    }
   }
 
   private final class Writing implements Draft {
@@ -209,8 +251,12 @@ public final class FolderDisk implements BackupDisk {
         return;
       }
       ByteBuffer buffer = ByteBuffer.wrap(bytes, from, length);
-      while (buffer.hasRemaining()) {
-        channel.write(buffer);
+      try {
+        while (buffer.hasRemaining()) {
+          channel.write(buffer);
+        }
+      } catch (IOException failed) {
+        throw at(path, failed);
       }
     }
 
@@ -219,7 +265,11 @@ public final class FolderDisk implements BackupDisk {
       if (draft) {
         drafts.await();
       }
-      channel.force(false);
+      try {
+        channel.force(false);
+      } catch (IOException failed) {
+        throw at(path, failed);
+      }
     }
 
     @Override
@@ -243,7 +293,7 @@ public final class FolderDisk implements BackupDisk {
           Files.move(path, named, StandardCopyOption.ATOMIC_MOVE);
         }
       } catch (IOException failed) {
-        throw new UncheckedIOException(failed);
+        throw new UncheckedIOException(at(named, failed));
       }
     }
 

@@ -112,7 +112,8 @@ final class SetRestore {
           ErrorCode.NAMESPACE_EXISTS,
           (taken.size() == 1 ? "Collection " : "Collections ")
               + names
-              + " already exist; give --drop, --upsert or --as NAME");
+              + (taken.size() == 1 ? " already exists" : " already exist")
+              + "; give --drop, --upsert or --as NAME");
     }
     for (Listed each : taken) {
       if (each.isView() != wanted.get(each.namespace()).isView()) {
@@ -120,7 +121,7 @@ final class SetRestore {
             ErrorCode.NAMESPACE_EXISTS,
             "\""
                 + each.namespace()
-                + "\" already exist as a "
+                + "\" already exists as a "
                 + (each.isView() ? "view" : "collection")
                 + "; drop it, or give --as NAME");
       }

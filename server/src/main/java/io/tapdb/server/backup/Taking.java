@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupFolder;
 import io.tapdb.replica.backup.BackupParts;
@@ -74,7 +75,7 @@ public final class Taking {
 
   private Description run(Peers peers, Report report, Consumer<BackupParts> start)
       throws IOException {
-    BackupFolder folder = FolderDisk.writable(dir);
+    BackupFolder folder = FolderDisk.writable(dir, report::warn);
     WorkerPool loop = new WorkerPool(1, Integer.MAX_VALUE, report.end::completeExceptionally);
     try {
       start.accept(
@@ -86,7 +87,7 @@ public final class Taking {
             why.code(),
             report.begun
                 ? "the backup is not complete: " + why.getMessage()
-                : why.getMessage() + advice(why));
+                : why.getMessage() + advice(why, report.wasConnected));
       }
       throw failed;
     } finally {
@@ -94,20 +95,32 @@ public final class Taking {
     }
   }
 
-  private static String advice(TapdbException why) {
-    boolean silent =
-        why.code() == ErrorCode.HOST_UNREACHABLE && !why.getMessage().contains(": it is ");
-    return silent ? ". Is a node running there, and does it need --tls?" : "";
+  /**
+   * What to do about a backup that has not begun; {@code answered} says that a source was found.
+   */
+  private static String advice(TapdbException why, boolean answered) {
+    if (why.code() != ErrorCode.HOST_UNREACHABLE) {
+      return "";
+    }
+    if (answered) {
+      return DiskFullException.isReportedBy(why.getMessage())
+          ? ". A source needs a little room on its own disk: make some, or choose another member"
+              + " with readPreference=secondary or directConnection=true in the URI"
+          : "";
+    }
+    return why.getMessage().contains(": it is ")
+        ? ""
+        : ". Is a node running there, and does it need --tls?";
   }
 
   private final class Report implements Following.Listener {
     final CompletableFuture<Description> end = new CompletableFuture<>();
     volatile boolean begun;
+    volatile boolean wasConnected;
     private final SourceAddress address;
     private final boolean follows;
     private long begunNanos = System.nanoTime();
     private long reachedNanos = System.nanoTime();
-    private boolean wasConnected;
     private Bar bar;
     private String problem = "";
 
@@ -152,11 +165,15 @@ public final class Taking {
     }
 
     @Override
+    public void found(long bytes) {
+      bar.skip(bytes);
+    }
+
+    @Override
     public void retrying(String reason) {
       if (!reason.equals(problem)) {
         problem = reason;
-        endLine();
-        terminal.warn(reason + "; trying again");
+        warn(reason + "; trying again");
       }
     }
 
@@ -165,8 +182,7 @@ public final class Taking {
       begun = false;
       bar.finish();
       if (!totals.leftOver().isEmpty()) {
-        endLine();
-        terminal.warn("old backups and files were not all removed: " + totals.leftOver());
+        warn("old backups and files were not all removed: " + totals.leftOver());
       }
       say(
           "Backup "
@@ -178,10 +194,11 @@ public final class Taking {
               + (totals.dropped() == 0
                   ? ""
                   : "; removed " + Sizes.count(totals.dropped(), "old backup")));
+      boolean isSmaller = totals.received() < backup.content().bytes();
       say(
           "Received "
               + Sizes.bytes(totals.received())
-              + " of compressed data in "
+              + (isSmaller ? " of compressed data in " : " of files and oplog in ")
               + Sizes.count(totals.chunks(), "chunk")
               + " for "
               + Sizes.count(backup.content().collections(), "collection")
@@ -189,7 +206,8 @@ public final class Taking {
               + Sizes.seconds(System.nanoTime() - begunNanos)
               + ", "
               + Sizes.bytes(backup.content().bytes())
-              + " uncompressed; not included: "
+              + (isSmaller ? " uncompressed" : " of documents")
+              + "; not included: "
               + String.join(", ", backup.omitted()));
       if (!follows) {
         end.complete(backup);
@@ -212,8 +230,7 @@ public final class Taking {
 
     @Override
     public void lost(OpTime after) {
-      endLine();
-      terminal.warn(
+      warn(
           "the source no longer has the oplog after "
               + Sizes.time(after.seconds() * 1000)
               + "; the time from then to the next backup cannot be restored");
@@ -228,6 +245,11 @@ public final class Taking {
     private void say(String line) {
       endLine();
       terminal.say(line);
+    }
+
+    private void warn(String line) {
+      endLine();
+      terminal.warn(line);
     }
 
     private void endLine() {

@@ -66,7 +66,10 @@ class BackupFormatTest {
         .contains(
             NAME
                 + ": complete, set \"rs0\", 3 collections, 24.8 KiB, as of 2026-12-25T22:59:38.394Z,"
-                + " any moment up to 2026-12-25T23:00:41.763Z");
+                + " any moment up to 2026-12-25T23:00:41.763Z",
+            "  2026-12-25T22:59:38.394Z  * backup " + NAME,
+            "                            |   any moment of 1 min 3 s",
+            "  2026-12-25T23:00:41.763Z  * end of the oplog");
     try (ToolNode node = ToolNode.wake(RestorePlan.newest(folder), dir, quiet)) {
       assertThat(node.run("shop", Json.parse("{dbHash: 1}")).get("collections").toString())
           .isEqualTo(Json.parse(HASHES).toString());

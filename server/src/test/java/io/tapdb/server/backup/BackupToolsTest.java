@@ -107,6 +107,16 @@ class BackupToolsTest {
   }
 
   @Test
+  void aSmallPartIsNotCalledCompressedAndNamesWhatItLacks() {
+    List<String> lines =
+        Tool.ok("backup", uri, "--dir", folder, "--ns", "test.capped", "--fields", "none");
+
+    assertThat(lines.getLast())
+        .contains(" of files and oplog in ", " of documents; not included: ", "users and roles")
+        .doesNotContain("compressed");
+  }
+
+  @Test
   void aRestoredNodeHasEverythingAndTakesWrites() throws IOException {
     assertThat(Tool.ok("restore", "--dir", backup, "--dbpath", folder.resolve("data")).getLast())
         .startsWith("Restored 3 collections with 1023 documents into ");

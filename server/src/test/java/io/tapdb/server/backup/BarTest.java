@@ -48,6 +48,25 @@ class BarTest {
   }
 
   @Test
+  void thereIsNoSpeedForAnInstant() {
+    try (Bar bar = new Bar(new PrintWriter(out), false, 2 * MIB, nanos::get)) {
+      nanos.addAndGet(5000);
+      bar.finish();
+    }
+    assertThat(out.toString()).isEqualTo("2.0 MiB of 2.0 MiB, 100%\n");
+  }
+
+  @Test
+  void whatWasThereAlreadyDoesNotCountForTheSpeed() {
+    try (Bar bar = new Bar(new PrintWriter(out), false, 900 * MIB, nanos::get)) {
+      bar.skip(896 * MIB);
+      nanos.addAndGet(500_000_000);
+      bar.finish();
+    }
+    assertThat(out.toString()).isEqualTo("900 MiB of 900 MiB, 8.0 MiB/s, 100%\n");
+  }
+
+  @Test
   void sizesHaveThreeDigits() {
     assertThat(Sizes.bytes(208_128L * 4096)).isEqualTo("813 MiB");
     assertThat(Sizes.bytes(14_050_000)).isEqualTo("13.4 MiB");

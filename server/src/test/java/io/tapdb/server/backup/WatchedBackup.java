@@ -38,7 +38,7 @@ final class WatchedBackup implements Following.Listener, AutoCloseable {
             loop,
             loop,
             new SystemClock(),
-            FolderDisk.writable(dir),
+            FolderDisk.writable(dir, warning -> {}),
             BackupRules.SOUND);
   }
 

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.oplog.io.DurableFolders;
+import io.tapdb.replica.backup.BackupDisk;
+import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.server.peer.CallsOnly;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a backup does and says where its own disk, or that of its source, fails it. */
+class TroubledDisksTest {
+  private final List<String> warnings = new ArrayList<>();
+
+  @TempDir private Path dir;
+
+  private FolderSync failingWith(String message) {
+    return new FolderSync(
+        folder -> {
+          throw new IOException(folder + ": " + message);
+        },
+        warnings::add);
+  }
+
+  @Test
+  void foldersThatCannotBeSyncedTakeFilesAfterOneWarning() throws IOException {
+    Path folder = dir.resolve("new/backup");
+    FolderSync sync = failingWith("Invalid argument");
+    var unused = FolderDisk.writable(folder, sync);
+    BackupDisk disk = new FolderDisk(folder, sync);
+
+    try (BackupDisk.Draft draft = disk.draft()) {
+      draft.write(new byte[] {1, 2, 3}, 0, 3);
+      draft.finish("files/kept");
+    }
+    disk.settle();
+    disk.create("UNFINISHED").close();
+    disk.delete("UNFINISHED");
+
+    assertThat(folder.resolve("files/kept")).hasBinaryContent(new byte[] {1, 2, 3});
+    assertThat(warnings).singleElement().asString().contains("The backup goes on");
+  }
+
+  @Test
+  void anyOtherFailureOfASyncEndsTheBackup() {
+    assertThatThrownBy(
+            () -> FolderDisk.writable(dir.resolve("new"), failingWith("Input/output error")))
+        .hasMessageContaining("Input/output error");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aRealFileSystemWithoutSyncIsRecognisedAndStaysAnErrorForDataFolders() throws IOException {
+    Path withoutSync = Path.of("/proc");
+
+    assertThat(FolderSync.isPossible(dir)).isTrue();
+    assertThat(FolderSync.isPossible(withoutSync)).isFalse();
+    assertThatThrownBy(() -> DurableFolders.force(withoutSync))
+        .hasMessageStartingWith("the folder /proc cannot be synced: ");
+  }
+
+  @Test
+  void aFileThatCannotBeReadIsNamed() throws IOException {
+    Path folder = Files.createDirectory(dir.resolve("in-place-of-a-file"));
+
+    try (InputStream in =
+        new FolderDisk(dir, new FolderSync(warnings::add)).read("in-place-of-a-file")) {
+      assertThatThrownBy(in::readAllBytes).hasMessageStartingWith(folder + ": ");
+    }
+  }
+
+  @Test
+  void aSourceWithAFullDiskIsNotTakenForAMissingOne() {
+    Doc hello = new DocWriter().put("isWritablePrimary", true).put("ok", 1).build();
+    Doc full =
+        new DocWriter()
+            .put("ok", 0)
+            .put("code", ErrorCode.OPERATION_FAILED.code())
+            .put("errmsg", "the data cannot be read for a backup: No space left on device")
+            .build();
+    Peers source =
+        new CallsOnly() {
+          @Override
+          public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+            listener.replied(command.has("hello") ? hello : full);
+          }
+        };
+    SourceAddress address =
+        new SourceAddress(List.of(new HostPort("full", 1)), "", SourceAddress.Preference.DIRECT, 0);
+    PrintWriter unread = new PrintWriter(new StringWriter());
+    Taking taking = new Taking(dir, new Terminal(unread, unread, false));
+
+    assertThatThrownBy(() -> taking.once(source, address, Doc.EMPTY))
+        .hasMessageContainingAll("full:1", "No space left", "room on its own disk")
+        .hasMessageNotContaining("--tls");
+    assertThatThrownBy(() -> taking.once(Peers.NONE, address, Doc.EMPTY))
+        .hasMessageContaining("Is a node running there");
+  }
+}
