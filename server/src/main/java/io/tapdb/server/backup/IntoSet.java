@@ -93,7 +93,7 @@ final class IntoSet {
       Endpoint target = new SetEndpoint(connection.peers(), connection.address(), false);
       if (parts.areDefinitions()) {
         new Definitions(common.dir(), target, wishes.selection(), terminal::say)
-            .apply(common.drop(), dryRun);
+            .apply(common.drop(), dryRun, ToolNode::scratch);
       } else if (from == null) {
         fromBackup(common, target, wishes, terminal);
       } else {
@@ -134,7 +134,7 @@ final class IntoSet {
       terminal.say("The backup is a partial one: " + Json.write(partial));
     }
     try (ToolNode woken = ToolNode.wake(plan, common.dir(), terminal)) {
-      new SetRestore(woken::run, target, terminal, wishes)
+      new SetRestore(woken, target, terminal, wishes)
           .run("The backup", "as of " + Sizes.time(plan.millis()));
     }
   }

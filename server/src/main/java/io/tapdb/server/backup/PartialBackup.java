@@ -53,7 +53,7 @@ final class PartialBackup {
     Value zone = parts.needZone() ? zoneOf(source) : Value.MISSING;
     Doc options = new DocWriter().copyAll(given).put("timezone", zone).build();
     try (ToolNode node = ToolNode.empty(dir)) {
-      Copies copies = new Copies(source, node::run, terminal, options, begun);
+      Copies copies = new Copies(source, node, terminal, options, begun);
       listed.forEach(each -> copy(copies, each));
       // or the backup would consist of oplog, which is larger and slower to restore
       var unused = node.run("admin", new DocWriter().put("fsync", 1).build());

@@ -20,6 +20,7 @@ import io.tapdb.replica.port.ReplySink;
 import io.tapdb.server.config.DataFolder;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.ServerOptions;
+import io.tapdb.server.definitions.Rehearsal;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.process.NodeProcess;
 import java.io.IOException;
@@ -34,9 +35,10 @@ import java.util.stream.Stream;
 
 /**
  * A standalone node inside a tool, on a temporary folder: a backup that is woken to be read, or an
- * empty node that collects a partial one. It listens nowhere, so only this process can use it.
+ * empty node that collects a partial one or tries definitions out. It listens nowhere and connects
+ * to no other set, so only this process can use it.
  */
-public final class ToolNode implements AutoCloseable {
+public final class ToolNode implements Rehearsal.Stage {
   private static final String TEMPORARY = "tmp";
   private static final String PREFIX = "tapdb-node-";
   static final HostPort HOST = new HostPort("this-tool", HostPort.DEFAULT_PORT);
@@ -72,10 +74,22 @@ public final class ToolNode implements AutoCloseable {
     }
   }
 
-  /** A node without data that takes writes. */
+  /** A node without data that takes writes, for a backup folder. */
   public static ToolNode empty(Path dir) throws IOException {
-    var unused = FolderDisk.writable(dir);
+    // the backup that follows gives the warnings
+    var unused = FolderDisk.writable(dir, warning -> {});
     return start(temporary(dir));
+  }
+
+  /** The same in the temporary folder of the system. */
+  static ToolNode scratch() throws IOException {
+    Path folder = Files.createTempDirectory(PREFIX);
+    try {
+      return start(folder);
+    } catch (IOException | RuntimeException failed) {
+      Staging.delete(folder);
+      throw failed;
+    }
   }
 
   private static ToolNode start(Path folder) throws IOException {
@@ -113,7 +127,7 @@ public final class ToolNode implements AutoCloseable {
 
   /** Also removes what killed tools have left in the backup folder. */
   private static Path temporary(Path dir) throws IOException {
-    if (!Files.isWritable(dir)) {
+    if (!Files.isWritable(dir) || !FolderSync.isPossible(dir)) {
       return Files.createTempDirectory(PREFIX);
     }
     Path parent = Files.createDirectories(dir.resolve(TEMPORARY));
@@ -148,6 +162,7 @@ public final class ToolNode implements AutoCloseable {
    *
    * @throws TapdbException if it fails
    */
+  @Override
   public Doc run(String database, Doc command) {
     CompletableFuture<Doc> answered = new CompletableFuture<>();
     dispatch(database, command, answered::complete);

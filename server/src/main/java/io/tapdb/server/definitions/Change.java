@@ -28,6 +28,10 @@ record Change(Kind kind, String text, String database, List<Doc> commands) {
         Kind.ON_PRIMARY, text, database, Stream.of(commands).map(DocWriter::build).toList());
   }
 
+  boolean hasCommands() {
+    return !commands.isEmpty();
+  }
+
   static Change left(String text) {
     return new Change(Kind.LEFT, text, "", List.of());
   }

@@ -34,6 +34,7 @@ final class CollectionChanges {
       Map.of("size", "cappedSize", "max", "cappedMax");
   private static final Set<String> OFF_IF_MISSING = Set.of("capped", "unique", "sparse", "hidden");
   private static final String EXPIRY = "expireAfterSeconds";
+  private static final String PIPELINE = "pipeline";
   private static final String COLLATION = "collation";
 
   private final Definition wanted;
@@ -88,6 +89,12 @@ final class CollectionChanges {
         command.put(IN_COLL_MOD.getOrDefault(name, name), value);
         texts.add(Docs.change(name, present, options));
       }
+    }
+    Value pipeline = options.get(PIPELINE);
+    if (Docs.same(present.get(PIPELINE), pipeline)
+        && Docs.retypes(present.get(PIPELINE), pipeline)) {
+      command.put(PIPELINE, pipeline);
+      texts.add("the types of numbers in the pipeline");
     }
     if (!texts.isEmpty()) {
       add("change " + String.join(", ", texts), command);

@@ -4,8 +4,6 @@ package io.tapdb.server.definitions;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.Json;
-import io.tapdb.document.bson.MalformedJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,20 +14,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bson.json.JsonMode;
-import org.bson.json.JsonWriterSettings;
 
 /** The files in {@code DIR/definitions}. Writing the same definitions gives the same bytes. */
 final class DefinitionFiles {
   private static final String SUFFIX = ".json";
-  private static final int MOST_BYTES = 16 << 20;
   private static final int MOST_NAME_CHARS = 200;
-  private static final JsonWriterSettings READABLE =
-      JsonWriterSettings.builder()
-          .outputMode(JsonMode.RELAXED)
-          .indent(true)
-          .newLineCharacters("\n")
-          .build();
 
   private final Path folder;
   private final Path collections;
@@ -61,7 +50,7 @@ final class DefinitionFiles {
   void write(Path file, Doc content) throws IOException {
     Files.createDirectories(file.getParent());
     Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-    Files.writeString(unfinished, Json.toBsonDocument(content).toJson(READABLE) + "\n");
+    Files.writeString(unfinished, DefinitionJson.write(content));
     Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
@@ -72,12 +61,11 @@ final class DefinitionFiles {
    */
   <R> R read(Path file, Function<Doc, R> reader) throws IOException {
     try {
-      if (Files.size(file) > MOST_BYTES) {
+      if (Files.size(file) > DefinitionJson.MOST_BYTES) {
         throw new IOException(file + " is larger than 16 MiB, so it is no definition");
       }
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      return reader.apply(Json.parse(text.replaceFirst("^\\uFEFF", ""), MOST_BYTES));
-    } catch (MalformedJson | TapdbException wrong) {
+      return reader.apply(DefinitionJson.parse(Files.readAllBytes(file)));
+    } catch (TapdbException wrong) {
       throw new IOException(file + " cannot be used: " + wrong.getMessage(), wrong);
     }
   }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -78,9 +79,10 @@ public final class Definitions {
    *
    * @param drops whether indexes and jobs may be dropped
    * @param dryRun whether the changes are only printed
+   * @param stages where changes of collections are tried first
    */
-  public void apply(boolean drops, boolean dryRun) throws IOException {
-    List<Change> changes = changes(drops);
+  public void apply(boolean drops, boolean dryRun, Rehearsal.Stages stages) throws IOException {
+    List<Change> changes = changes(drops, stages);
     List<String> impossible = texts(changes, Change.Kind.IMPOSSIBLE);
     if (!impossible.isEmpty() && !dryRun) {
       throw new IOException(String.join("; ", impossible) + ". Nothing was changed");
@@ -88,7 +90,7 @@ public final class Definitions {
     int made = 0;
     for (Change change : changes) {
       say.accept(change.text());
-      made += change.commands().isEmpty() ? 0 : 1;
+      made += change.hasCommands() ? 1 : 0;
       if (!dryRun) {
         make(change);
       }
@@ -125,19 +127,12 @@ public final class Definitions {
         .build();
   }
 
-  private List<Change> changes(boolean drops) throws IOException {
+  private List<Change> changes(boolean drops, Rehearsal.Stages stages) throws IOException {
     if (!Files.isDirectory(files.folder())) {
       throw new IOException(
           "there is no " + files.folder() + "; tapdb backup --definitions writes it");
     }
-    Map<Namespace, Listed> present = new HashMap<>();
-    selection.list(set).forEach(each -> present.put(each.namespace(), each));
-    List<Change> changes = new ArrayList<>();
-    for (Definition wanted : wanted()) {
-      Listed there = present.get(wanted.namespace());
-      changes.addAll(
-          CollectionChanges.of(wanted, there == null ? null : Definition.of(there, set), drops));
-    }
+    List<Change> changes = new ArrayList<>(ofCollections(drops, stages));
     for (Setting setting : settings()) {
       Path file = files.fileOf(setting);
       if (Files.exists(file)) {
@@ -146,6 +141,31 @@ public final class Definitions {
       }
     }
     return changes;
+  }
+
+  private List<Change> ofCollections(boolean drops, Rehearsal.Stages stages) throws IOException {
+    Map<Namespace, Definition> present = new HashMap<>();
+    selection
+        .list(set)
+        .forEach(each -> present.put(each.namespace(), new Definition(each, Map.of())));
+    Map<Namespace, List<Change>> changes = new LinkedHashMap<>();
+    for (Definition wanted : wanted()) {
+      Definition bare = present.get(wanted.namespace());
+      Definition there = bare == null ? null : Definition.of(bare.listed(), set);
+      List<Change> needed = CollectionChanges.of(wanted, there, drops);
+      changes.put(wanted.namespace(), needed);
+      if (there != null && !needed.isEmpty()) {
+        present.put(wanted.namespace(), there);
+      }
+    }
+    if (changes.values().stream().flatMap(List::stream).anyMatch(Change::hasCommands)) {
+      try (Rehearsal.Stage stage = stages.start()) {
+        new Rehearsal(stage).run(present.values(), changes);
+      } catch (IOException noStage) {
+        say.accept("The changes could not be tried out first: " + noStage.getMessage());
+      }
+    }
+    return changes.values().stream().flatMap(List::stream).toList();
   }
 
   private List<Definition> wanted() throws IOException {

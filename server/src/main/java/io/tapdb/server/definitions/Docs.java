@@ -4,12 +4,14 @@ package io.tapdb.server.definitions;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +27,28 @@ final class Docs {
     return (one.isMissing() || other.isMissing())
         ? one.isMissing() == other.isMissing()
         : BsonOrder.compare(one, other) == 0;
+  }
+
+  /**
+   * Whether a file gives a number another type than it has in an equal value. A plain whole number
+   * in a file stands for any type.
+   */
+  static boolean retypes(Value present, Value wanted) {
+    if (wanted.isDocument() || wanted.isArray()) {
+      return names(wanted.doc()).stream()
+          .anyMatch(name -> retypes(present.doc().get(name), wanted.doc().get(name)));
+    }
+    return wanted.isNumber() && wanted.type() != BsonTypes.INT32 && wanted.type() != present.type();
+  }
+
+  /** Refuses a field that would be passed over, since it is probably misspelt. */
+  static void allowOnly(Doc document, Collection<String> known) {
+    for (String name : names(document)) {
+      if (!known.contains(name)) {
+        throw new TapdbException(
+            ErrorCode.BAD_VALUE, "\"" + name + "\" is none of " + String.join(", ", known));
+      }
+    }
   }
 
   /** The names of the fields of a document, in order. */

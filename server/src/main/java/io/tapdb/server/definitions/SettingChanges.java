@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.definitions;
 
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
@@ -11,6 +12,9 @@ import io.tapdb.election.config.ConfigRules;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.job.Job;
+import io.tapdb.replica.parameter.ClusterParameters;
+import io.tapdb.replica.parameter.Parameters;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +27,12 @@ final class SettingChanges {
   private static final String ADMIN = "admin";
   private static final String JOURNAL = "writeConcernMajorityJournalDefault";
   private static final String WRITE_CONCERN = "defaultWriteConcern";
+  private static final List<String> CONCERNS = List.of("defaultReadConcern", WRITE_CONCERN);
+  private static final List<Value> LEVELS =
+      List.of(Value.of("local"), Value.of("available"), Value.of("majority"));
+  private static final List<String> OF_SET =
+      List.of(
+          "_id", "members", "settings", JOURNAL, "protocolVersion", "configsvr", "version", "term");
 
   private SettingChanges() {}
 
@@ -44,6 +54,7 @@ final class SettingChanges {
 
   /** Members are never added or removed: the files may be those of another cluster. */
   static List<Change> ofSet(Doc wanted, Doc present) {
+    Docs.allowOnly(wanted, OF_SET);
     if (present.isEmpty()) {
       return wanted.isEmpty() ? List.of() : List.of(Change.left("set: this node is in no set"));
     }
@@ -95,10 +106,17 @@ final class SettingChanges {
   }
 
   static List<Change> ofParameters(Doc wanted, Doc present) {
+    Docs.allowOnly(wanted, Docs.names(present));
+    checkClusterParameters(Docs.part(wanted, "cluster"));
+    Docs.allowOnly(Docs.part(wanted, "concerns"), CONCERNS);
+    Parameters known = new Parameters();
     List<Change> changes = new ArrayList<>();
     Doc members = Docs.part(wanted, "members");
     Doc now = Docs.part(present, "members");
     for (String name : differences(now, members)) {
+      if (now.has(name) && known.has(name)) {
+        known.find(name).check(members.get(name));
+      }
       Doc command = new DocWriter().put("setParameter", 1).put(name, members.get(name)).build();
       String text = "parameters: change " + Docs.change(name, now, members) + ", until a restart";
       changes.add(
@@ -115,6 +133,14 @@ final class SettingChanges {
     return changes;
   }
 
+  private static void checkClusterParameters(Doc wanted) {
+    Docs.allowOnly(wanted, List.of(ClusterParameters.CHANGE_STREAM_OPTIONS));
+    if (!wanted.isEmpty()) {
+      var unused =
+          ClusterParameters.checked(Docs.part(wanted, ClusterParameters.CHANGE_STREAM_OPTIONS));
+    }
+  }
+
   /** Compares them as a set shows them: a write concern in full, and an empty one not at all. */
   private static List<Change> ofConcerns(Doc wanted, Doc present) {
     DocWriter shown = new DocWriter();
@@ -124,6 +150,10 @@ final class SettingChanges {
         continue;
       }
       if (!name.equals(WRITE_CONCERN)) {
+        Docs.allowOnly(concern, List.of("level"));
+        if (!concern.isEmpty() && LEVELS.stream().noneMatch(concern.get("level")::sameBytes)) {
+          return List.of(Change.impossible("parameters: " + name + " cannot be " + concern));
+        }
         shown.put(name, concern);
       } else if (concern.isEmpty()) {
         return List.of(Change.impossible("parameters: " + name + " cannot be unset"));
@@ -147,12 +177,15 @@ final class SettingChanges {
   }
 
   static List<Change> ofReplication(Doc wanted, Doc present) {
+    Docs.allowOnly(wanted, Docs.names(present));
     Doc switches = Docs.part(wanted, "databases");
     Doc now = Docs.part(present, "databases");
     List<Change> changes = new ArrayList<>();
     for (String database : differences(now, switches)) {
       Value enabled = switches.get(database);
-      if (now.has(database) || !enabled.sameBytes(Value.FALSE)) {
+      if (enabled.type() != BsonTypes.BOOLEAN) {
+        changes.add(Change.impossible("replication: " + database + " must be true or false"));
+      } else if (now.has(database) || !enabled.sameBytes(Value.FALSE)) {
         changes.add(
             Change.of(
                 "replication: change " + Docs.change(database, now, switches),
@@ -164,13 +197,16 @@ final class SettingChanges {
   }
 
   static List<Change> ofJobs(Doc wanted, Doc present, boolean drops) {
+    Docs.allowOnly(wanted, Docs.names(present));
     Map<String, Doc> jobs = Docs.byName(wanted, "jobs", "_id");
     Map<String, Doc> now = Docs.byName(present, "jobs", "_id");
     List<Change> changes = new ArrayList<>();
     jobs.forEach(
         (name, job) -> {
-          var unused = new Job(job, ZoneOffset.UTC);
-          if (!now.containsKey(name) || !Docs.differences(now.get(name), job).isEmpty()) {
+          // the zone only decides whether the job is written; the set applies its own
+          Doc stored = Job.withDays(job, now.get(name), ZoneId.systemDefault());
+          var unused = new Job(stored, ZoneOffset.UTC);
+          if (!now.containsKey(name) || !Docs.differences(now.get(name), stored).isEmpty()) {
             DocWriter command = onJob("update", name).put("u", job).put("upsert", true);
             changes.add(ofJob(now.containsKey(name) ? "change" : "schedule", name, command));
           }

@@ -87,7 +87,8 @@ public final class NodeProcess implements AutoCloseable {
       ListenAddresses addresses,
       List<String> arguments,
       ServerLog log,
-      NodeSecurity security)
+      NodeSecurity security,
+      LinkNetwork.Ways ways)
       throws IOException {
     this.security = security;
     this.addresses = addresses;
@@ -116,7 +117,7 @@ public final class NodeProcess implements AutoCloseable {
     this.port = new PortListener(portSettings(OpenFiles.ofProcess(), limits, oplog));
     this.process = new RealProcess(options, addresses, arguments, log, port, security);
     this.network = new PeerNetwork(() -> boundPort, this::fault, security, log);
-    this.otherSets = network.otherSets(security::wayOf);
+    this.otherSets = network.otherSets(ways);
     this.node =
         ReplicaNode.open(
             new NodeSettings(
@@ -219,7 +220,8 @@ public final class NodeProcess implements AutoCloseable {
           new DocWriter());
     }
     NodeSecurity security = new NodeSecurity(options.security(), options.parameters(), log);
-    NodeProcess process = new NodeProcess(options, addresses, arguments, log, security);
+    NodeProcess process =
+        new NodeProcess(options, addresses, arguments, log, security, security::wayOf);
     process.node.exposure().ifPresent(process::warnOf);
     try {
       process.listen(options);
@@ -242,7 +244,12 @@ public final class NodeProcess implements AutoCloseable {
   public static NodeProcess embed(ServerOptions options, ServerLog log) throws IOException {
     NodeSecurity security = new NodeSecurity(options.security(), options.parameters(), log);
     return new NodeProcess(
-        options, ListenAddresses.parse(options.bindAddress()), List.of(), log, security);
+        options,
+        ListenAddresses.parse(options.bindAddress()),
+        List.of(),
+        log,
+        security,
+        LinkNetwork.Ways.NONE);
   }
 
   /** Also on standard error, which is seen even if the log goes to a file. */

@@ -166,6 +166,13 @@ class SetDefinitionsTest {
           set        | {settings: {electionTimeoutMillis: -1}}   | electionTimeoutMillis
           parameters | {concerns: {defaultWriteConcern: {x: 1}}} | write concern field: x
           parameters | {concerns: {defaultWriteConcern: {}}}     | cannot be unset
+          set        | {setings: {chainingAllowed: false}}       | setings" is none of
+          parameters | {member: {ttlMonitorSleepSecs: 5}}        | member" is none of
+          parameters | {members: {ttlMonitorSleepSecs: -5}}      | ttlMonitorSleepSecs
+          parameters | {cluster: {changeStreamOptions: {}}}      | must be a positive number
+          parameters | {concerns: {defaultReadConcern: {level: 1}}} | defaultReadConcern cannot be
+          replication | {databases: {shop: 0}}                   | must be true or false
+          jobs       | {job: []}                                 | job" is none of
           """)
   void aWrongSettingIsFoundBeforeAnythingIsChanged(String name, String content, String cause)
       throws IOException {
