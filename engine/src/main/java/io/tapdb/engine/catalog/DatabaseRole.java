@@ -3,6 +3,7 @@ package io.tapdb.engine.catalog;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import java.util.Locale;
 import java.util.UUID;
 
@@ -14,9 +15,17 @@ import java.util.UUID;
  * @param generation raised by each takeover. A cluster gives up a database that it writes only to a
  *     higher generation, so a former origin cannot overwrite its successor.
  * @param diverged whether it may hold writes that the origin never had, until it has been compared
+ * @param handover the takeover by which this cluster got the database or, until it has been
+ *     compared, lost it; null if there was none or its moment is unknown. Versions before 0.7.0
+ *     ignore it, so it needs no feature level.
  */
 public record DatabaseRole(
-    String database, Kind kind, UUID lineage, long generation, boolean diverged) {
+    String database,
+    Kind kind,
+    UUID lineage,
+    long generation,
+    boolean diverged,
+    Handover handover) {
 
   /** Who writes the database. */
   public enum Kind {
@@ -35,6 +44,16 @@ public record DatabaseRole(
     }
   }
 
+  /** A role without a handover. */
+  public DatabaseRole(String database, Kind kind, UUID lineage, long generation, boolean diverged) {
+    this(database, kind, lineage, generation, diverged, null);
+  }
+
+  /** The same role with another handover, which may be null. */
+  public DatabaseRole with(Handover changed) {
+    return new DatabaseRole(database, kind, lineage, generation, diverged, changed);
+  }
+
   /** Whether it belongs to another cluster, so that users cannot write it. */
   public boolean isReadOnly() {
     return kind == Kind.FOLLOWED || kind == Kind.HELD;
@@ -42,7 +61,7 @@ public record DatabaseRole(
 
   /** The same database with another kind of role. */
   public DatabaseRole as(Kind changed) {
-    return new DatabaseRole(database, changed, lineage, generation, diverged);
+    return new DatabaseRole(database, changed, lineage, generation, diverged, handover);
   }
 
   /** The same role, before or after a comparison with an origin that may lack writes. */
@@ -58,6 +77,7 @@ public record DatabaseRole(
         .put("lineage", CollectionEntry.valueOf(lineage))
         .put("generation", generation)
         .put("diverged", diverged)
+        .put("handover", handover == null ? Value.MISSING : Value.of(handover.encode()))
         .build();
   }
 
@@ -68,6 +88,7 @@ public record DatabaseRole(
         Kind.valueOf(role.get("role").string().toUpperCase(Locale.ROOT)),
         role.has("lineage") ? CollectionEntry.uuidOf(role.get("lineage")) : null,
         role.get("generation").int64(),
-        role.get("diverged").bool());
+        role.get("diverged").bool(),
+        Handover.decode(role.get("handover")));
   }
 }

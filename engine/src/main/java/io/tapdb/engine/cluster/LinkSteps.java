@@ -83,6 +83,25 @@ public final class LinkSteps {
         });
   }
 
+  /**
+   * Notes that the writes since a handover have been saved for some databases.
+   *
+   * @param isSaved false if the oplog no longer tells them
+   */
+  public static WriteTask<TaskOutcome> settle(
+      LinkRow row, List<DatabaseRole> roles, boolean isSaved) {
+    return step(
+        row,
+        (plan, moment) -> {
+          RoleChange change = new RoleChange();
+          roles.stream()
+              .filter(role -> role.equals(plan.catalog().cluster().of(role.database())))
+              .forEach(role -> change.set(role.with(isSaved ? role.handover().saved() : null)));
+          DefinitionSteps.changeRoles(plan, change);
+          return noTask(row);
+        });
+  }
+
   /** Notes that the collection of the row has all its documents, so that none is being copied. */
   public static WriteTask<TaskOutcome> endCopy(LinkRow row) {
     return step(

@@ -11,6 +11,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.Handover;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import java.util.HashSet;
@@ -133,10 +134,26 @@ final class Offers {
       if (!continues(own, offer)) {
         boolean hasData = !catalog.inDatabase(offer.database()).isEmpty();
         change.set(
-            new DatabaseRole(offer.database(), HELD, offer.lineage(), offer.generation(), hasData));
+            new DatabaseRole(
+                offer.database(),
+                HELD,
+                offer.lineage(),
+                offer.generation(),
+                hasData,
+                hasData ? lostBy(own, offer) : null));
       }
     }
     return change;
+  }
+
+  /** The takeover by which the origin got the database from this cluster; null for any other. */
+  private static Handover lostBy(DatabaseRole own, DatabaseRole offer) {
+    boolean isSuccessor =
+        own != null
+            && !own.isReadOnly()
+            && Objects.equals(own.lineage(), offer.lineage())
+            && own.generation() + 1 == offer.generation();
+    return isSuccessor && offer.handover() != null ? offer.handover().mirrored() : null;
   }
 
   /** Whether all that the database has ever held here came from the one that is offered. */

@@ -11,6 +11,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.Handover;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.link.LinkMark;
@@ -18,6 +19,7 @@ import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
+import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -92,13 +94,14 @@ public record RoleSwitch(
             .toList();
     RoleChange change = new RoleChange();
     List<Namespace> incomplete = new ArrayList<>();
-    takenOver.forEach(role -> takeOver(catalog, role, change, incomplete));
+    LinkRow link = LinkRows.read(moment.snapshot(), LinkSteps.LINK);
+    takenOver.forEach(
+        role -> takeOver(catalog, role, handover(moment, role, link), change, incomplete));
     if (takenOver.isEmpty()) {
       changeOwn(catalog, change);
     }
     PlanBuilder plan = new PlanBuilder(moment);
     DefinitionSteps.changeRoles(plan, change);
-    LinkRow link = LinkRows.read(moment.snapshot(), LinkSteps.LINK);
     if (link != null && !takenOver.isEmpty()) {
       // no task can come between the position that is reported and the takeover
       plan.advance(LinkMark.between(link, link));
@@ -106,13 +109,34 @@ public record RoleSwitch(
     return new Planned<>(plan.build(), new Outcome(takenOver, incomplete, link));
   }
 
+  /** Null unless the database is the origin's as of the position of the link. */
+  private static Handover handover(ReadView moment, DatabaseRole role, LinkRow link) {
+    Catalog catalog = moment.catalog();
+    boolean isExact =
+        link != null
+            && !link.position().at().equals(OpTime.NULL)
+            && role.kind() == DatabaseRole.Kind.FOLLOWED
+            && link.skipped().stream()
+                .noneMatch(change -> change.namespace().startsWith(role.database() + "."))
+            && catalog.inDatabase(role.database()).stream()
+                .noneMatch(each -> catalog.cluster().incomplete().contains(each.uuid()));
+    return isExact
+        ? new Handover(moment.timestamp(), link.position().at().timestamp(), false)
+        : null;
+  }
+
   /**
    * It works without the parameters, or removing them would leave a database read-only for ever.
    */
   private static void takeOver(
-      Catalog catalog, DatabaseRole role, RoleChange change, List<Namespace> incomplete) {
+      Catalog catalog,
+      DatabaseRole role,
+      Handover handover,
+      RoleChange change,
+      List<Namespace> incomplete) {
     change.set(
-        new DatabaseRole(role.database(), OWN, role.lineage(), role.generation() + 1, false));
+        new DatabaseRole(
+            role.database(), OWN, role.lineage(), role.generation() + 1, false, handover));
     for (CollectionEntry collection : catalog.inDatabase(role.database())) {
       if (catalog.cluster().incomplete().contains(collection.uuid())) {
         change.copied(collection.uuid());
@@ -174,7 +198,9 @@ public record RoleSwitch(
     } else if (role != null && generation > 0) {
       change.set(new DatabaseRole(database, HELD, role.lineage(), generation, true));
     } else if (role != null && !role.isReadOnly()) {
-      change.set(new DatabaseRole(database, HELD, role.lineage(), role.generation() - 1, true));
+      change.set(
+          new DatabaseRole(
+              database, HELD, role.lineage(), role.generation() - 1, true, role.handover()));
     }
   }
 

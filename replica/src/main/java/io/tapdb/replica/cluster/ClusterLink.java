@@ -30,6 +30,7 @@ import io.tapdb.replica.link.LinkNotes;
 import io.tapdb.replica.link.LinkStatus;
 import io.tapdb.replica.link.Next;
 import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.RollbackFiles;
 import java.util.List;
 
 /**
@@ -45,6 +46,7 @@ final class ClusterLink implements LinkDefinition {
 
   private final NodeContext node;
   private final String address;
+  private final RollbackFiles files;
   private final CatalogRounds catalogs;
   private final OriginDefinitions definitions;
   private final LinkTarget target;
@@ -53,6 +55,7 @@ final class ClusterLink implements LinkDefinition {
   ClusterLink(NodeContext node, String address, DisplacedDocuments displaced) {
     this.node = node;
     this.address = address;
+    this.files = displaced.files();
     OwnBuilds builds = new OwnBuilds(node);
     this.catalogs = new CatalogRounds(node, builds, displaced);
     this.definitions = new OriginDefinitions(node, builds, displaced, catalogs::want);
@@ -102,7 +105,10 @@ final class ClusterLink implements LinkDefinition {
 
   @Override
   public Next beforeAsking(LinkRow row) {
-    Next next = copyOrder(row);
+    Next next = UnsentWrites.next(node, files, row);
+    if (next instanceof Next.Proceed) {
+      next = copyOrder(row);
+    }
     if (next instanceof Next.Proceed) {
       next = catalogs.beforeAsking(row);
     }

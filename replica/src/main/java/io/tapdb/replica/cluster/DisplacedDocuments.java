@@ -27,6 +27,9 @@ import java.util.UUID;
  * Saves what a cluster loses when it is made equal to its successor, or to an origin that has lost
  * writes, in the files of a rollback. They are on disk before the documents are removed.
  *
+ * <p>They count as lost changes of an unknown kind, unless {@link UnsentWrites} has saved the real
+ * ones: many of them are only older versions of what the origin has changed or deleted since.
+ *
  * <p>A replica that has only fallen behind saves nothing: all it has came from the origin.
  */
 record DisplacedDocuments(NodeContext node, RollbackFiles files) {
@@ -38,15 +41,21 @@ record DisplacedDocuments(NodeContext node, RollbackFiles files) {
 
   /** Saves the documents that a comparison is about to remove or overwrite. */
   void save(List<Displaced> documents) {
-    Map<Namespace, List<Doc>> lost = new LinkedHashMap<>();
+    Map<UUID, List<Displaced>> lost = new LinkedHashMap<>();
     for (Displaced each : documents) {
-      DatabaseRole role =
-          node.engine().databases().catalog().cluster().of(each.namespace().database());
+      DatabaseRole role = roleOf(each.namespace());
       if (role != null && role.diverged()) {
-        lost.computeIfAbsent(each.namespace(), name -> new ArrayList<>()).add(each.document());
+        lost.computeIfAbsent(each.collection(), any -> new ArrayList<>()).add(each);
       }
     }
-    lost.forEach(this::write);
+    lost.forEach(
+        (uuid, all) ->
+            write(
+                all.getFirst().namespace(), uuid, all.stream().map(Displaced::document).toList()));
+  }
+
+  private DatabaseRole roleOf(Namespace collection) {
+    return node.engine().databases().catalog().cluster().of(collection.database());
   }
 
   /**
@@ -67,7 +76,7 @@ record DisplacedDocuments(NodeContext node, RollbackFiles files) {
         bytes += part.getLast().length();
       }
     }
-    write(collection.namespace(), part);
+    write(collection.namespace(), uuid, part);
     return last;
   }
 
@@ -75,12 +84,12 @@ record DisplacedDocuments(NodeContext node, RollbackFiles files) {
     return node.parameters().createRollbackDataFiles.get();
   }
 
-  private void write(Namespace namespace, List<Doc> documents) {
+  private void write(Namespace namespace, UUID uuid, List<Doc> documents) {
     if (documents.isEmpty() || !isWanted()) {
       return;
     }
     try {
-      writeFile(namespace, documents);
+      writeFile(namespace, uuid, documents);
     } catch (IOException failed) {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED,
@@ -102,11 +111,17 @@ record DisplacedDocuments(NodeContext node, RollbackFiles files) {
                 .put("folder", files.folder()));
   }
 
-  private void writeFile(Namespace namespace, List<Doc> documents) throws IOException {
+  private void writeFile(Namespace namespace, UUID uuid, List<Doc> documents) throws IOException {
+    DatabaseRole role = roleOf(namespace);
+    boolean mayBeLost = role == null || role.handover() == null || !role.handover().isSaved();
     RollbackFiles.Writing file = files.create(namespace, node.clock().millis());
     try {
+      file.keepLosses(uuid, 0);
       for (Doc document : documents) {
         file.add(document);
+        if (mayBeLost) {
+          file.lost(RollbackFiles.Loss.UNKNOWN, document);
+        }
       }
       file.close();
     } catch (IOException failed) {

@@ -13,6 +13,16 @@ import java.util.UUID;
  * rollback/db.collection/removed.2026-11-20T16-30-00.0.bson}.
  */
 public interface RollbackFiles {
+  /** What is known of a lost change whose earlier state is not. */
+  enum Loss {
+    /** The document was updated to this version. */
+    UPDATE,
+    /** The document was deleted; only its {@code _id} is known. */
+    DELETE,
+    /** The document differs from the origin's; either side may have written it last. */
+    UNKNOWN
+  }
+
   /** A file that is written sequentially. */
   interface Writing extends AutoCloseable {
     void add(Doc document) throws IOException;
@@ -30,6 +40,18 @@ public interface RollbackFiles {
      * @param after the document with the change; null if the change deleted it
      */
     void change(Doc before, Doc after) throws IOException;
+
+    /**
+     * Like {@link #keepChanges}, for what a cluster gives up to another one. It may be followed by
+     * {@link #lost} too.
+     *
+     * @param since the timestamp in the other cluster's oplog up to which the two were equal; 0 if
+     *     that is unknown
+     */
+    void keepLosses(UUID collection, long since) throws IOException;
+
+    /** Adds a lost change without the state before it. */
+    void lost(Loss loss, Doc document) throws IOException;
 
     /** Makes everything that was added durable. */
     @Override

@@ -13,8 +13,14 @@ import java.util.UUID;
 
 /** In-memory rollback files, for simulations and tests. Thread-safe. */
 public final class HeapRollbackFiles implements RollbackFiles {
-  /** A lost change; either version may be null. */
-  public record Change(Doc before, Doc after) {}
+  /**
+   * A lost change; either version may be null, and so is the loss unless one of them is unknown.
+   */
+  public record Change(Doc before, Doc after, Loss loss) {
+    public Change(Doc before, Doc after) {
+      this(before, after, null);
+    }
+  }
 
   private final TreeMap<String, List<Doc>> files = new TreeMap<>();
   private final TreeMap<String, List<Change>> changes = new TreeMap<>();
@@ -41,6 +47,17 @@ public final class HeapRollbackFiles implements RollbackFiles {
       @Override
       public void keepChanges(UUID collection) {
         lost = new ArrayList<>();
+      }
+
+      @Override
+      public void keepLosses(UUID collection, long since) {
+        keepChanges(collection);
+      }
+
+      @Override
+      public void lost(Loss loss, Doc document) {
+        Doc kept = document.detached();
+        lost.add(loss == Loss.DELETE ? new Change(kept, null, loss) : new Change(null, kept, loss));
       }
 
       @Override

@@ -28,12 +28,15 @@ import java.util.UUID;
  * The rollback files in a node's data folder. {@code rollback/NAMESPACE/removed.TIME.N.bson} has
  * the removed documents and nothing else, as MongoDB's tools expect. {@code
  * rollback.changes/NAMESPACE/TIME.N.bson} has {@code {format, ns, uuid}}, then {@code {before,
- * after}} for each lost change, then {@code {end: count}}.
+ * after}} for each lost change, then {@code {end: count}}. In format 2, which a cluster writes that
+ * gives up its writes to another one, the header may have {@code since}, and a change whose earlier
+ * state is unknown has {@code op}.
  */
 final class FolderRollbackFiles implements RollbackFiles {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final int CHANGES_FORMAT = 1;
+  private static final int LOSSES_FORMAT = 2;
   private static final int LONGEST_NAME = 200;
   private static final int BUFFER_BYTES = 256 << 10;
 
@@ -109,12 +112,33 @@ final class FolderRollbackFiles implements RollbackFiles {
 
     @Override
     public void keepChanges(UUID collection) throws IOException {
+      begin(header(CHANGES_FORMAT, collection));
+    }
+
+    @Override
+    public void keepLosses(UUID collection, long since) throws IOException {
+      DocWriter header = header(LOSSES_FORMAT, collection);
+      begin(since == 0 ? header : header.putTimestamp("since", since));
+    }
+
+    private DocWriter header(int format, UUID collection) {
+      return new DocWriter()
+          .put("format", format)
+          .put("ns", namespace.toString())
+          .put("uuid", CollectionEntry.valueOf(collection));
+    }
+
+    private void begin(DocWriter header) throws IOException {
       changes = new BsonFile(changesFile);
+      changes.add(header.build());
+    }
+
+    @Override
+    public void lost(Loss loss, Doc document) throws IOException {
       changes.add(
           new DocWriter()
-              .put("format", CHANGES_FORMAT)
-              .put("ns", namespace.toString())
-              .put("uuid", CollectionEntry.valueOf(collection))
+              .put("op", loss.name().toLowerCase(Locale.ROOT))
+              .put(loss == Loss.DELETE ? "before" : "after", document)
               .build());
     }
 

@@ -10,15 +10,17 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Set;
 import org.bson.BSONException;
 import org.bson.BsonDocument;
 import org.bson.BsonInt64;
+import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
 import org.bson.codecs.BsonDocumentCodec;
 
 /** Reads the lost changes in a file of changes, or in a file of plain documents. */
 final class ChangeReader implements Closeable {
-  private static final int FORMAT = 1;
+  private static final Set<Integer> FORMATS = Set.of(1, 2);
   private static final int SMALLEST = 5;
 
   /** A change holds two documents of up to 16 MiB. */
@@ -41,14 +43,15 @@ final class ChangeReader implements Closeable {
     this.in = new BufferedInputStream(Files.newInputStream(file));
   }
 
-  /** {@code {format, ns, uuid}} of a file of changes; empty for a plain file. */
+  /** {@code {format, ns, uuid, since}} of a file of changes; empty for a plain file. */
   BsonDocument header() throws IOException {
     if (header == null) {
       header = plain ? new BsonDocument() : document();
       if (header == null || (!plain && !header.isInt32("format"))) {
         throw damaged();
       }
-      if (!plain && (header.getInt32("format").getValue() != FORMAT || !header.isString("ns"))) {
+      if (!plain
+          && (!FORMATS.contains(header.getInt32("format").getValue()) || !header.isString("ns"))) {
         throw new IOException(file + " was written by a later version of TapDB");
       }
     }
@@ -66,12 +69,25 @@ final class ChangeReader implements Closeable {
       throw damaged();
     }
     LostChange change =
-        plain ? new LostChange(null, row) : new LostChange(part(row, "before"), part(row, "after"));
+        plain
+            ? new LostChange(LostChange.Kind.UNKNOWN, null, row)
+            : new LostChange(kind(row.get("op")), part(row, "before"), part(row, "after"));
     if ((change.before() == null && change.after() == null) || change.id() == null) {
       throw damaged();
     }
     read++;
     return change;
+  }
+
+  private LostChange.Kind kind(BsonValue op) throws IOException {
+    if (op == null) {
+      return LostChange.Kind.EXACT;
+    }
+    return switch (op.isString() ? op.asString().getValue() : "") {
+      case "update", "delete" -> LostChange.Kind.WITHOUT_BEFORE;
+      case "unknown" -> LostChange.Kind.UNKNOWN;
+      default -> throw damaged();
+    };
   }
 
   private static RawBsonDocument part(RawBsonDocument row, String name) {

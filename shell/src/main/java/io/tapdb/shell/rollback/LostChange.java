@@ -11,7 +11,25 @@ import org.bson.RawBsonDocument;
  *     say
  * @param after the version that was lost; null if it had been deleted
  */
-record LostChange(RawBsonDocument before, RawBsonDocument after) {
+record LostChange(Kind kind, RawBsonDocument before, RawBsonDocument after) {
+  /** How much the file says about the change. */
+  enum Kind {
+    /** Both versions are as the file has them. */
+    EXACT,
+    /** An update or a delete, without the version before it; a delete has the {@code _id}. */
+    WITHOUT_BEFORE,
+    /** A version that may be a lost write, or be older than what the set has done since. */
+    UNKNOWN
+  }
+
+  /** The name of the operation. */
+  String op() {
+    if (kind == Kind.UNKNOWN) {
+      return "unknown";
+    }
+    return after == null ? "delete" : before == null && kind == Kind.EXACT ? "insert" : "update";
+  }
+
   /** How the present document relates to a change. */
   enum Standing {
     /** It is as before the change. */

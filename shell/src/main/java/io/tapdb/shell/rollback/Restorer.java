@@ -2,7 +2,9 @@
 package io.tapdb.shell.rollback;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapCursor;
+import io.tapdb.driver.TapReadConcern;
 import io.tapdb.driver.TapReadPreference;
 import io.tapdb.shell.print.JsonText;
 import java.io.IOException;
@@ -36,15 +38,16 @@ final class Restorer {
   private static final long MOST_GUARDED_BYTES = 15 << 20;
 
   private static final BsonInt32 ZERO = new BsonInt32(0);
-  private static final String CHANGED = "it has changed since";
+  static final String CHANGED = "it has changed since";
 
   /**
    * How to restore.
    *
    * @param force whether documents that have changed since are overwritten
+   * @param fillsGaps whether a document of an unknown change is put back where its id is free
    * @param dryRun whether nothing is written
    */
-  record Mode(boolean force, boolean dryRun) {}
+  record Mode(boolean force, boolean fillsGaps, boolean dryRun) {}
 
   /**
    * What became of the changes.
@@ -56,6 +59,8 @@ final class Restorer {
 
   private final TapClient client;
   private final String namespace;
+  private final TapCollection<RawBsonDocument> collection;
+  private final LaterWrites later;
   private final Mode mode;
   private final Consumer<String> complaints;
   private final Map<BsonValue, LostChange> batch = new LinkedHashMap<>();
@@ -69,11 +74,28 @@ final class Restorer {
    *
    * @param complaints gets a line for each change that is not put back
    */
-  Restorer(TapClient client, String namespace, Mode mode, Consumer<String> complaints) {
+  Restorer(
+      TapClient client,
+      String namespace,
+      LaterWrites later,
+      Mode mode,
+      Consumer<String> complaints) {
+    this.collection = collection(client, namespace);
+    this.later = later;
     this.client = client;
     this.namespace = namespace;
     this.mode = mode;
     this.complaints = complaints;
+  }
+
+  /** A collection as its primary has it. */
+  static TapCollection<RawBsonDocument> collection(TapClient client, String namespace) {
+    int dot = namespace.indexOf('.');
+    return client
+        .database(namespace.substring(0, dot))
+        .withReadPreference(TapReadPreference.PRIMARY)
+        .collection(namespace.substring(dot + 1))
+        .withRaw();
   }
 
   Outcome run(ChangeReader changes) throws IOException {
@@ -94,14 +116,23 @@ final class Restorer {
 
   private void flush(Set<BsonValue> freed) {
     Map<BsonValue, LostChange.Standing> found = batch.isEmpty() ? Map.of() : look();
+    boolean asksHistory =
+        !mode.force()
+            && batch.values().stream()
+                .anyMatch(each -> each.kind() == LostChange.Kind.WITHOUT_BEFORE);
+    if (asksHistory) {
+      // after the documents, so that it has every write that they show
+      later.catchUp();
+    }
     List<LostChange> wanted = new ArrayList<>();
     for (LostChange change : batch.values()) {
       LostChange.Standing standing = freed.remove(change.id()) ? null : found.get(change.id());
       standing = standing == null ? change.standing(null) : standing;
+      String objection = mode.force() ? null : objection(change, standing);
       if (standing == LostChange.Standing.THERE) {
         there++;
-      } else if (standing == LostChange.Standing.CHANGED && !mode.force()) {
-        leave(change, change.before() == null ? "its _id is in use" : CHANGED);
+      } else if (objection != null) {
+        leave(change, objection);
       } else {
         wanted.add(change);
       }
@@ -116,22 +147,39 @@ final class Restorer {
     batchBytes = 0;
   }
 
-  /** The standing of those changes whose document exists. */
+  /** Why a change that is not there may not be put back; null if it may. */
+  private String objection(LostChange change, LostChange.Standing standing) {
+    if (standing == LostChange.Standing.CHANGED) {
+      return change.before() == null ? "its _id is in use" : CHANGED;
+    }
+    return switch (change.kind()) {
+      case EXACT -> null;
+      case WITHOUT_BEFORE -> change.before() == null ? CHANGED : later.objection(change.id());
+      case UNKNOWN ->
+          mode.fillsGaps() ? null : "it may have been deleted on purpose; --missing puts it back";
+    };
+  }
+
+  /**
+   * The standing of those changes whose document exists. A change without its earlier state gets
+   * the present one as that, which holds unless {@link LaterWrites} objects.
+   */
   private Map<BsonValue, LostChange.Standing> look() {
     Map<BsonValue, LostChange.Standing> found = new HashMap<>();
     BsonDocument ids = new BsonDocument("$in", new BsonArray(List.copyOf(batch.keySet())));
-    int dot = namespace.indexOf('.');
-    try (TapCursor<RawBsonDocument> present =
-        client
-            .database(namespace.substring(0, dot))
-            .withReadPreference(TapReadPreference.PRIMARY)
-            .collection(namespace.substring(dot + 1))
-            .withRaw()
-            .find(new BsonDocument("_id", ids))
-            .cursor()) {
+    // a change stream shows only what a majority has
+    boolean isCommitted =
+        batch.values().stream().anyMatch(each -> each.kind() == LostChange.Kind.WITHOUT_BEFORE);
+    TapCollection<RawBsonDocument> read =
+        isCommitted ? collection.withReadConcern(TapReadConcern.MAJORITY) : collection;
+    try (TapCursor<RawBsonDocument> present = read.find(new BsonDocument("_id", ids)).cursor()) {
       while (present.hasNext()) {
         RawBsonDocument document = present.next();
         LostChange change = batch.get(document.get("_id"));
+        if (change != null && change.kind() == LostChange.Kind.WITHOUT_BEFORE) {
+          change = new LostChange(change.kind(), document, change.after());
+          batch.put(change.id(), change);
+        }
         if (change != null) {
           found.put(change.id(), change.standing(document));
         }
@@ -140,7 +188,22 @@ final class Restorer {
     return found;
   }
 
+  /** The present versions that were filled in can make a batch too large for one command. */
   private void write(List<LostChange> changes) {
+    int from = 0;
+    long bytes = 0;
+    for (int next = 0; next < changes.size(); next++) {
+      if (next > from && bytes + changes.get(next).bytes() > BATCH_BYTES) {
+        writeAtOnce(changes.subList(from, next));
+        from = next;
+        bytes = 0;
+      }
+      bytes += changes.get(next).bytes();
+    }
+    writeAtOnce(changes.subList(from, changes.size()));
+  }
+
+  private void writeAtOnce(List<LostChange> changes) {
     BsonDocument command =
         new BsonDocument("bulkWrite", new BsonInt32(1))
             .append("ops", new BsonArray(changes.stream().map(this::operation).toList()))

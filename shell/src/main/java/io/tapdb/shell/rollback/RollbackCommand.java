@@ -12,10 +12,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
+import org.bson.BsonTimestamp;
 import org.bson.BsonValue;
 import org.bson.codecs.BsonDocumentCodec;
 import picocli.CommandLine.Command;
@@ -51,9 +54,13 @@ public final class RollbackCommand implements Runnable {
     int code =
         selection.forEach(
             (saved, namespace) -> {
-              long count = saved.count();
-              String left = saved.left().orElse(count).toString();
-              String holds = saved.hasChanges() ? "changes" : "documents only";
+              SavedRollback.Content content = saved.read();
+              long count = content.changes() == 0 ? saved.countRemoved() : content.changes();
+              String left = saved.left().orElse(content.changes()).toString();
+              String holds =
+                  content.unknown()
+                      ? "documents only"
+                      : content.changes() == 0 ? "nothing to put back" : "changes";
               return rows.add(List.of(saved.id(), namespace, Long.toString(count), left, holds));
             });
     if (!rows.isEmpty()) {
@@ -82,11 +89,10 @@ public final class RollbackCommand implements Runnable {
   }
 
   private static BsonDocument line(SavedRollback saved, String namespace, LostChange change) {
-    String kind = change.before() == null ? "insert" : change.after() == null ? "delete" : "update";
     BsonDocument line =
         new BsonDocument("id", new BsonString(saved.id()))
             .append("ns", new BsonString(namespace))
-            .append("op", new BsonString(saved.hasChanges() ? kind : "unknown"));
+            .append("op", new BsonString(change.op()));
     if (change.before() != null) {
       line.append("before", change.before());
     }
@@ -108,9 +114,13 @@ public final class RollbackCommand implements Runnable {
       @Mixin Selection selection,
       @Option(names = "--force", description = "also overwrites documents that have changed since")
           boolean force,
+      @Option(
+              names = "--missing",
+              description = "also inserts documents that may have been deleted on purpose")
+          boolean missing,
       @Option(names = "--dry-run", description = "only says what would be put back") boolean dryRun,
       @Mixin LoginOptions login) {
-    Restorer.Mode mode = new Restorer.Mode(force, dryRun);
+    Restorer.Mode mode = new Restorer.Mode(force, missing, dryRun);
     try (TapClient client = Connection.open(login.applyTo(uri, Passwords::ask), "tapdb-rollback")) {
       try {
         return selection.forEach((saved, namespace) -> putBack(client, saved, namespace, mode));
@@ -131,13 +141,31 @@ public final class RollbackCommand implements Runnable {
       return true;
     }
     // a damaged file changes nothing
-    var unused = saved.count();
+    SavedRollback.Content content = saved.read();
+    if (content.changes() == 0) {
+      return true;
+    }
     Restorer.Outcome outcome;
     try (ChangeReader changes = saved.open()) {
-      String target = presentName(client, namespace, changes.header().get("uuid"));
-      outcome =
-          new Restorer(client, target, mode, line -> System.err.println(target + ": " + line))
-              .run(changes);
+      Optional<String> present = presentName(client, namespace, changes.header().get("uuid"));
+      String target = present.orElse(namespace);
+      BsonTimestamp since =
+          present.isPresent() && changes.header().get("since") instanceof BsonTimestamp at
+              ? at
+              : null;
+      Consumer<String> complain = line -> System.err.println(target + ": " + line);
+      if (!saved.hasChanges()) {
+        complain.accept(
+            "the file "
+                + saved.id()
+                + " does not tell lost writes from documents that were deleted since");
+      }
+      Restorer.Mode chosen =
+          new Restorer.Mode(mode.force(), mode.fillsGaps() || !saved.hasChanges(), mode.dryRun());
+      try (LaterWrites later =
+          new LaterWrites(Restorer.collection(client, target), since, content.withoutBefore())) {
+        outcome = new Restorer(client, target, later, chosen, complain).run(changes);
+      }
       System.out.printf(
           Locale.ROOT,
           "%s %s: %d %s, %d already there, %d left%n",
@@ -155,10 +183,10 @@ public final class RollbackCommand implements Runnable {
   }
 
   /** Follows a collection that was renamed within its database, or whose rename was rolled back. */
-  private static String presentName(TapClient client, String namespace, BsonValue uuid) {
+  private static Optional<String> presentName(TapClient client, String namespace, BsonValue uuid) {
     String database = namespace.substring(0, namespace.indexOf('.'));
     if (uuid == null) {
-      return namespace;
+      return Optional.empty();
     }
     BsonDocument command =
         new BsonDocument("listCollections", new BsonInt32(1))
@@ -169,8 +197,8 @@ public final class RollbackCommand implements Runnable {
             .runCommand(command, new BsonDocumentCodec())
             .getDocument("cursor")
             .getArray("firstBatch");
-    return found.isEmpty()
-        ? namespace
-        : database + "." + found.get(0).asDocument().getString("name").getValue();
+    return found.stream()
+        .findFirst()
+        .map(each -> database + "." + each.asDocument().getString("name").getValue());
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bson.BsonValue;
 
 /**
  * What one rollback removed from one collection, as a member's data folder keeps it.
@@ -57,7 +59,7 @@ record SavedRollback(String id, String home, Path dbpath) {
     return dbpath.resolve(CHANGES).resolve(home).resolve(id + ending);
   }
 
-  /** Whether the state of each document at the common point was saved too. */
+  /** Whether there is a file of changes next to the removed documents. */
   boolean hasChanges() {
     return Files.exists(ofChanges(".bson"));
   }
@@ -65,8 +67,11 @@ record SavedRollback(String id, String home, Path dbpath) {
   ChangeReader open() throws IOException {
     return hasChanges()
         ? new ChangeReader(ofChanges(".bson"), false)
-        : new ChangeReader(
-            dbpath.resolve(REMOVED).resolve(home).resolve("removed." + id + ".bson"), true);
+        : new ChangeReader(removed(), true);
+  }
+
+  private Path removed() {
+    return dbpath.resolve(REMOVED).resolve(home).resolve("removed." + id + ".bson");
   }
 
   /** The name of the collection at the time of the rollback. */
@@ -85,15 +90,43 @@ record SavedRollback(String id, String home, Path dbpath) {
             + " is not named after a collection; load its files with tapdb import");
   }
 
-  /** Reads all changes, which proves that the file is whole, and counts them. */
-  long count() throws IOException {
-    long count = 0;
+  /**
+   * What a file holds.
+   *
+   * @param unknown whether it cannot tell which of its documents are lost writes
+   * @param withoutBefore the ids of the updates and deletes whose earlier state it lacks
+   */
+  record Content(long changes, boolean unknown, Set<BsonValue> withoutBefore) {}
+
+  /** Reads all changes, which proves that the file is whole. */
+  Content read() throws IOException {
     try (ChangeReader reader = open()) {
-      while (reader.next() != null) {
-        count++;
+      return read(reader);
+    }
+  }
+
+  private static Content read(ChangeReader reader) throws IOException {
+    long count = 0;
+    boolean unknown = false;
+    Set<BsonValue> ids = new HashSet<>();
+    for (LostChange change = reader.next(); change != null; change = reader.next()) {
+      count++;
+      unknown |= change.kind() == LostChange.Kind.UNKNOWN;
+      if (change.kind() == LostChange.Kind.WITHOUT_BEFORE) {
+        ids.add(change.id());
       }
     }
-    return count;
+    return new Content(count, unknown, ids);
+  }
+
+  /** How many documents were removed. */
+  long countRemoved() throws IOException {
+    if (!Files.exists(removed())) {
+      return 0;
+    }
+    try (ChangeReader reader = new ChangeReader(removed(), true)) {
+      return read(reader).changes();
+    }
   }
 
   /** How many changes the last restore did not put back; empty if there was none. */

@@ -168,6 +168,25 @@ class RollbackCommandTest {
   }
 
   @Test
+  void aDocumentThatMayHaveBeenDeletedOnPurposeStaysAwayUnlessAskedFor() throws IOException {
+    insert("{_id: 1, a: 1}");
+    write(
+        "rollback.changes/test." + name + "/" + ID + ".bson",
+        List.of(
+            "{format: 2, ns: 'test." + name + "'}",
+            "{op: 'unknown', after: {_id: 1, a: 2}}",
+            "{op: 'unknown', after: {_id: 2}}",
+            "{end: {$numberLong: '2'}}"));
+
+    assertThat(tool("list").out()).contains("documents only");
+    assertThat(tool("restore").err()).contains("_id 2 was not put back: it may have been deleted");
+    assertThat(present()).containsExactly("{_id: 1, a: 1}");
+
+    assertThat(tool("restore", "--missing").out()).endsWith("1 put back, 0 already there, 1 left");
+    assertThat(present()).containsExactly("{_id: 1, a: 1}", "{_id: 2}");
+  }
+
+  @Test
   void manyAndLargeDocumentsComeBackAndRefusedOnesAreNamed() throws IOException {
     client
         .database("test")

@@ -96,6 +96,55 @@ class ClusterTakeoverTest {
     assertThat(b.primary().rolledBack()).isEmpty();
   }
 
+  /** How many documents of {@code db.c} the report of a set shows as lost. */
+  private static long lost(TestSet set) {
+    return number(
+        list(set.ok("admin", "{replicationReport: 'db.c'}"), "collections").getFirst(), "lost");
+  }
+
+  private static void delete(TestSet set, int id) {
+    set.ok("db", "{delete: 'c', deletes: [{q: {_id: " + id + "}, limit: 1}]}");
+  }
+
+  @Test
+  void onlyWritesThatNeverArrivedCountAsLost() {
+    begin();
+    b.ok("admin", "{stopClusterReplication: 1}");
+    fill(a, "db.c", 3000, 3001);
+    a.ok(
+        "db",
+        "{update: 'c', updates: [{q: {_id: {$in: [7, 3000]}}, u: {$inc: {n: 1}}, multi: true}]}");
+    delete(a, 3001);
+    delete(a, 9);
+    b.ok("admin", TAKE_OVER);
+    delete(b, 8);
+    b.ok("db", "{update: 'c', updates: [{q: {_id: {$gt: 100}}, u: {$inc: {n: 1}}, multi: true}]}");
+    offer(b);
+    a.member(0).kill();
+    a.member(0).restart();
+    clusters.advance(15_000);
+
+    a.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.awaitEqual(b, a, "db", "two");
+
+    assertThat(lost(a)).as("the insert of 3000, the update of 7, the delete of 9").isEqualTo(3);
+    assertThat(a.primary().rolledBack()).as("all replaced versions are kept").hasSize(2403);
+  }
+
+  @Test
+  void aTakeoverThatIsTakenBackLosesOnlyItsOwnWrites() {
+    begin();
+    turn(b, "db", false);
+    fill(b, "db.c", 9000, 9000);
+    delete(a, 1);
+    delete(a, 2);
+
+    b.ok("admin", FOLLOW);
+    clusters.awaitEqual("db");
+
+    assertThat(lost(b)).isOne();
+  }
+
   @Test
   void whatTheNewOriginRemovesBeforeItIsComparedIsSaved() {
     List<String> names = List.of("dropped", "replaced", "leaves", "moves");
