@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
@@ -111,7 +112,18 @@ public final class Expiry {
         .sum();
   }
 
-  /** The same for one collection; 0 if it does not exist. */
+  /** How many documents expiry does delete at that time, in the collections where it is on. */
+  public long countDue(long nowMillis, Operation operation) {
+    ClusterRoles roles = replicated.catalogs().newest().cluster();
+    return Stream.of(replicated, local)
+        .flatMap(set -> set.catalogs().newest().all().stream())
+        .filter(each -> Retention.hasExpiry(each) && isOn(each))
+        .filter(each -> !roles.isReadOnly(each.namespace().database()))
+        .mapToLong(each -> countExpiredIn(each.namespace(), nowMillis, operation))
+        .sum();
+  }
+
+  /** Like {@link #countExpired} for one collection; 0 if it does not exist. */
   public long countExpiredIn(Namespace namespace, long nowMillis, Operation operation) {
     try (ReadView moment = (namespace.isLocal() ? local : replicated).readView()) {
       CollectionEntry collection = moment.catalog().find(namespace);

@@ -7,6 +7,12 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.Writes;
+import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.cluster.LinkSteps;
+import io.tapdb.engine.link.LinkId;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.link.LinkState;
+import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.WriteListener;
@@ -15,6 +21,7 @@ import io.tapdb.replica.clone.Clones;
 import io.tapdb.replica.job.RestoredJobs;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
+import io.tapdb.replica.link.LinkNotes;
 import io.tapdb.replica.port.NodeClock;
 import java.io.IOException;
 import java.util.List;
@@ -37,6 +44,38 @@ public final class RestoredData {
   /** How many documents expiry would remove now, whether it is on or off. */
   public long countExpired() {
     return engine.expiry().countExpired(null, clock.millis(), Operation.UNSTOPPABLE);
+  }
+
+  /**
+   * How many of these a node would remove: not where expiry is off, or in a replica's databases.
+   */
+  public long countDue() {
+    return engine.expiry().countDue(clock.millis(), Operation.UNSTOPPABLE);
+  }
+
+  /**
+   * The mirrors and sources that do not run until they are started, as {@code TARGET from ORIGIN}.
+   */
+  public List<String> haltedLinks() {
+    return engine.links().declared().stream()
+        .filter(link -> isHalted(link.id()))
+        .map(link -> link.target() + " from " + link.from().address())
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Whether the data are a replica's, whose link to its origin does not run until it is started.
+   */
+  public boolean haltsClusterLink() {
+    return isHalted(LinkSteps.LINK)
+        && engine.databases().catalog().cluster().all().stream().anyMatch(DatabaseRole::isReadOnly);
+  }
+
+  private boolean isHalted(LinkId link) {
+    LinkRow row = engine.links().row(link, ReadAt.NEWEST);
+    // the restored node is in no set, and the one that it may found is a new one
+    return row.state() != LinkState.ENABLED || LinkNotes.isForeign(row, "");
   }
 
   /** Turns expiry off until {@code collMod} turns it on, and returns the collections. */

@@ -37,7 +37,7 @@ public final class LinkNotes {
   }
 
   /** Whether the row came here with a backup of another set. */
-  static boolean isForeign(LinkRow row, String setId) {
+  public static boolean isForeign(LinkRow row, String setId) {
     return !set(row).isEmpty() && !set(row).equals(setId);
   }
 

@@ -71,18 +71,33 @@ final class Restoring {
           "These jobs are paused until they get enabled: true in config.jobs: "
               + String.join(", ", paused));
     }
+    List<String> halted = choices.readOnly() ? List.of() : data.haltedLinks();
+    if (!halted.isEmpty()) {
+      remarks.add("These links do not run until startReplication: " + String.join(", ", halted));
+    }
+    if (!choices.readOnly() && data.haltsClusterLink()) {
+      remarks.add(
+          "The replication from another cluster does not run until startClusterReplication");
+    }
     expiry(data, choices);
+  }
+
+  private static String pastAge(long documents) {
+    return Sizes.count(documents, "document")
+        + (documents == 1 ? " is past its age" : " are past their age");
   }
 
   private void expiry(RestoredData data, Choices choices) throws IOException {
     long expired = data.countExpired();
-    if (expired > 0) {
+    boolean keepsAll = choices.noExpiry() || choices.readOnly();
+    long due = keepsAll || expired == 0 ? 0 : data.countDue();
+    if (due > 0) {
       remarks.add(
-          Sizes.count(expired, "document")
-              + (expired == 1 ? " is past its age" : " are past their age")
-              + (choices.noExpiry() || choices.readOnly()
-                  ? ""
-                  : " and will be removed after the start; --no-expiry would prevent that"));
+          pastAge(due) + " and will be removed after the start; --no-expiry would prevent that");
+    }
+    if (expired > due) {
+      remarks.add(
+          pastAge(expired - due) + (keepsAll ? "" : " and will stay, because expiry is off there"));
     }
     List<Namespace> off = choices.noExpiry() ? data.turnExpiryOff() : List.of();
     if (!off.isEmpty()) {
