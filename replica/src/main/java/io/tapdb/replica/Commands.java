@@ -90,6 +90,7 @@ import io.tapdb.replica.command.document.MirroredReadCommand;
 import io.tapdb.replica.command.document.NodeStages;
 import io.tapdb.replica.command.document.UpdateCommand;
 import io.tapdb.replica.command.document.WritingAggregation;
+import io.tapdb.replica.command.feed.CreateReaderCommand;
 import io.tapdb.replica.command.feed.FeedCommand;
 import io.tapdb.replica.command.feed.FeedHoldCommand;
 import io.tapdb.replica.command.feed.ReaderCommand;
@@ -199,6 +200,7 @@ public final class Commands {
     commands.add(new FeedHoldCommand(node.feeds().holds()));
     commands.add(new BackupCommand(new BackupSource(node)));
     commands.addAll(ReaderCommand.all(node.feeds().readers(), all.acknowledgement));
+    commands.add(new CreateReaderCommand(node, all.acknowledgement));
     commands.addAll(SearchIndexCommand.all());
     commands.addAll(UserCommands.of(node, all.acknowledgement));
     ClusterControl cluster =

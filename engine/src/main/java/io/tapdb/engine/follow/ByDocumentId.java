@@ -11,6 +11,7 @@ import io.tapdb.engine.link.CollectionLink;
 import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.link.SourceNotes;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.write.PlanBuilder;
 import java.nio.ByteBuffer;
@@ -82,7 +83,7 @@ final class ByDocumentId implements Placement {
     Present present = find(document);
     boolean known = hasPassed(copied.recordId());
     tally.arrived(copied.recordId());
-    if (known && (present.document() == null ? removesDocuments() : wasSkipped(document))) {
+    if (known && (present.document() == null ? staysAway(copied) : wasSkipped(document))) {
       tally.missed();
     } else if (write(present, document, known, false)) {
       tally.differed();
@@ -96,9 +97,10 @@ final class ByDocumentId implements Placement {
     return recordId <= Math.max(row.counts().lastRecordId(), tally.lastRecordId());
   }
 
-  /** Whether the target's retention may have removed a document, which must not come back. */
-  private boolean removesDocuments() {
-    return link.declared() && Retention.removesDocuments(target.entry());
+  /** Whether a document that the target's retention or a user has removed must not come back. */
+  private boolean staysAway(OriginRange.Copied copied) {
+    return (link.declared() && Retention.removesDocuments(target.entry()))
+        || SourceNotes.keepsDeleted(row, copied.born());
   }
 
   /** Whether the {@code _id} belongs to another writer, as a task that was skipped has shown. */

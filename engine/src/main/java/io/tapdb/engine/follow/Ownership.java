@@ -5,6 +5,7 @@ import io.tapdb.engine.link.CollectionLink;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkRows;
+import io.tapdb.engine.link.SourceNotes;
 import io.tapdb.engine.store.Birth;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.HashSet;
@@ -17,7 +18,7 @@ import java.util.Set;
  *
  * <p>A source is numbered after the address and the UUID of its origin. So it recognizes its
  * records when it begins again without its row, as after a takeover, but not those of an origin
- * that was dropped.
+ * that was dropped, unless a copy of it has taken its place.
  */
 final class Ownership {
   private final TargetCollection target;
@@ -43,7 +44,8 @@ final class Ownership {
   }
 
   private static int numberOf(CollectionLink link, LinkRow row) {
-    return Math.max(1, Objects.hash(link.from().address(), row.origin()) & Integer.MAX_VALUE);
+    int hash = Objects.hash(link.from().address(), SourceNotes.firstOrigin(row));
+    return Math.max(1, hash & Integer.MAX_VALUE);
   }
 
   /** The {@link Birth} of what the source inserts now. */

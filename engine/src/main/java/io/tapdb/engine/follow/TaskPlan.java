@@ -118,7 +118,9 @@ final class TaskPlan {
 
   private void takeRecords(OriginRange range, Placement placement, long after) {
     boolean removes = range.removesOthers() || replacesOrigin();
-    try (Extras extras = Extras.of(removes ? placement : null, after, range.upTo())) {
+    // documents of a replaced origin can lie below the floor of its successor
+    long from = replacesOrigin() ? position.copiedTo() : after;
+    try (Extras extras = Extras.of(removes ? placement : null, from, range.upTo())) {
       for (OriginRange.Copied copied : range.records()) {
         if (copied.recordId() > after
             && !(removeBefore(copied.recordId(), extras) && copy(copied, placement))) {

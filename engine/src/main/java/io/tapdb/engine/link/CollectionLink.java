@@ -46,6 +46,11 @@ public record CollectionLink(
     return new LinkId((kind == LinkKind.MIRROR ? OF_MIRROR : OF_SOURCE) + name, target.isLocal());
   }
 
+  /** Whether its start is a record id that a user has named, rather than a moment. */
+  public boolean startsAtRecordId() {
+    return start.isDocument() && !start.doc().has("now");
+  }
+
   /** The UUID of the target in the name of such a link; null for any other name. */
   public static UUID targetOf(String name) {
     boolean declared = name.startsWith(OF_MIRROR) || name.startsWith(OF_SOURCE);

@@ -29,9 +29,9 @@ public record LinkCounts(
         task.documents > 0 ? task.lastMillis : lastMillis);
   }
 
-  /** The counts at the beginning of a copy or comparison. */
-  LinkCounts restarted(boolean sameOrigin) {
-    return new LinkCounts(documents, bytes, missed, 0, sameOrigin ? lastRecordId : 0, lastMillis);
+  /** The counts at the beginning of a copy or comparison, when records up to that id have come. */
+  LinkCounts restarted(long passed) {
+    return new LinkCounts(documents, bytes, missed, 0, passed, lastMillis);
   }
 
   Doc encode() {

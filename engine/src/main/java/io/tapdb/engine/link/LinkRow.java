@@ -111,16 +111,26 @@ public record LinkRow(
 
   /** At the beginning of a comparison with the same origin, as of any of its entries. */
   public LinkRow comparingAgain() {
+    return comparingWith(origin, floor, counts.lastRecordId());
+  }
+
+  /**
+   * At the beginning of a comparison with the origin, or with a copy that has replaced it.
+   *
+   * @param after the floor in that collection
+   * @param passed its documents up to this record id have come before
+   */
+  public LinkRow comparingWith(UUID collection, long after, long passed) {
     return new LinkRow(
         id,
-        origin,
+        collection,
         LinkPosition.START,
-        floor,
+        after,
         found,
         true,
         task,
         state,
-        counts.restarted(true),
+        counts.restarted(passed),
         skipped,
         notes);
   }
@@ -136,7 +146,7 @@ public record LinkRow(
         false,
         task,
         state,
-        counts.restarted(false),
+        counts.restarted(0),
         skipped,
         notes);
   }

@@ -10,6 +10,7 @@ import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.Tables;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -48,6 +49,17 @@ public final class StoredDocuments {
   /** A query's filter as a test of documents. */
   public Predicate<Doc> filter(Doc condition) {
     return context.language(context.queries().parsing(context.operation())).filter(condition);
+  }
+
+  /** The largest record id of the documents in a collection; 0 if it has none. */
+  public long lastRecordId(Namespace collection) {
+    CollectionEntry entry = moment.find(collection);
+    if (entry == null) {
+      return 0;
+    }
+    try (EntryCursor records = moment.snapshot().scan(entry.recordTable(), KeyRange.ALL, true)) {
+      return records.next() ? Tables.recordId(records.key()) : 0;
+    }
   }
 
   public boolean exists(Namespace collection) {

@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.follow.OriginBatch;
 import io.tapdb.engine.follow.TaskOutcome;
 import io.tapdb.engine.link.LinkId;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.write.PlanBuilder;
@@ -26,6 +27,7 @@ import io.tapdb.replica.feed.FeedPosition;
 import io.tapdb.replica.feed.FeedRequest;
 import io.tapdb.replica.feed.FeedSource;
 import io.tapdb.replica.feed.FeedSubject;
+import io.tapdb.replica.feed.Lineage;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.Connection;
@@ -265,9 +267,24 @@ final class Clone implements CopyRounds.Owner {
   }
 
   @Override
-  public void copied(LinkRow row, FeedCollection collection) {
+  public void copied(LinkRow row, FeedMessage last) {
+    if (!record.isStaged()) {
+      finish(row);
+      return;
+    }
+    // a mirror can get documents below its last record id
+    boolean whole =
+        request.query().isEmpty() && !last.collection().options().has(LinkOptions.MIRROR);
+    Lineage lineage =
+        Lineage.in(last).copiedTo(record.collection(), row.counts().lastRecordId(), whole);
+    this.<Boolean>write(
+        (engine, ended) -> node.feeds().lineages().store(lineage, ended),
+        (stored, at) -> buildIndexes(row, last.collection()));
+  }
+
+  private void buildIndexes(LinkRow row, FeedCollection collection) {
     List<Doc> indexes = CloneShape.indexes(request, collection);
-    if (!record.isStaged() || indexes.isEmpty()) {
+    if (indexes.isEmpty()) {
       finish(row);
       return;
     }

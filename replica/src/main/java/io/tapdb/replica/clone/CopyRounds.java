@@ -52,7 +52,7 @@ final class CopyRounds {
 
     void moved(LinkRow row, FeedCollection origin);
 
-    void copied(LinkRow row, FeedCollection origin);
+    void copied(LinkRow row, FeedMessage last);
 
     void failed(TapdbException why);
   }
@@ -136,19 +136,19 @@ final class CopyRounds {
     if (!isLast) {
       ask(reached);
     }
-    owner.reshape(message.collection(), () -> write(batch, message.collection(), isLast));
+    owner.reshape(message.collection(), () -> write(batch, message, isLast));
   }
 
-  private void write(OriginBatch batch, FeedCollection origin, boolean isLast) {
+  private void write(OriginBatch batch, FeedMessage round, boolean isLast) {
     owner.write(
         batch,
         (outcome, at) -> {
           switch (outcome.status()) {
-            case MORE -> write(batch, origin, isLast);
+            case MORE -> write(batch, round, isLast);
             case DONE -> {
-              owner.moved(outcome.row(), origin);
+              owner.moved(outcome.row(), round.collection());
               if (isLast) {
-                owner.copied(outcome.row(), origin);
+                owner.copied(outcome.row(), round);
               } else {
                 pace(at);
               }

@@ -35,13 +35,15 @@ final class Backlog implements Rows {
   /**
    * The backlog between two places.
    *
-   * @param end where the live events begin
+   * @param end the place as of which documents are read
+   * @param pending the documents to send; null for all since the first place
    */
   Backlog(
       FeedParts parts,
       Namespace namespace,
       ResumeToken from,
       ResumeToken end,
+      NamedReader.Pending pending,
       Operation operation) {
     this.parts = parts;
     this.namespace = namespace;
@@ -53,10 +55,18 @@ final class Backlog implements Rows {
       CollectionEntry found = view.find(namespace);
       if (found != null) {
         collection = found.uuid();
-        sent = Ages.firstSince(view.snapshot(), found.recordTable(), from.timestamp() >>> 32) - 1;
-        last = Floors.lastRecord(view, found);
+        sent = pending == null ? lastBefore(from, found, view) : pending.after();
+        last =
+            Math.min(
+                Floors.lastRecord(view, found),
+                pending == null ? FeedPosition.ALL : pending.upTo());
       }
     }
+  }
+
+  /** The record id up to which documents were inserted before the second of a place. */
+  static long lastBefore(ResumeToken place, CollectionEntry collection, ReadView view) {
+    return Ages.firstSince(view.snapshot(), collection.recordTable(), place.timestamp() >>> 32) - 1;
   }
 
   private ReadView open() {

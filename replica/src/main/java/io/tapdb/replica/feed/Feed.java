@@ -83,7 +83,7 @@ public final class Feed {
   /** The answer, or null if another look is arranged. */
   private FeedMessage round(WaitingRequests.Wait wait) {
     feeds.entries().keepTail();
-    Round round = new Round(parts, feeds.gates(), asked.at(position), caller);
+    Round round = new Round(parts, feeds, asked.at(position), caller);
     FeedMessage message = take(round);
     boolean late = parts.ports().clock().nanos() >= deadline;
     if (message != null) {

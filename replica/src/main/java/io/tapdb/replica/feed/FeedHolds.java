@@ -186,7 +186,7 @@ public final class FeedHolds {
   }
 
   /** Reads the rows if they have changed, and moves the hold; inside {@link NodeData#use}. */
-  void refresh() {
+  public void refresh() {
     synchronized (holding) {
       readRows();
       hold();

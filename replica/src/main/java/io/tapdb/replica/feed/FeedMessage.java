@@ -5,6 +5,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * One round of a feed: first entries, then a range of documents as of the last of them.
@@ -18,7 +19,7 @@ import java.util.List;
  * @param exactFrom 0, or the timestamp of a later state from which a document was taken, because
  *     that of its entry was no longer available; the reader is exact again from there on
  * @param definitions what the origin has, as of the position
- * @param about what the origin's {@link FeedGate}s say
+ * @param about what the origin's {@link FeedGate}s say, and the {@link Lineage} of a collection
  */
 public record FeedMessage(
     FeedOrigin origin,
@@ -31,6 +32,8 @@ public record FeedMessage(
     Doc about) {
   /** The version of requests and messages. */
   public static final int VERSION = 1;
+
+  static final String FLOOR_BY_TIME = "floorByTime";
 
   /**
    * Collections and views of the origin.
@@ -50,6 +53,16 @@ public record FeedMessage(
   /** The first of the collections, or null. */
   public FeedCollection collection() {
     return definitions.collections().isEmpty() ? null : definitions.collections().getFirst();
+  }
+
+  /**
+   * The floor that a start at a time has in the described collection. It is there if that has
+   * replaced the followed one, and in the first round of another pass.
+   */
+  public OptionalLong floorByTime() {
+    return about.has(FLOOR_BY_TIME)
+        ? OptionalLong.of(new Fields(about).count(FLOOR_BY_TIME))
+        : OptionalLong.empty();
   }
 
   /** Where a reader stands that takes the entries but not the range, whose digest differs. */

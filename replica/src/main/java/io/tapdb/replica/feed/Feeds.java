@@ -19,6 +19,7 @@ public final class Feeds {
   private final EntrySignal entries;
   private final FeedHolds holds;
   private final NamedReaders readers;
+  private final Lineages lineages;
   private final List<FeedGate> gates = new CopyOnWriteArrayList<>();
 
   public Feeds(FeedParts parts) {
@@ -26,6 +27,7 @@ public final class Feeds {
     this.entries = new EntrySignal(parts.tail());
     this.holds = new FeedHolds(parts);
     this.readers = new NamedReaders(parts, holds);
+    this.lineages = new Lineages(parts);
   }
 
   /** Answers a request; on a worker. The caller has checked the right to read its subject. */
@@ -93,6 +95,10 @@ public final class Feeds {
 
   public NamedReaders readers() {
     return readers;
+  }
+
+  public Lineages lineages() {
+    return lineages;
   }
 
   public FeedRules rules() {

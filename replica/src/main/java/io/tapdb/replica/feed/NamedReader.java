@@ -22,7 +22,11 @@ public record NamedReader(Namespace collection, String name) {
   static final String PREFIX = "reader:";
 
   private static final String PLACE = "resumeToken";
+  private static final String PENDING = "pending";
   private static final int MOST_CHARS = 255;
+
+  /** The documents with record ids in this range come before the changes after a reader's place. */
+  record Pending(long after, long upTo) {}
 
   public NamedReader {
     if (name.isEmpty() || name.length() > MOST_CHARS || name.contains("/")) {
@@ -42,14 +46,28 @@ public record NamedReader(Namespace collection, String name) {
     return row == null ? null : ResumeToken.parse(id(), FeedHolds.Row.parse(row).note().get(PLACE));
   }
 
+  /** The documents that it gets first; null if there are none, or it has acknowledged them. */
+  Pending pendingIn(StoredDocuments stored) {
+    Doc row = stored.find(FeedHolds.ROWS, id());
+    Fields note = new Fields(row == null ? Doc.EMPTY : FeedHolds.Row.parse(row).note());
+    return note.has(PENDING)
+        ? new Pending(note.in(PENDING).count("after"), note.in(PENDING).count("upTo"))
+        : null;
+  }
+
   /**
    * Its row at a place.
    *
+   * @param pending null for none
    * @param held the entry of that place
    */
-  Doc row(ResumeToken place, OpTime held, long nowMillis) {
-    Doc note = new DocWriter().put(PLACE, place.toDoc()).build();
-    return new FeedHolds.Row(id(), name, List.of(collection.toString()), held, nowMillis, note)
+  Doc row(ResumeToken place, Pending pending, OpTime held, long nowMillis) {
+    DocWriter note = new DocWriter().put(PLACE, place.toDoc());
+    if (pending != null) {
+      note.open(PENDING).put("after", pending.after()).put("upTo", pending.upTo()).close();
+    }
+    return new FeedHolds.Row(
+            id(), name, List.of(collection.toString()), held, nowMillis, note.build())
         .toDoc();
   }
 

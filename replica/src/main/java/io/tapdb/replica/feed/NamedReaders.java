@@ -6,7 +6,10 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.Reads;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.modify.DocumentEdit;
+import io.tapdb.engine.modify.StoredDocuments;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
@@ -18,6 +21,9 @@ import io.tapdb.replica.watch.ChangeStreams;
 import io.tapdb.replica.watch.ResumeToken;
 import io.tapdb.replica.watch.StreamRequest;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -56,16 +62,80 @@ public final class NamedReaders {
           if (stored != null) {
             return stored;
           }
-          if (holds.readers().size() >= FeedHolds.MOST_READERS) {
-            throw new TapdbException(
-                ErrorCode.RESOURCE_EXHAUSTED,
-                "there are " + FeedHolds.MOST_READERS + " readers already; see config.feeds");
-          }
+          requireRoom();
           ResumeToken place = start == null ? ResumeToken.behind(edit.stored().timestamp()) : start;
-          put(edit, reader, place);
+          put(edit, reader, place, null);
           return place;
         },
         then);
+  }
+
+  private void requireRoom() {
+    if (holds.readers().size() >= FeedHolds.MOST_READERS) {
+      throw new TapdbException(
+          ErrorCode.RESOURCE_EXHAUSTED,
+          "there are " + FeedHolds.MOST_READERS + " readers already; see config.feeds");
+    }
+  }
+
+  /**
+   * Creates a reader at the next change, unless it exists; the listener learns which.
+   *
+   * @param after the record id after which it first gets the documents that are there
+   */
+  public void create(
+      NamedReader reader, OptionalLong after, Operation operation, WriteListener<Boolean> then) {
+    edit(
+        operation,
+        edit -> {
+          if (reader.placeIn(edit.stored()) != null) {
+            return false;
+          }
+          requireRoom();
+          long last = edit.stored().lastRecordId(reader.collection());
+          NamedReader.Pending pending =
+              after.isPresent()
+                  ? new NamedReader.Pending(Math.min(after.getAsLong(), last), last)
+                  : null;
+          put(edit, reader, ResumeToken.behind(edit.stored().timestamp()), pending);
+          return true;
+        },
+        then);
+  }
+
+  /** The readers of a collection, for a copy of it. */
+  List<CopiedReader> copied(CollectionEntry collection, ReadView view) {
+    holds.refresh();
+    List<CopiedReader> found = new ArrayList<>();
+    for (FeedHolds.Row row : holds.readers()) {
+      if (row.name().equals(NamedReader.PREFIX + collection.namespace() + "/" + row.target())) {
+        try {
+          NamedReader reader = new NamedReader(collection.namespace(), row.target());
+          ResumeToken place = read(reader::placeIn);
+          if (place != null) {
+            found.add(new CopiedReader(reader.name(), lacksAfter(reader, place, collection, view)));
+          }
+        } catch (TapdbException notOurs) {
+          // anybody with the right can insert into the collection of the rows
+        }
+      }
+    }
+    return found;
+  }
+
+  private OptionalLong lacksAfter(
+      NamedReader reader, ResumeToken place, CollectionEntry collection, ReadView view) {
+    NamedReader.Pending pending = read(reader::pendingIn);
+    if (pending != null) {
+      return OptionalLong.of(pending.after());
+    }
+    return isUnchangedSince(reader, place)
+        ? OptionalLong.empty()
+        : OptionalLong.of(Backlog.lastBefore(place, collection, view));
+  }
+
+  private <R> R read(Function<StoredDocuments, R> reader) {
+    return parts.data().engine().system().read(Operation.UNSTOPPABLE, reader);
   }
 
   /** Moves a reader forward to a place; it stays where it is if it has passed that already. */
@@ -84,7 +154,7 @@ public final class NamedReaders {
           }
           boolean moves = stored.isBefore(place);
           if (moves) {
-            put(edit, reader, place);
+            put(edit, reader, place, null);
           }
           return moves;
         },
@@ -110,10 +180,11 @@ public final class NamedReaders {
     parts.data().engine().system().edit(operation, false, change, then);
   }
 
-  private void put(DocumentEdit edit, NamedReader reader, ResumeToken place) {
+  private void put(
+      DocumentEdit edit, NamedReader reader, ResumeToken place, NamedReader.Pending pending) {
     try {
       OpTime held = parts.data().oplog().before(place.timestamp() + 1);
-      edit.put(FeedHolds.ROWS, reader.row(place, held, parts.ports().clock().millis()));
+      edit.put(FeedHolds.ROWS, reader.row(place, pending, held, parts.ports().clock().millis()));
     } catch (IOException dropped) {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED, "the oplog cannot be read: " + dropped.getMessage());
@@ -134,11 +205,18 @@ public final class NamedReaders {
       Operation operation) {
     holds.refresh();
     ResumeToken from = request.from();
-    if (!isLost(reader, from)) {
+    NamedReader.Pending pending =
+        read(stored -> from.equals(reader.placeIn(stored)) ? reader.pendingIn(stored) : null);
+    boolean isLost = isLost(reader, from);
+    if (!isLost && pending == null) {
       return new NamedStream(this, reader, from, null, streams.open(request, asked, operation));
     }
     ResumeToken now = streams.now();
-    ChangeStream live = streams.open(request.resumedAt(now), asked, operation);
+    ChangeStream live = streams.open(isLost ? request.resumedAt(now) : request, asked, operation);
+    NamedReader.Pending first =
+        isLost && pending != null
+            ? new NamedReader.Pending(pending.after(), FeedPosition.ALL)
+            : pending;
     try {
       QueryCursor backlog =
           parts
@@ -146,7 +224,7 @@ public final class NamedReaders {
               .engine()
               .reads()
               .aggregateOver(
-                  current -> new Backlog(parts, reader.collection(), from, now, current),
+                  current -> new Backlog(parts, reader.collection(), from, now, first, current),
                   new AggregateRequest(
                       new Namespace(reader.collection().database(), "changes"),
                       request.stages(),
@@ -164,10 +242,14 @@ public final class NamedReaders {
   /** Whether the collection has changes after that place which the oplog no longer has. */
   private boolean isLost(NamedReader reader, ResumeToken place) {
     Oplog oplog = parts.data().oplog();
-    Reads reads = parts.data().engine().reads();
     return !oplog.hasFullHistory()
         && Long.compareUnsigned(place.timestamp(), oplog.first().timestamp()) < 0
-        && !reads.isUnchangedSince(reader.collection(), place.timestamp(), place.lastSeen());
+        && !isUnchangedSince(reader, place);
+  }
+
+  private boolean isUnchangedSince(NamedReader reader, ResumeToken place) {
+    Reads reads = parts.data().engine().reads();
+    return reads.isUnchangedSince(reader.collection(), place.timestamp(), place.lastSeen());
   }
 
   long nanos() {

@@ -24,7 +24,7 @@ import java.util.UUID;
  */
 final class Round {
   private final FeedParts parts;
-  private final List<FeedGate> gates;
+  private final Feeds feeds;
   private final FeedRequest request;
   private final Feed.Caller caller;
   private final Engine engine;
@@ -33,9 +33,9 @@ final class Round {
   private Selection selection = Selection.ALL;
   private boolean looksAgain;
 
-  Round(FeedParts parts, List<FeedGate> gates, FeedRequest request, Feed.Caller caller) {
+  Round(FeedParts parts, Feeds feeds, FeedRequest request, Feed.Caller caller) {
     this.parts = parts;
-    this.gates = gates;
+    this.feeds = feeds;
     this.request = request;
     this.caller = caller;
     this.engine = parts.data().engine();
@@ -50,7 +50,7 @@ final class Round {
 
   /** The message; null if this member cannot give one yet. */
   FeedMessage take() throws IOException {
-    gates.forEach(gate -> gate.admit(request));
+    feeds.gates().forEach(gate -> gate.admit(request));
     if (!hasPosition()) {
       return null;
     }
@@ -187,7 +187,8 @@ final class Round {
    *
    * @param exact whether the view is the state after the last entry that was read
    */
-  private FeedMessage message(LogPart log, Sieve sieve, ReadView view, boolean exact) {
+  private FeedMessage message(LogPart log, Sieve sieve, ReadView view, boolean exact)
+      throws IOException {
     CollectionEntry followed = followed(view);
     FeedRange range = null;
     if (exact && followed != null && copies() && log.leavesRoom()) {
@@ -199,16 +200,43 @@ final class Round {
                   request.copy());
     }
     DocWriter about = new DocWriter(64);
-    gates.forEach(gate -> gate.describe(request, view, about));
+    feeds.gates().forEach(gate -> gate.describe(request, view, about));
+    FeedPosition reached = range == null ? position : position.withCopied(range.upTo());
+    FeedMessage.Definitions definitions = definitions(view, followed, exact);
+    if (request.subject() instanceof FeedSubject.OneCollection one
+        && !definitions.collections().isEmpty()) {
+      describe(one, followed == null ? view.find(one.namespace()) : followed, view, about);
+      if (followed != null && reached.isCopied() && one.deletes() == FeedSubject.Deletes.ALL) {
+        CopiedReader.write(feeds.readers().copied(followed, view), about);
+      }
+    }
     return new FeedMessage(
         origin,
-        range == null ? position : position.withCopied(range.upTo()),
+        reached,
         log.entries(),
         range,
         log.passed(),
         sieve.exactFrom(),
-        definitions(view, followed, exact),
+        definitions,
         about.build());
+  }
+
+  /** Adds what a link needs to tell which documents of a collection it has seen or left out. */
+  private void describe(
+      FeedSubject.OneCollection one, CollectionEntry collection, ReadView view, DocWriter about)
+      throws IOException {
+    feeds.lineages().of(collection.uuid(), caller.operation()).write(about);
+    FeedPosition asked = request.position();
+    boolean beginsAgain =
+        asked.collection() != null
+            && asked.after().equals(OpTime.NULL)
+            && request.copy() != FeedRequest.Copy.NOTHING;
+    if (one.start().kind() == FeedStart.Kind.SINCE
+        && (beginsAgain || !collection.uuid().equals(position.collection()))) {
+      about.put(
+          FeedMessage.FLOOR_BY_TIME,
+          new Floors(parts.tail(), view, collection).of(one.start(), true));
+    }
   }
 
   private FeedMessage.Definitions definitions(

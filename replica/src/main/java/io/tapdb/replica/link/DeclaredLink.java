@@ -4,6 +4,7 @@ package io.tapdb.replica.link;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -12,6 +13,7 @@ import io.tapdb.engine.link.CollectionLink;
 import io.tapdb.engine.link.LinkKind;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkState;
+import io.tapdb.engine.link.SourceNotes;
 import io.tapdb.replica.feed.FeedCollection;
 import io.tapdb.replica.feed.FeedMessage;
 import io.tapdb.replica.feed.FeedPosition;
@@ -20,12 +22,16 @@ import io.tapdb.replica.feed.FeedSource;
 import io.tapdb.replica.feed.FeedStart;
 import io.tapdb.replica.feed.FeedSubject;
 import io.tapdb.replica.feed.Feeds;
+import io.tapdb.replica.feed.Lineage;
 import io.tapdb.replica.feed.OriginAddress;
 import java.util.List;
 
 /** A mirror or a source, as the options of its target declare it. */
 final class DeclaredLink implements LinkDefinition {
   private static final String SUCCESSOR = "successor";
+
+  /** In the notes of a mirror that waits to be started: what else it knows of the successor. */
+  private static final String ABOUT_SUCCESSOR = "aboutSuccessor";
 
   private final CollectionLink link;
   private final LinkTarget target;
@@ -74,10 +80,11 @@ final class DeclaredLink implements LinkDefinition {
   @Override
   public FeedRequest request(LinkRow row, FeedPosition position) {
     Namespace origin = link.from().namespace();
+    FeedStart start = CatchingUp.start(row, start());
     return FeedRequest.of(
         isMirror()
-            ? FeedSubject.OneCollection.mirror(origin, link.filter(), start())
-            : FeedSubject.OneCollection.source(origin, link.filter(), start()),
+            ? FeedSubject.OneCollection.mirror(origin, link.filter(), start)
+            : FeedSubject.OneCollection.source(origin, link.filter(), start),
         position);
   }
 
@@ -94,9 +101,11 @@ final class DeclaredLink implements LinkDefinition {
 
   @Override
   public Next beforeRound(LinkRow row, FeedMessage round) {
-    return Upstream.includes(round, link.targetUuid(), host.identity())
-        ? new Next.Stop(Upstream.cycle(link.target(), link.from()))
-        : Next.PROCEED;
+    if (Upstream.includes(round, link.targetUuid(), host.identity())) {
+      return new Next.Stop(Upstream.cycle(link.target(), link.from()));
+    }
+    Next next = CatchingUp.beforeRound(row, round);
+    return next instanceof Next.Proceed ? Succession.noteLineage(row, round) : next;
   }
 
   @Override
@@ -114,7 +123,7 @@ final class DeclaredLink implements LinkDefinition {
   @Override
   public Next afterRound(LinkRow row, FeedMessage round) {
     if (round.definitions().dropped() && round.collection() != null) {
-      return replaced(row, round.collection());
+      return replaced(row, Lineage.in(round), round.floorByTime().orElse(0));
     }
     if (!isRemote()) {
       return Next.PROCEED;
@@ -126,19 +135,26 @@ final class DeclaredLink implements LinkDefinition {
   }
 
   /** A mirror would have to empty itself for a new origin, which only a user may decide. */
-  private Next replaced(LinkRow row, FeedCollection successor) {
+  private Next replaced(LinkRow row, Lineage successor, long floor) {
     if (!isMirror()) {
-      return new Next.Edit(stored -> stored.following(successor.uuid()));
+      return new Next.Edit(stored -> new Succession(link).following(stored, successor, floor));
     }
-    Value uuid = CollectionEntry.valueOf(successor.uuid());
+    Value uuid = CollectionEntry.valueOf(successor.collection());
     if (!uuid.sameBytes(row.notes().get(SUCCESSOR))) {
-      return new Next.Edit(stored -> LinkNotes.with(stored, SUCCESSOR, uuid));
+      Value about =
+          Value.of(new DocWriter().copyAll(successor.encode()).put("floor", floor).build());
+      return new Next.Edit(
+          stored ->
+              LinkNotes.with(LinkNotes.with(stored, SUCCESSOR, uuid), ABOUT_SUCCESSOR, about));
     }
     return new Next.Stop(
         new TapdbException(
             ErrorCode.COLLECTION_UUID_MISMATCH,
             link.from().namespace()
-                + " was dropped and created again; startReplication replaces the documents of "
+                + (successor.ancestors().isEmpty()
+                    ? " was dropped and created again"
+                    : " was replaced by a restore or a clone")
+                + "; startReplication replaces the documents of "
                 + link.target()
                 + " with those of the new collection"));
   }
@@ -146,10 +162,31 @@ final class DeclaredLink implements LinkDefinition {
   @Override
   public LinkRow started(LinkRow row) {
     Value successor = row.notes().get(SUCCESSOR);
-    return successor.isMissing() || row.state() != LinkState.STOPPED
-        ? row
-        : LinkNotes.with(row, SUCCESSOR, Value.MISSING)
-            .following(CollectionEntry.uuidOf(successor));
+    if (successor.isMissing() || row.state() != LinkState.STOPPED) {
+      return row;
+    }
+    Value about = row.notes().get(ABOUT_SUCCESSOR);
+    LinkRow plain =
+        LinkNotes.with(
+            LinkNotes.with(row, SUCCESSOR, Value.MISSING), ABOUT_SUCCESSOR, Value.MISSING);
+    // a member of version 0.6.0 notes the UUID alone
+    return about.isMissing() || !about.doc().get("uuid").sameBytes(successor)
+        ? plain.following(CollectionEntry.uuidOf(successor))
+        : new Succession(link)
+            .following(plain, Lineage.decode(about.doc()), about.doc().get("floor").int64());
+  }
+
+  /** A comparison that a user asks for brings back what was deleted from the target of a source. */
+  @Override
+  public LinkRow comparing(LinkRow row) {
+    return LinkNotes.with(row.comparingAgain(), SourceNotes.KEEPS_DELETED, Value.MISSING);
+  }
+
+  @Override
+  public Next refused(LinkRow row, TapdbException why) {
+    return why.code() == ErrorCode.CHANGE_STREAM_HISTORY_LOST
+        ? new Next.Edit(new CatchingUp(link)::begin)
+        : new Next.Fail(why);
   }
 
   /** What the origin's retention has removed stays in a mirror, and looks the same as a delete. */

@@ -140,6 +140,7 @@ final class MemberReport {
   /** The links of this set that read its collections, and those of other sets. */
   private List<Doc> readers(List<LinkStatus> statuses) {
     List<Doc> readers = new ArrayList<>();
+    node.feeds().holds().refresh();
     try (ReadView view = view(false)) {
       for (LinkStatus status : statuses) {
         if (!status.definition().isRemote()) {

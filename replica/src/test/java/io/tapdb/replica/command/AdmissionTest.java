@@ -33,6 +33,7 @@ class AdmissionTest {
       Set.of(
           "abortTransaction",
           "ackReader",
+          "createReader",
           "dropReader",
           "setClusterParameter",
           "setClusterReplication",

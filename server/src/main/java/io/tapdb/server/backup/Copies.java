@@ -2,10 +2,12 @@
 package io.tapdb.server.backup;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.feed.CopiedReader;
 import io.tapdb.server.definitions.Endpoint;
 import io.tapdb.server.definitions.Listed;
 import java.util.Map;
@@ -32,12 +34,35 @@ final class Copies {
     this.begun = begun;
   }
 
-  /** Copies a collection, and returns the reply of {@code cloneCollection}. */
+  /**
+   * Copies a collection, and returns the reply of {@code cloneCollection}. Its named readers come
+   * along if it keeps its name and its record ids.
+   */
   Doc collection(Namespace from, Namespace to) {
     RelayedClone clone = new RelayedClone(source, target, Map.entry(from, to), options, begun);
     Doc result = clone.run(terminal);
     begun = clone.begun();
+    if (from.equals(to) && !options.has("upsert")) {
+      clone.readers().forEach(reader -> create(reader, to));
+    }
     return result;
+  }
+
+  /** The documents are in by now, so a refusal does not keep the other collections out. */
+  private void create(CopiedReader reader, Namespace of) {
+    String named = "named reader \"" + reader.name() + "\" of \"" + of + "\"";
+    DocWriter command =
+        new DocWriter().put("createReader", of.collection()).copyAll(reader.toDoc());
+    try {
+      Doc reply = target.run(of.database(), command.build());
+      Endpoint.checkWritten(reply);
+      terminal.say(
+          reply.get("created").bool()
+              ? "Copied the " + named
+              : "The " + named + " exists, and keeps its place");
+    } catch (TapdbException refused) {
+      terminal.warn("the " + named + " is not copied: " + refused.getMessage());
+    }
   }
 
   /** Defines a view, in place of the one that may be there. */

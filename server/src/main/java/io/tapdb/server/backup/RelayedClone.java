@@ -7,9 +7,11 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.feed.CopiedReader;
 import io.tapdb.replica.feed.FeedRequest;
 import io.tapdb.replica.feed.FeedSubject;
 import io.tapdb.server.definitions.Endpoint;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +32,7 @@ final class RelayedClone {
   private final Doc request;
   private volatile boolean isCancelled;
   private Value begun;
+  private List<CopiedReader> readers = List.of();
 
   /**
    * Prepares the clone.
@@ -59,6 +62,11 @@ final class RelayedClone {
   /** The time of {@code $$NOW}, once the clone has run. */
   Value begun() {
     return begun;
+  }
+
+  /** The named readers of the origin, once the clone has run. */
+  List<CopiedReader> readers() {
+    return readers;
   }
 
   /**
@@ -139,7 +147,9 @@ final class RelayedClone {
       throw new TapdbException(ErrorCode.PROTOCOL_ERROR, "the set asks for more than " + origin);
     }
     try {
-      return source.run("admin", round.toDoc());
+      Doc answer = source.run("admin", round.toDoc());
+      readers = CopiedReader.in(answer);
+      return answer;
     } catch (TapdbException failure) {
       return new DocWriter()
           .put("code", failure.code().code())

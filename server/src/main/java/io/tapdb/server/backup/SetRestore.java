@@ -63,6 +63,15 @@ final class SetRestore {
     if (wishes.users()) {
       accounts.checkWayIsFree(listed.stream().map(Listed::namespace).toList());
     }
+    if (wishes.options().has("drop")) {
+      List<Namespace> replaced =
+          listed.stream()
+              .filter(each -> !each.isView())
+              .map(each -> targetOf(each.namespace()))
+              .filter(taken::contains)
+              .toList();
+      new Disturbances(target, terminal).announce(replaced);
+    }
     Copies copies = new Copies(source, target, terminal, wishes.options(), Value.MISSING);
     for (Listed each : listed) {
       Namespace to = targetOf(each.namespace());

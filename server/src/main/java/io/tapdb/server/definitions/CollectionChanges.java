@@ -71,7 +71,17 @@ final class CollectionChanges {
       plan.options(present.listed().options(), listed.options());
       plan.indexes(present.indexes());
     }
+    plan.readers(present == null ? List.of() : present.readers());
     return plan.changes;
+  }
+
+  /** A reader that the file lacks stays, since its place could not be brought back. */
+  private void readers(List<String> present) {
+    for (String name : wanted.readers()) {
+      if (!present.contains(name)) {
+        add("create the named reader " + name, command("createReader").put("name", name));
+      }
+    }
   }
 
   private void options(Doc present, Doc options) {

@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Named readers go on in a set that is restored from a backup. */
 class RestoredReadersTest {
@@ -37,6 +40,67 @@ class RestoredReadersTest {
       insert(client, "{_id: 4}");
       assertThat(acknowledgeNext(client, done, "DONE")).containsExactly("4");
       assertThat(acknowledgeNext(client, watch(client, "NEW"), "NEW")).containsExactly("4");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void readersComeBackIntoARunningSet(boolean isPartial) throws IOException {
+    Path backup = folder.resolve("backup");
+    try (RunningServer set = RunningServer.startSet(folder.resolve("set"));
+        RawClient client = set.client()) {
+      beginReaders(client);
+      Stream<Object> ns = isPartial ? Stream.of("--ns", "test.c") : Stream.empty();
+      Tool.ok(Stream.concat(Stream.of("backup", Nodes.uri(set), "--dir", backup), ns).toArray());
+      client.ok("{dropReader: 'c', name: 'NEW'}");
+      client.ok("{dropReader: 'c', name: 'DONE'}");
+      insert(client, "{_id: 'undone'}");
+
+      assertThat(Tool.ok("restore", Nodes.uri(set), "--dir", backup, "--ns", "test.c", "--as", "d"))
+          .noneMatch(line -> line.contains("named reader"));
+      assertThat(Tool.ok("restore", Nodes.uri(set), "--dir", backup, "--ns", "test.c", "--drop"))
+          .contains("Copied the named reader \"NEW\" of \"test.c\"");
+      insert(client, "{_id: 4}");
+
+      assertThat(acknowledgeNext(client, watch(client, "DONE"), "DONE")).containsExactly("4");
+      assertThat(acknowledgeNext(client, watch(client, "NEW"), "NEW"))
+          .isIn(List.of("historyLost", "1", "2", "3"), List.of("historyLost", "2", "3"));
+      // the backlog has one token, so it comes again until a later place is acknowledged
+      long again = watch(client, "NEW");
+      assertThat(acknowledgeNext(client, again, "NEW")).startsWith("historyLost");
+      assertThat(acknowledgeNext(client, again, "NEW")).containsExactly("4");
+      insert(client, "{_id: 5}");
+      assertThat(acknowledgeNext(client, watch(client, "NEW"), "NEW")).containsExactly("5");
+    }
+  }
+
+  @Test
+  void definitionsHaveTheReadersAndADropNamesWhatItDisturbs() throws IOException {
+    Path backup = folder.resolve("backup");
+    try (RunningServer set = RunningServer.startSet(folder.resolve("set"));
+        RawClient client = set.client()) {
+      String uri = Nodes.uri(set);
+      insert(client, "{_id: 1}");
+      assertThat(client.ok("{createReader: 'c', name: 'NEW'}").get("created").bool()).isTrue();
+      Tool.ok("backup", uri, "--dir", backup, "--definitions", "--ns", "test");
+      client.ok("{dropReader: 'c', name: 'NEW'}");
+      client.ok("{createReader: 'c', name: 'OTHER'}");
+
+      assertThat(Tool.ok("restore", uri, "--dir", backup, "--definitions", "--drop"))
+          .containsExactly("test.c: create the named reader NEW", "Made 1 change");
+      insert(client, "{_id: 2}");
+      assertThat(acknowledgeNext(client, watch(client, "NEW"), "NEW")).containsExactly("2");
+
+      client.ok("{create: 'copy', mirror: 'c'}");
+      client.ok("{create: 'all', sources: [{from: 'c', start: 'now'}]}");
+      Tool.ok("backup", uri, "--dir", backup);
+      List<String> lines = Tool.ok("restore", uri, "--dir", backup, "--ns", "test.c", "--drop");
+      assertThat(lines.stream().takeWhile(line -> !line.startsWith("Starting restore of coll")))
+          .anyMatch(line -> line.startsWith("Replacing \"test.c\" stops the mirror \"test.copy\""))
+          .anyMatch(line -> line.contains("the source into \"test.all\""))
+          .anyMatch(line -> line.contains("named reader \"OTHER\" with an invalidate"));
+      insert(client, "{_id: 3}");
+      Nodes.eventually(() -> assertThat(Nodes.ids(client, "all", "{}")).containsExactly(3));
     }
   }
 

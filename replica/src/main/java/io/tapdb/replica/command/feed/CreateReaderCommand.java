@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.feed;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.replica.command.AccessCheck;
+import io.tapdb.replica.command.Acknowledgement;
+import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.feed.NamedReader;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.watch.StreamScope;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Creates a named reader without opening its stream. */
+public final class CreateReaderCommand extends Command {
+  private static final List<Action> OF_STREAM =
+      List.of(Action.FIND, Action.CHANGE_STREAM, Action.UPDATE);
+  private static final CommandSpec SPEC =
+      CommandSpec.of("createReader", "creates a named reader")
+          .mayNeed(
+              CreateReaderCommand::check,
+              Action.FIND.onCollection(),
+              Action.CHANGE_STREAM.onCollection(),
+              Action.UPDATE.onCollection(),
+              Action.INSERT.onCollection(),
+              Action.FORCE_UUID.onCluster())
+          .writes()
+          .build();
+  private static final Set<String> FIELDS = Set.of("name", "after");
+
+  private final NodeContext node;
+  private final Acknowledgement acknowledgement;
+
+  public CreateReaderCommand(NodeContext node, Acknowledgement acknowledgement) {
+    super(SPEC);
+    this.node = node;
+    this.acknowledgement = acknowledgement;
+  }
+
+  /** The role restore may not read a collection, but brings back its readers with it. */
+  private static void check(AccessCheck request) {
+    Resource collection = request.collection();
+    boolean restores =
+        request.has(Action.FORCE_UUID, Resource.CLUSTER) && request.has(Action.INSERT, collection);
+    if (!restores) {
+      OF_STREAM.forEach(action -> request.need(action, collection));
+    }
+  }
+
+  @Override
+  public void run(Invocation invocation) {
+    Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    Namespace collection = Namespace.of(invocation.database(), arguments.requiredString(name()));
+    if (StreamScope.isInternal(collection.database()) || collection.isSystem()) {
+      throw new TapdbException(
+          ErrorCode.INVALID_NAMESPACE, collection + " has no change streams, so it has no readers");
+    }
+    node.engine().databases().catalog().refuseView(collection);
+    NamedReader reader = new NamedReader(collection, arguments.requiredString("name"));
+    OptionalLong after =
+        arguments.has("after")
+            ? OptionalLong.of(arguments.count("after", 0))
+            : OptionalLong.empty();
+    WriteListener<Boolean> reply =
+        acknowledgement.listener(
+            invocation,
+            acknowledgement.concern(invocation),
+            created -> new DocWriter().put("created", created.booleanValue()));
+    node.levels()
+        .run(
+            FeatureLevel.LINKS,
+            "named change streams",
+            invocation.operation(),
+            () -> node.feeds().readers().create(reader, after, invocation.operation(), reply),
+            invocation::fail);
+  }
+}
