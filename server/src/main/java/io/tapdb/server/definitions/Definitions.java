@@ -147,7 +147,7 @@ public final class Definitions {
     Map<Namespace, Definition> present = new HashMap<>();
     selection
         .list(set)
-        .forEach(each -> present.put(each.namespace(), new Definition(each, Map.of())));
+        .forEach(each -> present.put(each.namespace(), new Definition(each, Map.of(), List.of())));
     Map<Namespace, List<Change>> changes = new LinkedHashMap<>();
     for (Definition wanted : wanted()) {
       Definition bare = present.get(wanted.namespace());
