@@ -22,6 +22,7 @@ import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.slow.OperationRecord;
 import io.tapdb.replica.slow.TruncatedCommand;
+import io.tapdb.replica.slow.UriPasswords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
@@ -193,7 +194,8 @@ public final class Audit implements LoginListener {
     endpoint("remote", connection.remote(), line);
     OperationRecord.users("users", identity, line).openArray("roles");
     identity.roles().forEach(role -> role.write(line.addOpen(), "role").close());
-    Doc whole = line.close().put("param", event.details()).put("result", result).build();
+    Doc details = UriPasswords.mask(event.details());
+    Doc whole = line.close().put("param", details).put("result", result).build();
     try {
       if (isWanted(whole)) {
         trail.append(whole);

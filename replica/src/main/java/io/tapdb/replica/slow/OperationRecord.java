@@ -51,7 +51,9 @@ public final class OperationRecord {
     Value target = operation.command().get(first.equals("getMore") ? "collection" : first);
     return operation.database()
         + "."
-        + (target.isString() && !Secrets.isSecret(first) ? target.string() : "$cmd");
+        + (target.isString() && !Secrets.isSecret(first)
+            ? UriPasswords.mask(target.string())
+            : "$cmd");
   }
 
   /** The attributes of its log line. */
@@ -87,7 +89,8 @@ public final class OperationRecord {
         .put("appName", operation.connection().appName());
     Identity user = operation.identity();
     users("allUsers", user, into).put("user", user.isLoggedIn() ? user.toString() : "");
-    return (user.isLoggedIn() ? users("effectiveUsers", user, into) : into).build();
+    return UriPasswords.mask(
+        (user.isLoggedIn() ? users("effectiveUsers", user, into) : into).build());
   }
 
   /** Writes a list with the user, which is empty for nobody. */

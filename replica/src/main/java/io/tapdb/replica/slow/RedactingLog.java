@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.slow;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.replica.port.NodeLog;
@@ -9,7 +10,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * A log that keeps the data of clients out of its lines: field names, codes and measurements stay.
+ * A log that keeps the passwords of URIs out of its lines, and on request all data of clients:
+ * field names, codes and measurements stay.
  *
  * @param isOn whether {@code redactClientLogData} is set
  */
@@ -25,10 +27,11 @@ public record RedactingLog(NodeLog to, BooleanSupplier isOn) implements NodeLog 
 
   @Override
   public void write(Event event) {
-    to.write(isOn.getAsBoolean() ? redacted(event) : event);
+    Doc shown = UriPasswords.mask(isOn.getAsBoolean() ? redacted(event) : event.attributes());
+    to.write(new Event(event.severity(), event.component(), event.id(), event.message(), shown));
   }
 
-  private static Event redacted(Event event) {
+  private static Doc redacted(Event event) {
     DocWriter shown = new DocWriter(event.attributes().length());
     FieldCursor field = event.attributes().fields();
     while (field.next()) {
@@ -42,7 +45,6 @@ public record RedactingLog(NodeLog to, BooleanSupplier isOn) implements NodeLog 
         shown.copy(field);
       }
     }
-    return new Event(
-        event.severity(), event.component(), event.id(), event.message(), shown.build());
+    return shown.build();
   }
 }

@@ -36,9 +36,10 @@ public final class Secrets {
   /** The same for the beginning of a large command. */
   static Doc maskBeginning(Doc command, Doc beginning) {
     if (concernsStoredUsers(command)) {
-      return withoutValues(beginning);
+      return UriPasswords.mask(withoutValues(beginning));
     }
-    return hasSecretField(beginning) ? withoutSecretFields(beginning) : beginning;
+    return UriPasswords.mask(
+        hasSecretField(beginning) ? withoutSecretFields(beginning) : beginning);
   }
 
   private static boolean hasSecretField(Doc command) {
@@ -146,7 +147,8 @@ public final class Secrets {
     boolean follows = false;
     for (String each : arguments) {
       int secret = each.indexOf(ASSIGNED);
-      shown.add(follows ? MASK : secret < 0 ? each : each.substring(0, secret) + ASSIGNED + MASK);
+      String kept = secret < 0 ? each : each.substring(0, secret) + ASSIGNED + MASK;
+      shown.add(follows ? MASK : UriPasswords.mask(kept));
       follows = !follows && secret < 0 && each.matches("--[^=]*Password");
     }
     return shown;
