@@ -13,6 +13,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.catalog.TtlRule;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.query.CollectionDigest;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.query.Validation;
@@ -83,7 +84,7 @@ public final class Listings {
           new DocWriter()
               .put("name", each.namespace().collection())
               .put("type", "collection")
-              .put("options", each.options())
+              .put("options", LinkOptions.unsigned(each.options()))
               .open("info")
               .put("readOnly", false)
               .put("uuid", each.uuidValue())

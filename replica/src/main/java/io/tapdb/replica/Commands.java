@@ -154,7 +154,7 @@ public final class Commands {
 
   private Commands(NodeContext node, LinkServices links) {
     this.links = links;
-    this.collectionLinks = new CollectionLinks(node.data(), node.clock(), links.links());
+    this.collectionLinks = new CollectionLinks(node, links.links());
     this.node = node;
     this.data = node.data();
     this.member = node.member();

@@ -16,7 +16,6 @@ import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.health.Exposure;
-import io.tapdb.replica.job.Authors;
 import io.tapdb.replica.job.Jobs;
 import io.tapdb.replica.link.Links;
 import io.tapdb.replica.member.Membership;
@@ -81,7 +80,7 @@ public final class ReplicaNode implements AutoCloseable {
     this.links = LinkServices.of(context, ports, rules.links(), settings.volatileStore());
     this.clusters = new ClusterReplication(context, ports, links.links());
     this.commands = Commands.table(context, checkpoints, links, clusters, settings.volatileStore());
-    this.jobs = new Jobs(context, new Authors(context.access(), CloneRights::checkStep));
+    this.jobs = new Jobs(context, CloneRights::checkView);
     CloneCommands.of(context, jobs).forEach(commands::add);
     links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);

@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.StoredDefinitions;
+import io.tapdb.engine.link.LinkOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +44,7 @@ public record OriginCatalog(
       return new Defined(
           collection.namespace(),
           collection.uuid(),
-          collection.options(),
+          LinkOptions.unsigned(collection.options()),
           indexes.stream().filter(index -> !index.building()).map(IndexEntry::spec).toList(),
           indexes.stream().filter(IndexEntry::building).map(IndexEntry::name).toList(),
           moment.snapshot().totals(collection.recordTable()).records());

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
@@ -63,13 +64,11 @@ public final class CreateCollection implements WriteTask<Boolean> {
       create(plan, namespace, options, uuid);
       return new Planned<>(plan.build(), true);
     }
-    if (BsonOrder.compare(present.options(), options) != 0) {
+    Doc existing = LinkOptions.unsigned(present.options());
+    if (BsonOrder.compare(existing, LinkOptions.unsigned(options)) != 0) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS,
-          "namespace "
-              + namespace
-              + " already exists, but with different options: "
-              + present.options());
+          "namespace " + namespace + " already exists, but with different options: " + existing);
     }
     return new Planned<>(PlanBuilder.nothing(moment), false);
   }

@@ -107,6 +107,7 @@ final class LinkChecks {
         .put("start", start(link.get("start")))
         .put("replace", replace ? Value.TRUE : Value.MISSING)
         .put("ids", ids)
+        .put(LinkOptions.AUTHOR, link.get(LinkOptions.AUTHOR))
         .build();
   }
 
@@ -117,7 +118,7 @@ final class LinkChecks {
             : List.of("from", "filter", "start", "replace", "ids");
     FieldCursor field = link.fields();
     while (field.next()) {
-      if (!known.contains(field.name())) {
+      if (!known.contains(field.name()) && !field.nameIs(LinkOptions.AUTHOR)) {
         throw invalid(
             "'"
                 + option

@@ -4,7 +4,6 @@ package io.tapdb.engine.define;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -42,26 +41,7 @@ public final class LinkStarts {
     CollectionEntry existing = catalog.find(target);
     List<CollectionLink> present = existing == null ? List.of() : LinkOptions.of(existing);
     LinkStarts starts = new LinkStarts(target.database(), present, lastRecordId);
-    DocWriter fixed = new DocWriter();
-    FieldCursor field = options.fields();
-    while (field.next()) {
-      if (field.nameIs(LinkOptions.SOURCES) && field.value().isArray()) {
-        fixed.put(field, starts.ofEach(field.value().doc()));
-      } else {
-        fixed.put(
-            field, field.nameIs(LinkOptions.MIRROR) ? starts.of(field.value()) : field.value());
-      }
-    }
-    return fixed.build();
-  }
-
-  private Value ofEach(Doc links) {
-    DocWriter all = DocWriter.array();
-    FieldCursor each = links.fields();
-    while (each.next()) {
-      all.add(of(each.value()));
-    }
-    return all.buildArray();
+    return LinkOptions.withEach(options, starts::of);
   }
 
   private Value of(Value link) {

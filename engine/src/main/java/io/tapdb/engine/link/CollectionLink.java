@@ -18,6 +18,7 @@ import java.util.UUID;
  * @param start missing for all documents, a date, {@code {after: RECORD_ID}} or {@code "now"}
  * @param replace whether a document of this source replaces one with the same {@code _id}
  * @param tagsIds whether the target's {@code _id} is {@code {o: origin, k: _id, n: record id}}
+ * @param author the user who defined it, as the node has written that; missing for none
  */
 public record CollectionLink(
     LinkKind kind,
@@ -27,7 +28,8 @@ public record CollectionLink(
     Doc filter,
     Value start,
     boolean replace,
-    boolean tagsIds) {
+    boolean tagsIds,
+    Value author) {
 
   private static final String OF_MIRROR = "mirror:";
   private static final String OF_SOURCE = "source:";
@@ -38,7 +40,7 @@ public record CollectionLink(
    * URI or the hosts of a mirror do.
    */
   public LinkId id() {
-    String name = targetUuid + "/" + (kind == LinkKind.MIRROR ? from.namespace() : from.address());
+    String name = targetUuid + "/" + (kind == LinkKind.MIRROR ? from.path() : from.address());
     if (!filter.isEmpty() || !start.isMissing() || tagsIds) {
       Doc choice = new DocWriter().put("f", filter).put("s", start).put("t", tagsIds).build();
       name += "#" + UUID.nameUUIDFromBytes(choice.toByteArray());

@@ -10,12 +10,16 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /** Reads the stored options {@code mirror}, {@code sources} and {@code writable}. */
 public final class LinkOptions {
   public static final String MIRROR = "mirror";
   public static final String SOURCES = "sources";
   public static final String WRITABLE = "writable";
+
+  /** The field of a link that names the user who defined it. It never leaves the set. */
+  public static final String AUTHOR = "author";
 
   /** How many sources a collection can have. */
   public static final int MAX_SOURCES = 1000;
@@ -59,7 +63,8 @@ public final class LinkOptions {
         filter.isMissing() ? Doc.EMPTY : filter.doc(),
         stored.get("start"),
         stored.has("replace"),
-        stored.has("ids"));
+        stored.has("ids"),
+        stored.get(AUTHOR));
   }
 
   /** The link of that id that writes to a collection; null if either is missing. */
@@ -71,17 +76,67 @@ public final class LinkOptions {
 
   /** The origins that a command names; what is malformed otherwise is left to its validation. */
   public static List<OriginName> originsAsked(String database, Doc command) {
+    return asked(command).stream()
+        .map(link -> link.isDocument() ? link.doc().get("from") : link)
+        .filter(Value::isString)
+        .map(from -> OriginName.parse(from.string(), database))
+        .toList();
+  }
+
+  /** Whether a command names a source that replaces documents of others. */
+  public static boolean asksToReplace(Doc command) {
+    return asked(command).stream()
+        .anyMatch(link -> link.isDocument() && link.doc().get("replace").sameBytes(Value.TRUE));
+  }
+
+  private static List<Value> asked(Doc command) {
     List<Value> links = new ArrayList<>(List.of(command.get(MIRROR)));
     Value sources = command.get(SOURCES);
     FieldCursor source = (sources.isArray() ? sources.doc() : Doc.EMPTY).fields();
     while (source.next()) {
       links.add(source.value());
     }
-    return links.stream()
-        .map(link -> link.isDocument() ? link.doc().get("from") : link)
-        .filter(Value::isString)
-        .map(from -> OriginName.parse(from.string(), database))
-        .toList();
+    return links;
+  }
+
+  /** The options with each of their links changed; they need not be valid. */
+  public static Doc withEach(Doc options, UnaryOperator<Value> change) {
+    if (!areIn(options)) {
+      return options;
+    }
+    DocWriter changed = new DocWriter();
+    FieldCursor field = options.fields();
+    while (field.next()) {
+      if (field.nameIs(SOURCES) && field.value().isArray()) {
+        DocWriter all = DocWriter.array();
+        FieldCursor source = field.value().doc().fields();
+        while (source.next()) {
+          all.add(change.apply(source.value()));
+        }
+        changed.put(field, all.buildArray());
+      } else {
+        changed.put(field, field.nameIs(MIRROR) ? change.apply(field.value()) : field.value());
+      }
+    }
+    return changed.build();
+  }
+
+  /** The options with that author in each of their links, whatever these name themselves. */
+  public static Doc signed(Doc options, Value author) {
+    return withEach(options, link -> signed(link, author));
+  }
+
+  private static Value signed(Value link, Value author) {
+    if (!link.isString() && !link.isDocument()) {
+      return link;
+    }
+    Doc given = link.isString() ? new DocWriter().put("from", link).build() : link.doc();
+    return Value.of(copyWithout(given, List.of(AUTHOR)).put(AUTHOR, author).build());
+  }
+
+  /** The options without the authors of their links, as clients and other sets get them. */
+  public static Doc unsigned(Doc options) {
+    return signed(options, Value.MISSING);
   }
 
   public static boolean isMirror(CollectionEntry collection) {
@@ -95,13 +150,17 @@ public final class LinkOptions {
 
   /** The options without these, for a copy of the collection that is an ordinary one. */
   public static Doc without(Doc options) {
+    return copyWithout(options, NAMES).build();
+  }
+
+  private static DocWriter copyWithout(Doc document, List<String> names) {
     DocWriter others = new DocWriter();
-    FieldCursor field = options.fields();
+    FieldCursor field = document.fields();
     while (field.next()) {
-      if (!NAMES.contains(field.name())) {
+      if (!names.contains(field.name())) {
         others.copy(field);
       }
     }
-    return others.build();
+    return others;
   }
 }

@@ -4,6 +4,8 @@ package io.tapdb.engine.link;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -17,14 +19,24 @@ import java.util.regex.Pattern;
  * @param hosts addresses of members of another set; empty for the target's own set
  * @param namespace the collection there
  * @param query what follows the {@code ?}; empty for nothing
+ * @param path the collection as it was spelled, in a URI perhaps with percent-encoding. The ids of
+ *     links are made of it
  */
-public record OriginName(List<String> hosts, Namespace namespace, String query) {
+public record OriginName(List<String> hosts, Namespace namespace, String query, String path) {
   private static final String SCHEME = "tapdb://";
   private static final int MAX_CHARS = 4096;
   private static final Pattern HOST =
       Pattern.compile("(?:\\[[0-9a-fA-F:.]+]|[\\w.-]+)(?::(\\d{1,5}))?");
+  private static final Pattern LOGIN = Pattern.compile("[^.:]*+:[^@]*+@");
   private static final Pattern SEPARATOR = Pattern.compile("[?&]");
+  private static final Pattern NO_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
+  private static final char UNDECODABLE = 0xFFFD;
   private static final int MAX_PORT = 65535;
+
+  /** An origin whose name is spelled as it is. */
+  public OriginName(List<String> hosts, Namespace namespace, String query) {
+    this(hosts, namespace, query, namespace.toString());
+  }
 
   /**
    * Parses what a user has given.
@@ -34,13 +46,16 @@ public record OriginName(List<String> hosts, Namespace namespace, String query) 
    */
   public static OriginName parse(String from, String database) {
     if (!from.contains("://")) {
+      if (from.contains(".") && LOGIN.matcher(from).lookingAt()) {
+        // no database has such a name, and the error that says so would repeat it
+        throw hasLogin();
+      }
       Namespace named = from.contains(".") ? Namespace.parse(from) : Namespace.of(database, from);
       return new OriginName(List.of(), named, "");
     }
     int slash = from.indexOf('/', SCHEME.length());
     if (from.contains("@") || hasPassword(from)) {
-      throw invalid(
-          "must not contain a user or a password; store a credential and name it with ?credential=NAME");
+      throw hasLogin();
     }
     if (!from.startsWith(SCHEME) || slash < 0 || from.length() > MAX_CHARS) {
       throw invalid("must have the form tapdb://HOST:PORT,…/DATABASE.COLLECTION");
@@ -52,11 +67,29 @@ public record OriginName(List<String> hosts, Namespace namespace, String query) 
     }
     return new OriginName(
         hosts(from.substring(SCHEME.length(), slash)),
-        Namespace.parse(path),
-        question < 0 ? "" : from.substring(question + 1));
+        decode(path),
+        question < 0 ? "" : from.substring(question + 1),
+        path);
   }
 
-  private static boolean hasPassword(String uri) {
+  /** What is not the percent-encoding of a valid name stands for itself, such as {@code db.50%}. */
+  private static Namespace decode(String path) {
+    String escaped = NO_ESCAPE.matcher(path).replaceAll("%25").replace("+", "%2B");
+    String decoded = URLDecoder.decode(escaped, StandardCharsets.UTF_8);
+    try {
+      return Namespace.parse(decoded.indexOf(UNDECODABLE) < 0 ? decoded : path);
+    } catch (TapdbException noName) {
+      return Namespace.parse(path);
+    }
+  }
+
+  /** A name as a part of the path of a URI. */
+  public static String escape(String name) {
+    return name.replace("%", "%25").replace("@", "%40").replace("?", "%3F");
+  }
+
+  /** Whether an option of a URI holds a password. */
+  public static boolean hasPassword(String uri) {
     return SEPARATOR
         .splitAsStream(uri.toLowerCase(Locale.ROOT))
         .skip(1)
@@ -79,6 +112,12 @@ public record OriginName(List<String> hosts, Namespace namespace, String query) 
     return number > 0 && number <= MAX_PORT;
   }
 
+  private static TapdbException hasLogin() {
+    return invalid(
+        "must not contain a user or a password; store a credential and name it with"
+            + " ?credential=NAME. In the name of a collection, write @ as %40");
+  }
+
   private static TapdbException invalid(String problem) {
     return new TapdbException(ErrorCode.INVALID_OPTIONS, "the URI of an origin " + problem);
   }
@@ -96,7 +135,7 @@ public record OriginName(List<String> hosts, Namespace namespace, String query) 
 
   /** The text without its options. */
   public String address() {
-    return isRemote() ? SCHEME + String.join(",", hosts) + "/" + namespace : namespace.toString();
+    return isRemote() ? SCHEME + String.join(",", hosts) + "/" + path : namespace.toString();
   }
 
   @Override

@@ -37,6 +37,7 @@ public final class AccessControl {
   private final Tokens tokens;
   private final Logins logins;
   private final AccountChanges changes;
+  private final Authors authors;
 
   /** Reads the users and roles from data that are open. */
   public AccessControl(
@@ -55,6 +56,7 @@ public final class AccessControl {
     this.proofs = new Proofs(settings, parameters, cache, random);
     this.tokens = new Tokens(cache, proofs, ports.clock(), random);
     this.changes = new AccountChanges(data, cache, ports.workers());
+    this.authors = new Authors(settings, cache);
     this.logins = new Logins(this, proofs, reports);
   }
 
@@ -186,6 +188,10 @@ public final class AccessControl {
 
   public DirectoryCache directory() {
     return cache;
+  }
+
+  public Authors authors() {
+    return authors;
   }
 
   public AccountChanges changes() {

@@ -110,7 +110,12 @@ final class Clone implements CopyRounds.Owner {
     write((engine, ended) -> engine.links().submit(id(), task, ended), then);
   }
 
+  private void checkAuthor() {
+    node.access().authors().check(request.author(), author -> CloneNeeds.check(request, author));
+  }
+
   private <R> void write(BiConsumer<Engine, WriteListener<R>> write, BiConsumer<R, OpTime> then) {
+    checkAuthor();
     writes.write(
         write, (answer, at) -> step(() -> then.accept(answer, at)), why -> step(() -> failed(why)));
   }
@@ -213,6 +218,7 @@ final class Clone implements CopyRounds.Owner {
 
   @Override
   public void fetch(FeedPosition position) {
+    checkAuthor();
     origin.ask(
         FeedRequest.of(subject(), position),
         message -> step(() -> rounds.received(message)),

@@ -8,6 +8,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.follow.LinkTarget;
 import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.link.LinkRow;
+import io.tapdb.replica.identity.Author;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,7 +37,8 @@ record CloneRecord(
     Doc notes = row.notes();
     return Optional.of(
         new CloneRecord(
-            CloneRequest.decode(notes.get("request").doc()),
+            CloneRequest.decode(notes.get("request").doc())
+                .by(Author.decode(notes.get(Author.FIELD))),
             new RunTimes(notes.get("begun").int64(), ZoneId.of(notes.get("zone").string())),
             CollectionEntry.uuidOf(notes.get("collection")),
             notes.get("staged").bool(),
@@ -51,6 +53,7 @@ record CloneRecord(
         .put("collection", CollectionEntry.valueOf(collection))
         .put("staged", isStaged)
         .put("finished", isFinished)
+        .put(Author.FIELD, request.author().encode())
         .build();
   }
 

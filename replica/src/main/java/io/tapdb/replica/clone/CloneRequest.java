@@ -13,6 +13,7 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.link.OriginName;
 import io.tapdb.replica.feed.OriginAddress;
+import io.tapdb.replica.identity.Author;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * @param fields the paths that are copied in addition to {@code _id}; empty for all
  * @param expires whether documents of a new collection may expire
  * @param relay identifies the restore that passes the documents on; empty if the node fetches them
+ * @param author in whose name it goes on; none for a restore, each round of which is a request
  */
 public record CloneRequest(
     Namespace target,
@@ -43,7 +45,8 @@ public record CloneRequest(
     Mode mode,
     Optional<ZoneId> zone,
     boolean expires,
-    String relay) {
+    String relay,
+    Author author) {
   private static final String COLLECTION = "cloneCollection";
   private static final String DATABASE = "cloneDatabase";
   private static final String ANY_COLLECTION = "_";
@@ -107,7 +110,8 @@ public record CloneRequest(
         mode(given),
         given.zone(),
         given.flag("expiry", true),
-        relay);
+        relay,
+        Author.NONE);
   }
 
   private static Namespace target(String name, boolean isDatabase) {
@@ -133,9 +137,9 @@ public record CloneRequest(
     if (!uri.matches()) {
       return OriginName.parse(isDatabase ? whole(from) : from, target.database());
     }
-    String path = uri.group(2).isEmpty() ? target.database() : uri.group(2);
-    String full =
-        isDatabase ? whole(path) : path.contains(".") ? path : path + "." + target.collection();
+    String path = uri.group(2).isEmpty() ? OriginName.escape(target.database()) : uri.group(2);
+    String collection = OriginName.escape(target.collection());
+    String full = isDatabase ? whole(path) : path.contains(".") ? path : path + "." + collection;
     return OriginName.parse(uri.group(1) + "/" + full + uri.group(3), target.database());
   }
 
@@ -203,10 +207,19 @@ public record CloneRequest(
         mode,
         zone,
         expires,
-        relay);
+        relay,
+        author);
   }
 
-  /** A request for one collection as it is stored; equal requests have equal bytes. */
+  /** The same request in the name of a user. */
+  public CloneRequest by(Author user) {
+    return new CloneRequest(target, origin, query, fields, mode, zone, expires, relay, user);
+  }
+
+  /**
+   * A request for one collection as it is stored; equal requests have equal bytes, also with
+   * different authors.
+   */
   Doc encode() {
     DocWriter stored =
         new DocWriter()

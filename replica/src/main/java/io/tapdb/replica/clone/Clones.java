@@ -41,6 +41,7 @@ public final class Clones implements Cloner {
       Set.of(ErrorCode.RESOURCE_EXHAUSTED, ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS);
 
   private final NodeContext node;
+  private final CloneNeeds.OfView views;
   private final OwnWrites writes;
   private final Map<Namespace, Running> running = new LinkedHashMap<>();
 
@@ -49,7 +50,8 @@ public final class Clones implements Cloner {
 
   private volatile boolean stopped;
 
-  public Clones(NodeContext node) {
+  public Clones(NodeContext node, CloneNeeds.OfView views) {
+    this.views = views;
     this.node = node;
     this.writes = new OwnWrites(node);
   }
@@ -111,11 +113,12 @@ public final class Clones implements Cloner {
   }
 
   private void begin(CloneRequest request, RunTimes times, Waiter waiter, Cloner ofCollections) {
+    node.access().authors().check(request.author(), author -> CloneNeeds.check(request, author));
     if (!request.origin().isRemote()) {
       request.checkNotItself();
     }
     if (request.isDatabase()) {
-      new DatabaseClone(node, ofCollections, request, times, waiter).start(source(request));
+      new DatabaseClone(node, views, ofCollections, request, times, waiter).start(source(request));
     } else {
       join(request, times, waiter, () -> source(request));
     }
@@ -124,7 +127,7 @@ public final class Clones implements Cloner {
   private FeedSource source(CloneRequest request) {
     return request.origin().isRemote()
         ? node.feeds().connect(request.originSet())
-        : node.feeds().here();
+        : node.feeds().here(node.access().authors().readable(request.author()));
   }
 
   /**

@@ -15,12 +15,14 @@ import io.tapdb.replica.feed.FeedPosition;
 import io.tapdb.replica.feed.FeedRequest;
 import io.tapdb.replica.feed.FeedSource;
 import io.tapdb.replica.feed.FeedSubject;
+import io.tapdb.replica.identity.Rights;
 import io.tapdb.replica.node.NodeContext;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Clones the collections of a database one after the other, and then defines its views. */
@@ -28,6 +30,7 @@ final class DatabaseClone {
   private static final long WATCH_MILLIS = 100;
 
   private final NodeContext node;
+  private final CloneNeeds.OfView viewNeeds;
   private final OwnWrites writes;
   private final Cloner cloner;
   private final CloneRequest request;
@@ -39,8 +42,14 @@ final class DatabaseClone {
   private Cloned total = Cloned.NOTHING;
 
   DatabaseClone(
-      NodeContext node, Cloner cloner, CloneRequest request, RunTimes times, Waiter waiter) {
+      NodeContext node,
+      CloneNeeds.OfView viewNeeds,
+      Cloner cloner,
+      CloneRequest request,
+      RunTimes times,
+      Waiter waiter) {
     this.node = node;
+    this.viewNeeds = viewNeeds;
     this.writes = new OwnWrites(node);
     this.cloner = cloner;
     this.request = request;
@@ -104,10 +113,14 @@ final class DatabaseClone {
     views.add(Map.entry(Namespace.of(request.target().database(), name), options.build()));
   }
 
-  /** One name that is taken refuses all. */
+  /** One name that is taken, or one view that the author could not define, refuses all. */
   private void checkNames(ReadView moment) {
     collections.forEach(each -> CloneTasks.checkTarget(each, moment));
     for (Map.Entry<Namespace, Doc> view : views) {
+      checkAuthor(
+          view,
+          moment.catalog().view(view.getKey()) != null
+              && request.mode() != CloneRequest.Mode.CREATE);
       boolean isKept =
           request.mode() == CloneRequest.Mode.CREATE
               && moment.catalog().view(view.getKey()) != null;
@@ -117,6 +130,19 @@ final class DatabaseClone {
             "\"" + view.getKey() + "\" already exists, and is a view at the origin");
       }
     }
+  }
+
+  /** The view will read the collections of the target's database, which its origin could not. */
+  private void checkAuthor(Map.Entry<Namespace, Doc> view, boolean replaces) {
+    Consumer<Rights> needs =
+        author -> {
+          CloneNeeds.check(request, author);
+          viewNeeds.check(author.identity(), view.getKey(), view.getValue());
+          if (replaces) {
+            CloneNeeds.toReplace(view.getKey(), author);
+          }
+        };
+    node.access().authors().check(request.author(), needs);
   }
 
   private void next() {
@@ -140,7 +166,9 @@ final class DatabaseClone {
     Operation operation = waiter.operation();
     writes.<Object>write(
         (engine, ended) -> {
-          if (engine.listings().isView(name)) {
+          boolean exists = engine.listings().isView(name);
+          checkAuthor(view, exists);
+          if (exists) {
             engine.catalogChanges().modify(name, view.getValue(), operation, widened(ended));
           } else {
             engine.catalogChanges().create(name, view.getValue(), operation, widened(ended));

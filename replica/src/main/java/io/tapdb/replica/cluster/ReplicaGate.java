@@ -13,7 +13,6 @@ import io.tapdb.engine.cluster.RoleSwitch.Sides;
 import io.tapdb.replica.feed.FeedGate;
 import io.tapdb.replica.feed.FeedHolds;
 import io.tapdb.replica.feed.FeedMessage;
-import io.tapdb.replica.feed.FeedReader;
 import io.tapdb.replica.feed.FeedRequest;
 import io.tapdb.replica.feed.FeedSubject;
 import io.tapdb.replica.node.NodeContext;
@@ -32,7 +31,7 @@ record ReplicaGate(NodeContext node) implements FeedGate {
   }
 
   @Override
-  public void admit(FeedRequest request) {
+  public void admit(FeedRequest request, String user) {
     if (!isOfReplica(request)) {
       return;
     }
@@ -42,27 +41,11 @@ record ReplicaGate(NodeContext node) implements FeedGate {
     }
     checkPlace(request.reader().name(), most);
     if (node.engine().databases().catalog().cluster().isPaused()) {
-      keepListed(request);
+      // a replica that has to wait keeps its place, and the oplog that it needs
+      node.feeds().holds().note(request, null, user);
       throw new TapdbException(
           ErrorCode.NO_REPLICATION_ENABLED,
           "the replication is stopped at the origin; run startClusterReplication there");
-    }
-  }
-
-  /** A replica that has to wait keeps its place, and the oplog that it needs. */
-  private void keepListed(FeedRequest request) {
-    FeedReader reader = request.reader();
-    if (!reader.name().isEmpty() && request.subject() instanceof FeedSubject.Databases databases) {
-      node.feeds()
-          .holds()
-          .note(
-              new FeedHolds.Row(
-                  reader.name(),
-                  reader.target(),
-                  databases.names(),
-                  reader.held(),
-                  node.clock().millis(),
-                  reader.note().detached()));
     }
   }
 

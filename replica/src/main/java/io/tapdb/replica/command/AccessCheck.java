@@ -7,10 +7,10 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Privilege;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.identity.Rights;
 
 /**
  * A request whose privileges are being checked.
@@ -19,7 +19,7 @@ import io.tapdb.replica.identity.Resource;
  * @param database where it is sent
  * @param command the request, which may be malformed
  */
-public record AccessCheck(Identity identity, String database, Doc command) {
+public record AccessCheck(Identity identity, String database, Doc command) implements Rights {
   /**
    * Refuses the request unless its sender may run it.
    *
@@ -67,18 +67,6 @@ public record AccessCheck(Identity identity, String database, Doc command) {
     throw Targets.notAName(name);
   }
 
-  /** Whether the sender has that privilege. */
-  public boolean has(Action action, Resource resource) {
-    return action == Action.INTERNAL ? identity.isMember() : identity.allows(action, resource);
-  }
-
-  /** Refuses the request unless its sender has that privilege. */
-  public void need(Action action, Resource resource) {
-    if (!has(action, resource)) {
-      throw refusal("lacks the action " + action + " on " + resource);
-    }
-  }
-
   /** Refuses the request unless its sender has that privilege on what the request is about. */
   public void need(Privilege privilege) {
     need(
@@ -90,11 +78,7 @@ public record AccessCheck(Identity identity, String database, Doc command) {
         });
   }
 
-  /**
-   * The error that refuses the request.
-   *
-   * @param why continues a sentence that begins with the user; quotes no values of the request
-   */
+  @Override
   public TapdbException refusal(String why) {
     return new TapdbException(
         ErrorCode.UNAUTHORIZED,

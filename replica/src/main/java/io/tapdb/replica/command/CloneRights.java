@@ -4,30 +4,24 @@ package io.tapdb.replica.command;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.clone.CloneNeeds;
 import io.tapdb.replica.clone.CloneRequest;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Privilege;
 import io.tapdb.replica.identity.Resource;
-import io.tapdb.replica.job.Authors;
 import io.tapdb.replica.job.Job;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The privileges that a clone needs. Those of a job are demanded of clients that write or run it,
- * and of its author during each scheduled run.
- */
+/** The rules of the commands that begin clones, and of the writes that store jobs. */
 public final class CloneRights {
-  private static final List<Action> OF_TARGET =
-      List.of(Action.CREATE_COLLECTION, Action.CREATE_INDEX, Action.INSERT);
-
   private CloneRights() {}
 
   /** What may be needed on the target. */
   public static Privilege[] ofTargets(Privilege.Resource target) {
-    return Stream.concat(OF_TARGET.stream(), Stream.of(Action.DROP_COLLECTION, Action.UPDATE))
+    return Stream.concat(
+            CloneNeeds.OF_TARGET.stream(), Stream.of(Action.DROP_COLLECTION, Action.UPDATE))
         .map(action -> new Privilege(action, target))
         .toArray(Privilege[]::new);
   }
@@ -44,7 +38,7 @@ public final class CloneRights {
 
   /** The rule of {@code cloneCollection} and {@code cloneDatabase}. */
   public static void ofCommand(AccessCheck sender) {
-    check(CloneRequest.parse(sender.command(), Arguments::isGeneric), sender);
+    CloneNeeds.check(CloneRequest.parse(sender.command(), Arguments::isGeneric), sender);
   }
 
   /** The rule of {@code runJob}; what the job itself needs is checked when it has been read. */
@@ -57,46 +51,14 @@ public final class CloneRights {
     if (invocation.isRestricted()) {
       AccessCheck sender =
           new AccessCheck(invocation.identity(), invocation.database(), invocation.command());
-      job.steps().forEach(step -> check(step, sender));
+      job.steps().forEach(step -> CloneNeeds.check(step, sender));
     }
   }
 
-  /** Refuses a command of a job unless that user could run it. */
-  public static void checkStep(CloneRequest step, Identity user) {
-    String name = step.isDatabase() ? "cloneDatabase" : "cloneCollection";
-    check(step, new AccessCheck(user, "admin", new DocWriter().put(name, 1).build()));
-  }
-
-  /** Another set is read with the credentials that the node has stored. */
-  private static void check(CloneRequest request, AccessCheck sender) {
-    ofTarget(request, sender);
-    if (request.origin().isRemote()) {
-      sender.need(Action.REPL_SET_CONFIGURE, Resource.CLUSTER);
-    } else {
-      sender.need(Action.FIND, resource(request, request.origin().namespace()));
-    }
-  }
-
-  /** Checks the privileges on the target. One who may replace all of it may replace a part. */
-  public static void ofTarget(CloneRequest request, AccessCheck sender) {
-    Resource target = resource(request, request.target());
-    OF_TARGET.forEach(action -> sender.need(action, target));
-    if (request.isDatabase()) {
-      // its views show any of its collections
-      sender.need(Action.FIND, target);
-    }
-    if (request.mode() == CloneRequest.Mode.DROP) {
-      sender.need(Action.DROP_COLLECTION, target);
-    } else if (request.mode() == CloneRequest.Mode.UPSERT
-        && !sender.has(Action.DROP_COLLECTION, target)) {
-      sender.need(Action.UPDATE, target);
-    }
-  }
-
-  private static Resource resource(CloneRequest request, Namespace namespace) {
-    return request.isDatabase()
-        ? Resource.database(namespace.database())
-        : Resource.collection(namespace.database(), namespace.collection());
+  /** Refuses a view that a clone carries unless that user could create it. */
+  public static void checkView(Identity user, Namespace view, Doc options) {
+    Doc create = new DocWriter().put("create", view.collection()).copyAll(options).build();
+    PipelineRights.ofView(new AccessCheck(user, view.database(), create));
   }
 
   /** Checks a document that a client writes to {@code config}, and returns the one to store. */
@@ -105,7 +67,6 @@ public final class CloneRights {
       return document;
     }
     checkJob(new Job(document, ZoneOffset.UTC).checkState(), invocation);
-    return Authors.sign(
-        document, invocation.isRestricted() ? invocation.identity() : Identity.NOBODY);
+    return Job.signed(document, invocation.author());
   }
 }

@@ -14,12 +14,14 @@ import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
+import io.tapdb.replica.slow.UriPasswords;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -168,6 +170,11 @@ public final class Invocation {
   /** Who sent the request, with the privileges that they had when it arrived. */
   public Identity identity() {
     return operation.identity();
+  }
+
+  /** The author of what the request sets going; none unless the node enforces access control. */
+  public Author author() {
+    return isRestricted() ? Author.of(identity()) : Author.NONE;
   }
 
   /** Whether the sender has that privilege, or the node enforces nothing. */
@@ -398,7 +405,7 @@ public final class Invocation {
     DocWriter reply =
         new DocWriter()
             .put("ok", 0.0)
-            .put("errmsg", failure.getMessage())
+            .put("errmsg", UriPasswords.mask(failure.getMessage()))
             .put("code", failure.code().code())
             .put("codeName", failure.code().codeName())
             .copyAll(failure.details())

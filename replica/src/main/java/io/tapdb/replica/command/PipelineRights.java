@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.identity.Resource;
 import java.util.Set;
 
@@ -30,6 +31,9 @@ public final class PipelineRights {
           "$listSessions",
           "$planCacheStats");
 
+  /** It brings back views without being able to read; it can grant itself any role anyway. */
+  private static final QualifiedName RESTORE = new QualifiedName("restore", "admin");
+
   private final AccessCheck request;
 
   private PipelineRights(AccessCheck request) {
@@ -47,6 +51,9 @@ public final class PipelineRights {
 
   /** Checks that the sender may read all that the view which the request defines would show. */
   public static void ofView(AccessCheck request) {
+    if (request.identity().hasRole(RESTORE)) {
+      return;
+    }
     Resource source =
         Resource.collection(request.database(), request.arguments().requiredString("viewOn"));
     request.need(Action.FIND, source);

@@ -30,9 +30,10 @@ final class DatabaseSieve implements Sieve {
   @Override
   public Doc sent(OpTime at, Doc operation, int number, boolean alone) {
     String op = operation.get("op").string();
-    boolean wanted =
-        op.equals("c") ? wantsDefinition(operation) : !op.equals("n") && wantsDocument(operation);
-    return wanted ? Operations.asLogged(operation) : null;
+    if (op.equals("c")) {
+      return wantsDefinition(operation) ? Operations.definition(operation) : null;
+    }
+    return !op.equals("n") && wantsDocument(operation) ? Operations.asLogged(operation) : null;
   }
 
   private boolean wantsDefinition(Doc operation) {

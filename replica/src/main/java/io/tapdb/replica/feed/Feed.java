@@ -38,10 +38,12 @@ public final class Feed {
    * The request that a feed answers, and where its outcome goes. Exactly one of the last two is
    * called, once, on a worker.
    *
+   * @param user whose share of the rows of readers it takes; empty if nothing limits that
    * @param rights throws if the caller may not read that collection
    */
   public record Caller(
       RunningOperation operation,
+      String user,
       Consumer<Namespace> rights,
       Consumer<FeedMessage> answered,
       Consumer<RuntimeException> failed) {}

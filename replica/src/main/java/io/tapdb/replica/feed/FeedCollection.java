@@ -7,6 +7,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.store.CollectionTotals;
 import java.util.List;
 import java.util.UUID;
@@ -31,7 +32,7 @@ public record FeedCollection(
     return new FeedCollection(
         collection.uuid(),
         collection.namespace(),
-        collection.options(),
+        LinkOptions.unsigned(collection.options()),
         collection.indexes().stream()
             .filter(index -> !index.building())
             .map(IndexEntry::spec)

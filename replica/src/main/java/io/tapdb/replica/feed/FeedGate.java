@@ -10,9 +10,10 @@ public interface FeedGate {
   /**
    * Called before each round.
    *
+   * @param user who asks, as in {@link Feed.Caller}
    * @throws TapdbException refuses the round; the reader gets the error
    */
-  default void admit(FeedRequest request) {}
+  default void admit(FeedRequest request, String user) {}
 
   /**
    * Adds fields to {@link FeedMessage#about}.

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -33,7 +34,8 @@ public final class FeedHolds {
   /** The command with which a secondary passes a row to the primary. */
   static final String COMMAND = "_feedHold";
 
-  static final int MOST_READERS = 1000;
+  /** How many links get a row, and how many named readers. */
+  private static final int MOST_READERS = 1000;
 
   private static final int MOST_NAMESPACES = 1000;
   private static final long MOVE_MILLIS = 10_000;
@@ -62,6 +64,7 @@ public final class FeedHolds {
    * @param target where its documents go
    * @param namespaces the collection that it reads, or the names of its first 1,000 databases
    * @param held the entry after which the oplog is kept for it, or {@link OpTime#NULL}
+   * @param user whose reader it is; empty if it came without access control
    */
   public record Row(
       String name,
@@ -69,7 +72,8 @@ public final class FeedHolds {
       List<String> namespaces,
       OpTime held,
       long lastSeenMillis,
-      Doc note) {
+      Doc note,
+      String user) {
     public Row {
       namespaces = namespaces.stream().limit(MOST_NAMESPACES).toList();
     }
@@ -87,7 +91,8 @@ public final class FeedHolds {
     Doc toDoc() {
       DocWriter row = new DocWriter().put("_id", name).put("target", target);
       Fields.put(Fields.putTexts(row, "namespaces", namespaces), "held", held);
-      return row.putDate("lastSeen", lastSeenMillis).put("note", note).build();
+      row.putDate("lastSeen", lastSeenMillis).put("note", note);
+      return (user.isEmpty() ? row : row.put("user", user)).build();
     }
 
     /**
@@ -103,7 +108,8 @@ public final class FeedHolds {
           fields.texts("namespaces"),
           fields.in("held").opTime(),
           fields.typed("lastSeen", BsonTypes.DATE).int64(),
-          fields.doc("note").detached());
+          fields.doc("note").detached(),
+          fields.has("user") ? fields.text("user") : "");
     }
 
     /** Whether it is worth a write in place of the stored one, which may be null. */
@@ -144,30 +150,99 @@ public final class FeedHolds {
     return stored.lastSeenMillis() > reported.lastSeenMillis() ? stored : reported;
   }
 
-  /** Notes the reader of a request that is answered. */
-  void note(FeedRequest request, FeedMessage answer) {
+  /**
+   * Notes the reader of a request.
+   *
+   * @param answer null if the reader has to wait
+   * @param user who has sent it; empty without access control, when a reader is believed
+   */
+  public synchronized void note(FeedRequest request, FeedMessage answer, String user) {
     FeedReader reader = request.reader();
     if (reader.name().isEmpty()) {
       return;
     }
+    FeedCollection read = answer == null ? null : answer.collection();
     List<String> namespaces =
         switch (request.subject()) {
           case FeedSubject.Databases databases -> databases.names();
           case FeedSubject.OneCollection one ->
-              List.of(
-                  (answer.collection() == null ? one.namespace() : answer.collection().namespace())
-                      .toString());
+              List.of((read == null ? one.namespace() : read.namespace()).toString());
         };
-    note(new Row(reader.name(), reader.target(), namespaces, reader.held(), now(), reader.note()));
+    OpTime held = user.isEmpty() ? reader.held() : bounded(reader, position(request, answer));
+    // a note can claim a place among the replicas, which have to show more privileges
+    boolean ofReplica = request.subject() instanceof FeedSubject.Databases all && all.ofReplica();
+    Doc note = ofReplica || user.isEmpty() ? reader.note() : Doc.EMPTY;
+    note(new Row(reader.name(), reader.target(), namespaces, held, now(), note, user));
   }
 
-  /** Notes a reader of this member or another one. Those beyond the limit get no hold. */
+  /**
+   * Where a reader reads. The entry in its request counts only if the origin has gone on from it.
+   */
+  private static OpTime position(FeedRequest request, FeedMessage answer) {
+    return answer == null || request.continues()
+        ? request.position().after()
+        : answer.position().after();
+  }
+
+  /** A user's hold begins where its reader reads, and never goes back. */
+  private OpTime bounded(FeedReader reader, OpTime position) {
+    if (reader.held().equals(OpTime.NULL)) {
+      return OpTime.NULL;
+    }
+    Row known = find(reader.name());
+    boolean holds = known != null && !known.held().equals(OpTime.NULL);
+    OpTime earliest = holds && known.held().compareTo(position) < 0 ? known.held() : position;
+    return reader.held().compareTo(earliest) < 0 ? earliest : reader.held();
+  }
+
+  private Row find(String name) {
+    return reported.getOrDefault(name, stored.get(name));
+  }
+
+  /**
+   * Why there is no row for one more reader of that user; empty if there is one. Links and named
+   * readers count apart, and no user gets more rows than it leaves free.
+   */
+  synchronized Optional<String> whyNoRoom(boolean isNamedReader, String user) {
+    List<Row> rows =
+        readers().stream().filter(row -> row.isNamedReader() == isNamedReader).toList();
+    int free = MOST_READERS - rows.size();
+    long own = user.isEmpty() ? 0 : rows.stream().filter(row -> row.user().equals(user)).count();
+    if (own < free) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        free <= 0
+            ? "there are " + MOST_READERS + " readers already"
+            : user
+                + " has "
+                + own
+                + " readers already, and only "
+                + free
+                + " are left for all users");
+  }
+
+  /**
+   * Notes a link that reads this member or another one. One beyond the limits gets no hold, and
+   * none changes the row of another user's link while that is heard from.
+   */
   public synchronized void note(Row row) {
-    boolean known = reported.containsKey(row.name()) || stored.containsKey(row.name());
-    boolean fits = known || Math.max(reported.size(), stored.size()) < MOST_READERS;
-    if (fits && !row.isNamedReader()) {
+    if (!row.isNamedReader() && admits(row)) {
       reported.merge(row.name(), row, FeedHolds::newer);
     }
+  }
+
+  private boolean admits(Row row) {
+    Row known = find(row.name());
+    if (known == null || known.hasLeft()) {
+      return !row.hasLeft() && whyNoRoom(false, row.user()).isEmpty();
+    }
+    if (row.user().isEmpty() || row.user().equals(known.user())) {
+      return true;
+    }
+    boolean isSilent = row.lastSeenMillis() - known.lastSeenMillis() > 2 * SEEN_MILLIS;
+    return known.user().isEmpty()
+        || (isSilent && !row.hasLeft() && whyNoRoom(false, row.user()).isEmpty());
   }
 
   private long now() {

@@ -3,6 +3,7 @@ package io.tapdb.replica.feed;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.oplog.OpTime;
 
 /**
  * A request for the next round of a feed. It says everything, so any member can answer it.
@@ -67,6 +68,12 @@ public record FeedRequest(
 
   public FeedRequest waiting(long millis) {
     return new FeedRequest(subject, position, copy, reader, definitions, current, millis);
+  }
+
+  /** Whether the reader has anything that later entries can concern. */
+  boolean continues() {
+    return !position.after().equals(OpTime.NULL)
+        && (position.collection() != null || subject instanceof FeedSubject.Databases);
   }
 
   /** The request as a command for the {@code admin} database. */

@@ -40,14 +40,15 @@ public final class Feeds {
     }
     Consumer<FeedMessage> answered =
         message -> {
-          holds.note(request, message);
+          holds.note(request, message, caller.user());
           caller.answered().accept(message);
         };
     new Feed(
             this,
             parts,
             request,
-            new Feed.Caller(caller.operation(), caller.rights(), answered, caller.failed()))
+            new Feed.Caller(
+                caller.operation(), caller.user(), caller.rights(), answered, caller.failed()))
         .look();
   }
 
@@ -73,9 +74,13 @@ public final class Feeds {
     return parts.origin();
   }
 
-  /** A source of feeds of this member, for links inside the set. */
-  public FeedSource here() {
-    return new OwnSet(this, parts.ports());
+  /**
+   * A source of feeds of this member, for links inside the set.
+   *
+   * @param rights throws if the reader may not read that collection
+   */
+  public FeedSource here(Consumer<Namespace> rights) {
+    return new OwnSet(this, parts.ports(), rights);
   }
 
   /** A source of feeds of another set. */

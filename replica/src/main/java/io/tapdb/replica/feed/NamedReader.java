@@ -55,19 +55,24 @@ public record NamedReader(Namespace collection, String name) {
         : null;
   }
 
+  /** The user who has registered it; it must exist. */
+  String userIn(StoredDocuments stored) {
+    return FeedHolds.Row.parse(stored.find(FeedHolds.ROWS, id())).user();
+  }
+
   /**
    * Its row at a place.
    *
    * @param pending null for none
    * @param held the entry of that place
    */
-  Doc row(ResumeToken place, Pending pending, OpTime held, long nowMillis) {
+  Doc row(ResumeToken place, Pending pending, OpTime held, long nowMillis, String user) {
     DocWriter note = new DocWriter().put(PLACE, place.toDoc());
     if (pending != null) {
       note.open(PENDING).put("after", pending.after()).put("upTo", pending.upTo()).close();
     }
     return new FeedHolds.Row(
-            id(), name, List.of(collection.toString()), held, nowMillis, note.build())
+            id(), name, List.of(collection.toString()), held, nowMillis, note.build(), user)
         .toDoc();
   }
 

@@ -23,6 +23,7 @@ import io.tapdb.replica.watch.StreamRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
@@ -52,9 +53,14 @@ public final class NamedReaders {
    * Finds the place of a reader, or creates the reader.
    *
    * @param start where a new reader begins; null for the next change
+   * @param user whose share of the readers a new one takes; empty if nothing limits that
    */
   public void register(
-      NamedReader reader, ResumeToken start, Operation operation, WriteListener<ResumeToken> then) {
+      NamedReader reader,
+      ResumeToken start,
+      String user,
+      Operation operation,
+      WriteListener<ResumeToken> then) {
     edit(
         operation,
         edit -> {
@@ -62,19 +68,18 @@ public final class NamedReaders {
           if (stored != null) {
             return stored;
           }
-          requireRoom();
+          requireRoom(user);
           ResumeToken place = start == null ? ResumeToken.behind(edit.stored().timestamp()) : start;
-          put(edit, reader, place, null);
+          put(edit, reader, place, null, user);
           return place;
         },
         then);
   }
 
-  private void requireRoom() {
-    if (holds.readers().size() >= FeedHolds.MOST_READERS) {
-      throw new TapdbException(
-          ErrorCode.RESOURCE_EXHAUSTED,
-          "there are " + FeedHolds.MOST_READERS + " readers already; see config.feeds");
+  private void requireRoom(String user) {
+    Optional<String> full = holds.whyNoRoom(true, user);
+    if (full.isPresent()) {
+      throw new TapdbException(ErrorCode.RESOURCE_EXHAUSTED, full.get() + "; see config.feeds");
     }
   }
 
@@ -82,22 +87,27 @@ public final class NamedReaders {
    * Creates a reader at the next change, unless it exists; the listener learns which.
    *
    * @param after the record id after which it first gets the documents that are there
+   * @param user as in {@link #register}
    */
   public void create(
-      NamedReader reader, OptionalLong after, Operation operation, WriteListener<Boolean> then) {
+      NamedReader reader,
+      OptionalLong after,
+      String user,
+      Operation operation,
+      WriteListener<Boolean> then) {
     edit(
         operation,
         edit -> {
           if (reader.placeIn(edit.stored()) != null) {
             return false;
           }
-          requireRoom();
+          requireRoom(user);
           long last = edit.stored().lastRecordId(reader.collection());
           NamedReader.Pending pending =
               after.isPresent()
                   ? new NamedReader.Pending(Math.min(after.getAsLong(), last), last)
                   : null;
-          put(edit, reader, ResumeToken.behind(edit.stored().timestamp()), pending);
+          put(edit, reader, ResumeToken.behind(edit.stored().timestamp()), pending, user);
           return true;
         },
         then);
@@ -154,7 +164,7 @@ public final class NamedReaders {
           }
           boolean moves = stored.isBefore(place);
           if (moves) {
-            put(edit, reader, place, null);
+            put(edit, reader, place, null, reader.userIn(edit.stored()));
           }
           return moves;
         },
@@ -181,10 +191,15 @@ public final class NamedReaders {
   }
 
   private void put(
-      DocumentEdit edit, NamedReader reader, ResumeToken place, NamedReader.Pending pending) {
+      DocumentEdit edit,
+      NamedReader reader,
+      ResumeToken place,
+      NamedReader.Pending pending,
+      String user) {
     try {
       OpTime held = parts.data().oplog().before(place.timestamp() + 1);
-      edit.put(FeedHolds.ROWS, reader.row(place, pending, held, parts.ports().clock().millis()));
+      edit.put(
+          FeedHolds.ROWS, reader.row(place, pending, held, parts.ports().clock().millis(), user));
     } catch (IOException dropped) {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED, "the oplog cannot be read: " + dropped.getMessage());

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.engine.link.LinkMark;
+import io.tapdb.engine.link.LinkOptions;
 import java.util.List;
 
 /** Makes the operations that a feed sends out of those in the oplog. */
@@ -19,6 +20,24 @@ final class Operations {
   /** The operation as it was logged. */
   static Doc asLogged(Doc logged) {
     return logged.has("ts") ? withObject(logged, null) : logged;
+  }
+
+  /** A definition as it was logged, but for the authors of links: they are users of this set. */
+  static Doc definition(Doc logged) {
+    Doc command = logged.get("o").doc();
+    if (!command.has("collMod")) {
+      return withObject(logged, LinkOptions.unsigned(command));
+    }
+    DocWriter sent = new DocWriter(command.length());
+    FieldCursor field = command.fields();
+    while (field.next()) {
+      if (field.nameIs("options")) {
+        sent.put("options", LinkOptions.unsigned(field.value().doc()));
+      } else {
+        sent.copy(field);
+      }
+    }
+    return withObject(logged, sent.build());
   }
 
   /** The operation with another field {@code o}, unless that is null. */

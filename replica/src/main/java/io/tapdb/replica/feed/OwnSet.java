@@ -2,10 +2,12 @@
 package io.tapdb.replica.feed;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.RunningOperation;
+import java.util.function.Consumer;
 
 /** Reads feeds from the member that it runs on, without the network. */
 final class OwnSet implements FeedSource {
@@ -13,10 +15,12 @@ final class OwnSet implements FeedSource {
 
   private final Feeds feeds;
   private final NodePorts ports;
+  private final Consumer<Namespace> rights;
   private volatile RunningOperation running;
   private volatile boolean closed;
 
-  OwnSet(Feeds feeds, NodePorts ports) {
+  OwnSet(Feeds feeds, NodePorts ports, Consumer<Namespace> rights) {
+    this.rights = rights;
     this.feeds = feeds;
     this.ports = ports;
   }
@@ -35,7 +39,8 @@ final class OwnSet implements FeedSource {
           request,
           new Feed.Caller(
               operation,
-              anyCollection -> {},
+              "",
+              rights,
               listener::received,
               failure -> failed(failure, request, listener)));
     }

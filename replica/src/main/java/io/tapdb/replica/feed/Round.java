@@ -50,7 +50,7 @@ final class Round {
 
   /** The message; null if this member cannot give one yet. */
   FeedMessage take() throws IOException {
-    feeds.gates().forEach(gate -> gate.admit(request));
+    feeds.gates().forEach(gate -> gate.admit(request, caller.user()));
     if (!hasPosition()) {
       return null;
     }
@@ -67,7 +67,7 @@ final class Round {
   /** Whether this member has come as far as the reader, by the same history. */
   private boolean hasPosition() throws IOException {
     OpTime after = position.after();
-    if (!continues()) {
+    if (!request.continues()) {
       return true;
     }
     if (Long.compareUnsigned(after.timestamp(), origin.committed().timestamp()) > 0) {
@@ -82,12 +82,6 @@ final class Round {
     return true;
   }
 
-  /** Whether the reader has anything that later entries can concern. */
-  private boolean continues() {
-    return !position.after().equals(OpTime.NULL)
-        && (position.collection() != null || request.subject() instanceof FeedSubject.Databases);
-  }
-
   private TapdbException historyLost() {
     return new TapdbException(
         ErrorCode.CHANGE_STREAM_HISTORY_LOST,
@@ -95,7 +89,7 @@ final class Round {
   }
 
   private FeedMessage take(ReadView latest) throws IOException {
-    if (!continues()) {
+    if (!request.continues()) {
       begin(latest);
     }
     CollectionEntry followed = followed(latest);

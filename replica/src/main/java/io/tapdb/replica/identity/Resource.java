@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.identity;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 
@@ -34,6 +35,10 @@ public record Resource(Kind kind, String database, String collection) {
 
   public static Resource collection(String database, String collection) {
     return new Resource(Kind.DATA, database, collection);
+  }
+
+  public static Resource of(Namespace collection) {
+    return collection(collection.database(), collection.collection());
   }
 
   /** The collections of that name in all databases. */

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.clone.CloneRequest;
 import io.tapdb.replica.clone.Fields;
+import io.tapdb.replica.identity.Author;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -156,8 +157,16 @@ public final class Job {
     return this;
   }
 
-  Fields fields() {
-    return fields;
+  /** A job's document with that author, whatever it names itself. */
+  public static Doc signed(Doc job, Author author) {
+    return author.isNone() && !job.has(Author.FIELD)
+        ? job
+        : with(job, Author.FIELD, author.encode());
+  }
+
+  /** The user who wrote it last. */
+  Author author() {
+    return Author.decode(fields.document().get(Author.FIELD));
   }
 
   String name() {

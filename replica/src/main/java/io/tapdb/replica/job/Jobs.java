@@ -7,12 +7,13 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.modify.DocumentEdit;
-import io.tapdb.replica.clone.CloneRequest;
+import io.tapdb.replica.clone.CloneNeeds;
 import io.tapdb.replica.clone.Cloned;
 import io.tapdb.replica.clone.Cloner;
 import io.tapdb.replica.clone.Clones;
 import io.tapdb.replica.clone.OwnWrites;
 import io.tapdb.replica.clone.RunTimes;
+import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
 import java.time.Instant;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -42,7 +42,6 @@ public final class Jobs {
   private final NodeContext node;
   private final Clones cloner;
   private final OwnWrites writes;
-  private final Authors authors;
 
   /** The jobs that run here, or whose document this node is changing. */
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
@@ -52,10 +51,9 @@ public final class Jobs {
 
   private volatile boolean stopped;
 
-  public Jobs(NodeContext node, Authors authors) {
-    this.authors = authors;
+  public Jobs(NodeContext node, CloneNeeds.OfView views) {
     this.node = node;
-    this.cloner = new Clones(node);
+    this.cloner = new Clones(node, views);
     this.writes = new OwnWrites(node);
   }
 
@@ -177,24 +175,29 @@ public final class Jobs {
 
   /** No client waits for it. */
   private Run scheduled(Job job, Instant begun) {
-    return new Run(job, begun, step -> () -> checkWanted(job, step), Cloner.Outcome.IGNORED);
+    return new Run(job, job.author(), begun, () -> checkWanted(job), Cloner.Outcome.IGNORED);
   }
 
   /** Cancels a command of a scheduled run, before it begins or while it copies. */
-  private void checkWanted(Job job, CloneRequest step) {
+  private void checkWanted(Job job) {
     if (!names.contains(job.name())) {
       throw new TapdbException(ErrorCode.INTERRUPTED, "the job has been deleted");
     }
-    authors.check(job, step);
   }
 
   /**
    * Runs a job now, whatever its schedule says.
    *
+   * @param author in whose name this run goes on
    * @param check refuses the job if the client may not run it
    * @param operation the run is cancelled when it is killed
    */
-  public void run(String name, Consumer<Job> check, Operation operation, Cloner.Outcome outcome) {
+  public void run(
+      String name,
+      Author author,
+      Consumer<Job> check,
+      Operation operation,
+      Cloner.Outcome outcome) {
     if (!busy.add(name)) {
       throw new TapdbException(
           ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS, "the job '" + name + "' is running");
@@ -212,7 +215,7 @@ public final class Jobs {
           check.accept(found.get());
           JobRecords.begin(edit, stored, now);
         },
-        at -> new Run(found.get(), now, step -> operation, outcome).begin(),
+        at -> new Run(found.get(), author, now, operation, outcome).begin(),
         failure -> {
           busy.remove(name);
           outcome.failed(failure);
@@ -223,32 +226,29 @@ public final class Jobs {
   private final class Run implements Cloner.Outcome {
     private final Job job;
     private final RunTimes times;
-    private final Function<CloneRequest, Operation> operationOf;
+    private final Author author;
+    private final Operation operation;
     private final Cloner.Outcome outcome;
     private int step;
     private Cloned total = Cloned.NOTHING;
 
-    Run(
-        Job job,
-        Instant begun,
-        Function<CloneRequest, Operation> operationOf,
-        Cloner.Outcome outcome) {
+    Run(Job job, Author author, Instant begun, Operation operation, Cloner.Outcome outcome) {
       this.job = job;
       this.times = new RunTimes(begun.toEpochMilli(), job.schedule().zone());
-      this.operationOf = operationOf;
+      this.author = author;
+      this.operation = operation;
       this.outcome = outcome;
     }
 
     void begin() {
       node.log().info(NodeLog.Component.COMMAND, LOG_BEGUN, "A job has begun", facts());
-      node.access().directory().refresh();
+
       next();
     }
 
     private void next() {
       if (step < job.steps().size()) {
-        CloneRequest request = job.steps().get(step++);
-        cloner.runInTurn(request, times, operationOf.apply(request), this);
+        cloner.runInTurn(job.steps().get(step++).by(author), times, operation, this);
         return;
       }
       node.log()

@@ -14,6 +14,7 @@ import io.tapdb.engine.link.LinkKind;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkState;
 import io.tapdb.engine.link.SourceNotes;
+import io.tapdb.replica.access.Authors;
 import io.tapdb.replica.feed.FeedCollection;
 import io.tapdb.replica.feed.FeedMessage;
 import io.tapdb.replica.feed.FeedPosition;
@@ -24,11 +25,16 @@ import io.tapdb.replica.feed.FeedSubject;
 import io.tapdb.replica.feed.Feeds;
 import io.tapdb.replica.feed.Lineage;
 import io.tapdb.replica.feed.OriginAddress;
+import io.tapdb.replica.identity.Author;
+import io.tapdb.replica.identity.Resource;
 import java.util.List;
 
 /** A mirror or a source, as the options of its target declare it. */
 final class DeclaredLink implements LinkDefinition {
   private static final String SUCCESSOR = "successor";
+  private static final String NO_AUTHOR =
+      "has no author, so no revoked privilege stops it; a user who repeats its definition in"
+          + " collMod becomes its author";
 
   /** In the notes of a mirror that waits to be started: what else it knows of the successor. */
   private static final String ABOUT_SUCCESSOR = "aboutSuccessor";
@@ -36,11 +42,13 @@ final class DeclaredLink implements LinkDefinition {
   private final CollectionLink link;
   private final LinkTarget target;
   private final LinkHost host;
+  private final Author author;
 
   private DeclaredLink(CollectionLink link, LinkHost host) {
     this.host = host;
     this.link = link;
     this.target = LinkTarget.of(link);
+    this.author = Author.decode(link.author());
   }
 
   static List<LinkDefinition> all(LinkHost host) {
@@ -69,7 +77,9 @@ final class DeclaredLink implements LinkDefinition {
 
   @Override
   public FeedSource connect(Feeds feeds) {
-    return isRemote() ? feeds.connect(OriginAddress.parse(link.from().toString())) : feeds.here();
+    return isRemote()
+        ? feeds.connect(OriginAddress.parse(link.from().toString()))
+        : feeds.here(host.node().access().authors().readable(author));
   }
 
   @Override
@@ -99,8 +109,29 @@ final class DeclaredLink implements LinkDefinition {
     return start.isString() ? FeedStart.NOW : FeedStart.since(start.int64());
   }
 
+  private void checkAuthor() {
+    Resource written = Resource.of(link.target());
+    Authors authors = host.node().access().authors();
+    authors.check(author, user -> LinkNeeds.check(written, link.from(), link.replace(), user));
+  }
+
+  @Override
+  public void describe(DocWriter into) {
+    into.put("author", author.isNone() ? Value.NULL : Value.of(author.name().toString()));
+    if (author.isNone() && host.node().access().isEnforced()) {
+      into.put("warning", NO_AUTHOR);
+    }
+  }
+
+  @Override
+  public Next beforeAsking(LinkRow row) {
+    checkAuthor();
+    return Next.PROCEED;
+  }
+
   @Override
   public Next beforeRound(LinkRow row, FeedMessage round) {
+    checkAuthor();
     if (Upstream.includes(round, link.targetUuid(), host.identity())) {
       return new Next.Stop(Upstream.cycle(link.target(), link.from()));
     }
@@ -198,7 +229,7 @@ final class DeclaredLink implements LinkDefinition {
 
   /** The id covers the filter and the start. */
   private List<Object> identity() {
-    return List.of(target, link.target(), link.from());
+    return List.of(target, link.target(), link.from(), author);
   }
 
   @Override

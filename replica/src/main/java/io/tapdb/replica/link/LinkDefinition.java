@@ -4,6 +4,7 @@ package io.tapdb.replica.link;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.follow.LinkTarget;
 import io.tapdb.engine.follow.OriginBatch;
 import io.tapdb.engine.follow.TaskOutcome;
@@ -100,6 +101,9 @@ public interface LinkDefinition {
   default boolean removesOthers(LinkRow row, FeedMessage round) {
     return true;
   }
+
+  /** Adds fields of its own to its row in reports. */
+  default void describe(DocWriter into) {}
 
   /** What a remote origin is told with each request. */
   default Doc note(LinkStatus status) {

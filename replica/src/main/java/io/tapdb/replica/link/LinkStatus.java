@@ -78,6 +78,7 @@ public record LinkStatus(
         .put("missed", counts.missed())
         .put("differed", counts.differed())
         .put("failures", history == null ? 0L : history.failures());
+    definition.describe(into);
   }
 
   /** Writes the changes that were skipped. */

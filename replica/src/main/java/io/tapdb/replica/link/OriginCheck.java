@@ -19,24 +19,25 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Asks origins in other sets before a link to them is defined. Only what can never work is refused:
- * a cycle, or a set that is too old. An origin that does not answer or denies access is shown in
- * the report of the link.
+ * a cycle, or a set that is too old. An origin that does not exist or denies access gives a
+ * warning, and one that does not answer is shown in the report of the link.
  */
 public final class OriginCheck {
   private static final long PATIENCE_MILLIS = 3000;
 
   private final LinkHost host;
   private final NodeContext node;
-  private final Consumer<TapdbException> done;
+  private final BiConsumer<TapdbException, List<String>> done;
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final List<FeedSource> sources = new CopyOnWriteArrayList<>();
   private final AtomicBoolean ended = new AtomicBoolean();
   private int missing;
 
-  private OriginCheck(LinkHost host, int origins, Consumer<TapdbException> done) {
+  private OriginCheck(LinkHost host, int origins, BiConsumer<TapdbException, List<String>> done) {
     this.host = host;
     this.node = host.node();
     this.missing = origins;
@@ -46,10 +47,13 @@ public final class OriginCheck {
   /**
    * Checks some origins, at least one, for a collection that may not exist yet.
    *
-   * @param done called once on a worker, with the reason for a refusal or null
+   * @param done called once on a worker, with the reason for a refusal or null, and the warnings
    */
   public static void run(
-      Links links, Namespace target, List<OriginName> remote, Consumer<TapdbException> done) {
+      Links links,
+      Namespace target,
+      List<OriginName> remote,
+      BiConsumer<TapdbException, List<String>> done) {
     OriginCheck check = new OriginCheck(links.host(), remote.size(), done);
     check.node.workers().schedule(PATIENCE_MILLIS, () -> check.end(null));
     try {
@@ -71,6 +75,9 @@ public final class OriginCheck {
         new FeedSource.Listener() {
           @Override
           public void received(FeedMessage round) {
+            if (round.position().collection() == null) {
+              warnings.add(doesNotExist(from));
+            }
             boolean isCycle = Upstream.includes(round, target, host.setId(), addresses());
             answered(isCycle ? Upstream.cycle(target, from) : null);
           }
@@ -80,12 +87,18 @@ public final class OriginCheck {
             boolean isFinal =
                 why.code() == ErrorCode.COMMAND_NOT_SUPPORTED
                     || why.code() == ErrorCode.COMMAND_NOT_SUPPORTED_ON_VIEW;
+            warnings.add("the origin " + from.address() + " cannot be read: " + why.getMessage());
             answered(isFinal ? why : null);
           }
         });
     if (ended.get()) {
       source.close();
     }
+  }
+
+  /** The warning for an origin that may be a typing error. */
+  public static String doesNotExist(OriginName from) {
+    return "the origin " + from.address() + " does not exist; the link waits for it";
   }
 
   private Set<String> addresses() {
@@ -115,7 +128,7 @@ public final class OriginCheck {
           .execute(
               () -> {
                 sources.forEach(FeedSource::close);
-                done.accept(refusal);
+                done.accept(refusal, List.copyOf(warnings));
               });
     }
   }

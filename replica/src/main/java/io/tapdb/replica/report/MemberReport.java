@@ -100,7 +100,10 @@ final class MemberReport {
       for (CollectionEntry each : view.catalog().all()) {
         if (only == null ? isOfUsers(each.namespace()) : each.namespace().equals(only)) {
           collection(each, view, into.addOpen());
-          into.put("options", only == null ? Value.MISSING : Value.of(each.options())).close();
+          into.put(
+                  "options",
+                  only == null ? Value.MISSING : Value.of(LinkOptions.unsigned(each.options())))
+              .close();
         }
       }
     }

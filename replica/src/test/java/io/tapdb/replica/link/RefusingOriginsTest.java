@@ -21,6 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Links to another node that denies access, or is too old. */
 class RefusingOriginsTest {
@@ -97,6 +99,67 @@ class RefusingOriginsTest {
     admin.ok("shop", "{grantRolesToUser: 'link', roles: ['read']}");
     db.control("{startReplication: 'test.TO'}");
     assertThat(db.documents("TO")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a b, a%20b",
+    "größe, gr%C3%B6%C3%9Fe",
+    "größe, größe",
+    "a@b, a%40b",
+    "a?b, a%3fb",
+    "a%20b, a%2520b",
+    "50%, 50%",
+    "a+b, a+b",
+    "a%24, a%24",
+    "a%FF, a%FF"
+  })
+  void thePathOfAUriIsDecoded(String name, String spelled) {
+    admin.ok("shop", "{insert: '" + name + "', documents: [{_id: 1}]}");
+    way.client = admin;
+    String uri = "tapdb://far:1/shop." + spelled;
+
+    db.ok("{create: 'TO', mirror: '" + uri + "'}");
+    db.control("{cloneCollection: 'test.copy', from: '" + uri + "'}");
+    db.control("{cloneCollection: 'test." + name + "', from: 'tapdb://far:1/shop'}");
+
+    assertThat(List.of("TO", "copy", name)).allMatch(each -> db.documents(each).size() == 1);
+    assertThat(db.link("TO", "origin")).isEqualTo(uri);
+    // the row keeps the name that it had when paths were not decoded
+    assertThat(db.node.ok("config", "{find: 'links'}").toString()).contains("/shop." + spelled);
+  }
+
+  @Test
+  void theReplyWarnsOfAnOriginThatDoesNotExistOrCannotBeRead() {
+    way.client = admin;
+    assertThat(db.node.ok(MIRROR).get("warnings").toString())
+        .contains("far:1/shop.c does not exist");
+    way.client = userWithoutRoles();
+    assertThat(db.node.ok(MIRROR).get("warnings").toString()).contains("lacks the action find");
+  }
+
+  @Test
+  void theReplyWarnsOfAnOriginInTheSetThatDoesNotExist() {
+    db.ok("{create: 'ORDERS'}", "{create: 'fs.files'}");
+
+    Doc typo = db.node.ok("{create: 'a', sources: ['ORDERS', 'ORDRES']}");
+    Doc dotted = db.node.ok("{collMod: 'a', sources: ['fs.files']}");
+
+    assertThat(typo.get("warnings").toString())
+        .contains("test.ORDRES does not exist")
+        .doesNotContain("ORDERS");
+    assertThat(TestNode.at(dotted, "warnings.0").string())
+        .contains("the database fs", "write \"test.fs.files\"");
+    assertThat(db.node.ok("{collMod: 'a', sources: ['test.fs.files']}").has("warnings")).isFalse();
+  }
+
+  @Test
+  void aViewIsNoOrigin() {
+    db.ok("{create: 'vw', viewOn: 'c'}", "{create: 'a'}");
+
+    assertThat(db.node.fails(166, "{create: 'b', mirror: 'vw'}")).contains("test.vw is a view");
+    db.node.fails(166, "{collMod: 'a', sources: ['c', 'vw']}");
+    db.node.fails("local", 166, "{create: 'b', mirror: 'test.vw'}");
   }
 
   @Test

@@ -8,7 +8,7 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.job.Authors;
+import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.job.Job;
 import java.util.Comparator;
 import java.util.List;
@@ -124,7 +124,7 @@ enum Setting {
   private static Doc readJobs(Endpoint set) {
     List<Doc> jobs =
         set.documentsOf(Job.STORED).stream()
-            .map(job -> Docs.without(job, "nextRun", "lastRun", Authors.FIELD))
+            .map(job -> Docs.without(job, "nextRun", "lastRun", Author.FIELD))
             .sorted(Comparator.comparing(job -> job.get("_id"), BsonOrder.COMPARATOR))
             .toList();
     return new DocWriter().put("jobs", Docs.array(jobs)).build();

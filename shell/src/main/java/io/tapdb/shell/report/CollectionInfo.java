@@ -112,6 +112,9 @@ public final class CollectionInfo {
       if (link.containsKey("filter")) {
         line("Filter", ReportText.inOneLine(link.get("filter")));
       }
+      if (link.isString("author") || link.containsKey("warning")) {
+        line("Author", link.isString("author") ? text(link, "author") : "none");
+      }
       line("State", text(link, "state"));
       line("Lag", Figures.lag(link));
       line("Last Seen", Figures.ago(link, "activeMillis"));

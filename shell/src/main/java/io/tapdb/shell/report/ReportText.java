@@ -30,6 +30,12 @@ public final class ReportText {
     if (links.stream().anyMatch(link -> !rows(link, "skipped").isEmpty())) {
       parts.add(skipped(links));
     }
+    for (BsonDocument link : links) {
+      if (link.containsKey("warning")) {
+        String subject = "The link from " + text(link, "origin") + " to " + text(link, "target");
+        parts.add(subject + " " + text(link, "warning"));
+      }
+    }
     for (BsonDocument member : rows(report, "unreachable")) {
       parts.add("No report from " + text(member, "host") + ": " + text(member, "error"));
     }

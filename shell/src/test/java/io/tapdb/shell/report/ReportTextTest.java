@@ -16,7 +16,7 @@ class ReportTextTest {
             {collections: [{ns: 'shop.订单', storage: 'File', documents: 1210000, bytes: 287000000,
                             members: ['a:1', 'b:1'], writer: 'b:1'}],
              links: [{target: 'x.A', kind: 'Mirror', origin: 'x.O', state: 'ENABLED', copied: 40,
-                      lag: 1200, lagSeconds: 143, activeMillis: 20},
+                      lag: 1200, lagSeconds: 143, activeMillis: 20, warning: 'has no author'},
                      {target: 'x.B', kind: 'Source', origin: 'x.O', state: 'STOPPED', lag: null,
                       error: 'two\\nlines',
                       skipped: [{task: 938, ns: 'x.B', _id: {k: 1}, reason: 'taken', time: {$date: 0}}]}],
@@ -28,6 +28,7 @@ class ReportTextTest {
             "| x.A        | Mirror | x.O               | 0.02s  | 1,200 (2m23s) | 40%    |                    |",
             "| x.B        | Source | x.O               | never  | ?             |        | STOPPED: two lines |",
             "| 938          | x.B        | { k: 1 } | 1970-01-01T00:00:00Z | taken  |",
+            "The link from x.O to x.A has no author",
             "No report from c:1: it is down");
   }
 }

@@ -41,7 +41,8 @@ public final class TestMember {
   }
 
   private void start(String setName) {
-    host.settings(MemberWorld.settings(setName, TestSet.OPLOG, parameters));
+    host.settings(
+        MemberWorld.settings(setName, TestSet.OPLOG, parameters).withAccess(set.access()));
     try {
       host.start();
     } catch (IOException refused) {
@@ -203,8 +204,12 @@ public final class TestMember {
 
   /** Hands in a request and does no work for it but what happens at once. */
   public Pending begin(String database, String json) {
+    return begin(set.connection(), database, json);
+  }
+
+  /** The same on a connection of the test's own. */
+  Pending begin(Connection client, String database, String json) {
     Pending pending = new Pending();
-    Connection client = new Connection(1, "client:1");
     byte[] command = Json.parse(json).toByteArray();
     pending.operation(host.dispatcher().dispatch(client, database, command, pending));
     return pending;

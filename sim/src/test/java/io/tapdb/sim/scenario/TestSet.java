@@ -6,6 +6,10 @@ import static java.util.stream.Collectors.joining;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OplogSettings;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.port.AccessSettings;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.sim.access.Logins;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.time.DriftingClock;
@@ -23,6 +27,7 @@ public final class TestSet implements AutoCloseable {
   private final String name;
   private final MemberWorld memberWorld;
   private final List<TestMember> members = new ArrayList<>();
+  private AccessSettings access = AccessSettings.OFF;
 
   /** Nodes of a set with that name, next to the other sets of that world. */
   TestSet(TestWorld world, String name, int size, Map<String, String> parameters) {
@@ -52,6 +57,31 @@ public final class TestSet implements AutoCloseable {
 
   public static TestSet of(int size, Map<String, String> parameters) {
     return new TestSet(new TestWorld(), "rs0", size, parameters);
+  }
+
+  /** Nodes with access control. They and the test's requests count as logged-in members. */
+  static TestSet secured(int size) {
+    TestSet set = of(0);
+    set.access = Logins.SETTINGS;
+    set.world.network.logInBy(
+        (caller, to, request, ready, refused) -> ready.accept(set.connection()));
+    for (int i = 0; i < size; i++) {
+      set.add(Map.of("scramSHA256IterationCount", "5000"));
+    }
+    return set;
+  }
+
+  AccessSettings access() {
+    return access;
+  }
+
+  /** A connection that may do everything. */
+  Connection connection() {
+    Connection client = new Connection(1, "client:1");
+    if (access.isEnforced()) {
+      client.identity(Identity.MEMBER);
+    }
+    return client;
   }
 
   /** Starts one more node. */

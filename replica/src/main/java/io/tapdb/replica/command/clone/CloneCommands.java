@@ -61,7 +61,8 @@ public final class CloneCommands {
       public void run(Invocation invocation) {
         CloneRequest request = CloneRequest.parse(invocation.command(), Arguments::isGeneric);
         RunTimes times = new RunTimes(node.clock().millis(), node.process().zone());
-        clones.run(request, times, invocation.operation(), outcome(invocation));
+        clones.run(
+            request.by(invocation.author()), times, invocation.operation(), outcome(invocation));
       }
     };
   }
@@ -79,6 +80,7 @@ public final class CloneCommands {
         Arguments arguments = Arguments.strict(invocation.command(), Set.of());
         jobs.run(
             arguments.requiredString(name()),
+            invocation.author(),
             job -> CloneRights.checkJob(job, invocation),
             invocation.operation(),
             outcome(invocation));

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.clone.CloneNeeds;
 import io.tapdb.replica.clone.CloneRequest;
 import io.tapdb.replica.clone.Fields;
 import io.tapdb.replica.clone.Relay;
@@ -28,7 +29,7 @@ final class CloneRelayCommand extends Command {
       CommandSpec.of("_cloneRelay", "takes the documents that tapdb restore sends")
           .needs(Action.FORCE_UUID.onCluster())
           .mayNeed(
-              request -> CloneRights.ofTarget(parse(request.command()), request),
+              request -> CloneNeeds.ofTarget(parse(request.command()), request),
               CloneRights.ofTargets(Privilege.Resource.COLLECTION))
           .adminOnly()
           .writes()

@@ -33,6 +33,7 @@ public final class CollModCommand extends Command {
               DefinitionRights::ofCollMod,
               Action.FIND.onCollection(),
               Action.INSERT.onCollection(),
+              Action.UPDATE.onCollection(),
               Action.REPL_SET_CONFIGURE.onCluster())
           .writes()
           .build();
@@ -84,15 +85,17 @@ public final class CollModCommand extends Command {
     }
     Doc changes = changes(invocation.command());
     VirtualCollections.refuseAsSource(namespace, changes);
+    Runnable trial =
+        () -> data.engine().catalogChanges().tryModify(namespace, changes, invocation.operation());
+    CollectionLinks.Definition modify =
+        (signed, remarks) -> modify(invocation, namespace, signed, remarks);
     DefinitionGate.pass(
         levels,
         invocation,
         namespace,
         withKind(namespace, changes),
-        () -> data.engine().catalogChanges().tryModify(namespace, changes, invocation.operation()),
-        () ->
-            links.check(
-                invocation, namespace, changes, () -> modify(invocation, namespace, changes)));
+        trial,
+        () -> links.define(invocation, namespace, changes, trial, modify));
   }
 
   /** What a change needs can depend on whether the collection is clustered. */
@@ -104,7 +107,7 @@ public final class CollModCommand extends Command {
     return new DocWriter().copyAll(changes).put(CollectionEntry.CLUSTERED_INDEX, clustered).build();
   }
 
-  private void modify(Invocation invocation, Namespace namespace, Doc changes) {
+  private void modify(Invocation invocation, Namespace namespace, Doc changes, Doc remarks) {
     WriteConcern concern = acknowledgement.concern(invocation);
     data.engine()
         .catalogChanges()
@@ -117,7 +120,7 @@ public final class CollModCommand extends Command {
                 concern,
                 changed -> {
                   links.defined(changes);
-                  return new DocWriter(64).copyAll(changed);
+                  return new DocWriter(64).copyAll(changed).copyAll(remarks);
                 }));
   }
 

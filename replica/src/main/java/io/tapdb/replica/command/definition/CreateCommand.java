@@ -34,6 +34,7 @@ public final class CreateCommand extends Command {
               Action.INSERT.onCollection(),
               Action.CONVERT_TO_CAPPED.onCollection(),
               Action.FIND.onCollection(),
+              Action.UPDATE.onCollection(),
               Action.REPL_SET_CONFIGURE.onCluster())
           .writes()
           .transactional()
@@ -106,18 +107,19 @@ public final class CreateCommand extends Command {
           ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
           "Cannot create a view in a multi-document transaction");
     }
+    Runnable trial = () -> data.engine().catalogChanges().tryCreate(namespace, options);
+    CollectionLinks.Definition create =
+        (signed, remarks) -> create(invocation, namespace, signed, remarks);
     DefinitionGate.pass(
         levels,
         invocation,
         namespace,
         options,
-        () -> data.engine().catalogChanges().tryCreate(namespace, options),
-        () ->
-            links.check(
-                invocation, namespace, options, () -> create(invocation, namespace, options)));
+        trial,
+        () -> links.define(invocation, namespace, options, trial, create));
   }
 
-  private void create(Invocation invocation, Namespace namespace, Doc options) {
+  private void create(Invocation invocation, Namespace namespace, Doc options, Doc remarks) {
     WriteConcern concern = acknowledgement.concern(invocation);
     data.engine()
         .catalogChanges()
@@ -131,7 +133,7 @@ public final class CreateCommand extends Command {
                 concern,
                 made -> {
                   links.defined(options);
-                  return new DocWriter(16);
+                  return new DocWriter(16).copyAll(remarks);
                 }));
   }
 

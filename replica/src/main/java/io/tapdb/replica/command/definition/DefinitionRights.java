@@ -10,14 +10,11 @@ import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.PipelineRights;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.link.LinkNeeds;
 
 /** The rules of the commands that define and list collections, for what depends on the request. */
 final class DefinitionRights {
-  /** It brings back views without being able to read; it can grant itself any role anyway. */
-  private static final QualifiedName RESTORE = new QualifiedName("restore", "admin");
-
   private DefinitionRights() {}
 
   /** A user who may insert creates the collection by that, so it may also do so by command. */
@@ -32,7 +29,7 @@ final class DefinitionRights {
       request.need(Action.CONVERT_TO_CAPPED, created);
     }
     if (isView) {
-      ofView(request);
+      PipelineRights.ofView(request);
     }
   }
 
@@ -45,29 +42,17 @@ final class DefinitionRights {
           "with access control, a change of a view must give both 'viewOn' and 'pipeline'");
     }
     if (isView) {
-      ofView(request);
-    }
-  }
-
-  /**
-   * A link reads and writes without a user, so its creator must be allowed to do both. One to
-   * another set logs in with the credentials of the node.
-   */
-  private static void ofLinks(AccessCheck request) {
-    for (OriginName origin : LinkOptions.originsAsked(request.database(), request.command())) {
-      request.need(Action.INSERT, request.collection());
-      if (origin.isRemote()) {
-        request.need(Action.REPL_SET_CONFIGURE.onCluster());
-      } else {
-        Namespace named = origin.namespace();
-        request.need(Action.FIND, Resource.collection(named.database(), named.collection()));
-      }
-    }
-  }
-
-  private static void ofView(AccessCheck request) {
-    if (!request.identity().hasRole(RESTORE)) {
       PipelineRights.ofView(request);
+    }
+  }
+
+  private static void ofLinks(AccessCheck request) {
+    boolean replaces = LinkOptions.asksToReplace(request.command());
+    for (OriginName origin : LinkOptions.originsAsked(request.database(), request.command())) {
+      LinkNeeds.check(request.collection(), origin, replaces, request);
+      if (!origin.isRemote()) {
+        request.need(Action.FIND, Resource.of(origin.namespace()));
+      }
     }
   }
 

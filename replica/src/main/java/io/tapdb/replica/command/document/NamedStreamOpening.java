@@ -72,7 +72,9 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
             FeatureLevel.LINKS,
             "named change streams",
             invocation.operation(),
-            () -> readers.register(reader, start, invocation.operation(), this),
+            () ->
+                readers.register(
+                    reader, start, invocation.author().toString(), invocation.operation(), this),
             this::failed);
   }
 

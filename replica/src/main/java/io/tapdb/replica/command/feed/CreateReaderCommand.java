@@ -72,6 +72,9 @@ public final class CreateReaderCommand extends Command {
         arguments.has("after")
             ? OptionalLong.of(arguments.count("after", 0))
             : OptionalLong.empty();
+    // a restore brings back the readers of many users, so they do not count as its own
+    String user =
+        invocation.may(Action.FORCE_UUID, Resource.CLUSTER) ? "" : invocation.author().toString();
     WriteListener<Boolean> reply =
         acknowledgement.listener(
             invocation,
@@ -82,7 +85,7 @@ public final class CreateReaderCommand extends Command {
             FeatureLevel.LINKS,
             "named change streams",
             invocation.operation(),
-            () -> node.feeds().readers().create(reader, after, invocation.operation(), reply),
+            () -> node.feeds().readers().create(reader, after, user, invocation.operation(), reply),
             invocation::fail);
   }
 }

@@ -104,6 +104,7 @@ public final class FeedCommand extends Command {
         request,
         new Feed.Caller(
             invocation.operation(),
+            invocation.author().toString(),
             collection -> {
               if (invocation.isRestricted()) {
                 need(rights, resource(collection));

@@ -6,52 +6,42 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.LinkState;
-import io.tapdb.engine.link.OriginName;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.link.LinkStatus;
 import io.tapdb.replica.link.Links;
-import io.tapdb.replica.link.OriginCheck;
-import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.node.NodeContext;
 import java.util.List;
 import java.util.Locale;
 
 /** What the commands that define and describe collections have to do about links. */
 public final class CollectionLinks {
-  private final NodeData data;
-  private final NodeClock clock;
+  private final NodeContext node;
   private final Links links;
 
-  public CollectionLinks(NodeData data, NodeClock clock, Links links) {
-    this.data = data;
-    this.clock = clock;
+  /** The write of a command that defines a collection. */
+  public interface Definition {
+    /**
+     * Submits it.
+     *
+     * @param options those of the command, with the author of their links
+     * @param remarks further fields for the reply
+     */
+    void write(Doc options, Doc remarks);
+  }
+
+  public CollectionLinks(NodeContext node, Links links) {
+    this.node = node;
     this.links = links;
   }
 
-  /** Runs a definition unless origins in other sets that its options name rule it out. */
-  public void check(Invocation invocation, Namespace target, Doc options, Runnable define) {
-    List<OriginName> remote =
-        LinkOptions.originsAsked(target.database(), options).stream()
-            .filter(OriginName::isRemote)
-            .toList();
-    // the definition refuses too many, and none of them is asked
-    if (remote.isEmpty() || remote.size() > LinkOptions.MAX_SOURCES) {
-      define.run();
-      return;
-    }
-    OriginCheck.run(
-        links,
-        target,
-        remote,
-        refusal -> {
-          try {
-            if (refusal != null || !data.use(define)) {
-              invocation.fail(refusal == null ? NodeData.closedForNow() : refusal);
-            }
-          } catch (RuntimeException failure) {
-            invocation.fail(failure);
-          }
-        });
+  /**
+   * Writes a definition unless the origins that its options name rule it out.
+   *
+   * @param trial throws what the write would fail with, before a feature level is raised for it
+   */
+  public void define(
+      Invocation invocation, Namespace target, Doc options, Runnable trial, Definition definition) {
+    new LinkDefining(node, links, invocation, target, options).run(trial, definition);
   }
 
   /** Starts or ends the links of a definition that has been made with these options. */
@@ -70,7 +60,7 @@ public final class CollectionLinks {
       return;
     }
     if (options.has(LinkOptions.MIRROR)) {
-      all.getFirst().write(stats.open(LinkOptions.MIRROR), clock.millis());
+      all.getFirst().write(stats.open(LinkOptions.MIRROR), node.clock().millis());
     } else {
       write(all, stats.openArray(LinkOptions.SOURCES));
     }
@@ -91,7 +81,7 @@ public final class CollectionLinks {
 
   private void write(List<LinkStatus> all, DocWriter array) {
     for (LinkStatus link : all) {
-      link.write(array.addOpen(), clock.millis());
+      link.write(array.addOpen(), node.clock().millis());
       array.close();
     }
   }
