@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.engine.cluster.RoleSwitch.Sides;
+import io.tapdb.engine.link.OriginName;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ public final class ClusterReplicationSettings {
   }
 
   private static void checkAddress(String address) {
-    if (address.contains("@")) {
+    if (address.contains("@") || OriginName.hasPassword(address)) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
           "must not contain a user or a password; set clusterReplicationExecutionUsername");
