@@ -74,9 +74,6 @@ public final class FeedHolds {
       long lastSeenMillis,
       Doc note,
       String user) {
-    public Row {
-      namespaces = namespaces.stream().limit(MOST_NAMESPACES).toList();
-    }
 
     /** Whether it is a named reader, whose name is the target, rather than a link. */
     public boolean isNamedReader() {
@@ -164,7 +161,8 @@ public final class FeedHolds {
     FeedCollection read = answer == null ? null : answer.collection();
     List<String> namespaces =
         switch (request.subject()) {
-          case FeedSubject.Databases databases -> databases.names();
+          case FeedSubject.Databases databases ->
+              databases.names().stream().limit(MOST_NAMESPACES).toList();
           case FeedSubject.OneCollection one ->
               List.of((read == null ? one.namespace() : read.namespace()).toString());
         };
