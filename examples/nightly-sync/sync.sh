@@ -7,7 +7,9 @@ set -euo pipefail
 
 (($# == 4)) || { echo "Usage: sync.sh URI_OF_A URI_OF_B BACKUP_DIR RESTORE_DIR" >&2; exit 2; }
 readonly a=$1 b=$2 backup_dir=$3 restore_dir=$4
-readonly tapdb=${TAPDB:-$(dirname "$0")/../../tapdb}
+# The launcher of the checkout or the archive that has this script, or else the installed one.
+top=$(dirname "$0")/../..
+tapdb=${TAPDB:-$(PATH=$top:$top/bin:$PATH type -P tapdb)} || { echo "sync.sh: tapdb is not on the PATH" >&2; exit 2; }
 # shellcheck disable=SC2016 # the variables are the database's
 readonly today='{"Timestamp": {"$gte": "$$TODAY", "$lt": "$$NOW"}}'
 
