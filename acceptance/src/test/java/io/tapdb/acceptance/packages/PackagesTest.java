@@ -3,152 +3,105 @@ package io.tapdb.acceptance.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.acceptance.packages.Packages.Run;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installs and uses the packages. They are made once, from the jars of this build. */
+/** What the packages contain, and the life of the Debian package from installation to purge. */
+@Tag("full")
+@ExtendWith(Packages.Shared.class)
 class PackagesTest {
-  private static final Path PROJECT = Path.of(System.getProperty("tapdb.root"));
   private static final int NOT_POSSIBLE_HERE = 77;
+  private static final Pattern LINK = Pattern.compile("\\]\\((?!\\w+:)([^)#]+)");
 
-  /** All that the installed launcher needs of the system. */
-  private static final List<String> PROGRAMS = List.of("bash", "env", "nproc", "readlink");
+  private static List<Path> files(Path folder, String ending) throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(file -> file.toString().endsWith(ending)).toList();
+    }
+  }
 
-  @TempDir private static Path folder;
+  @Test
+  void theHelpNamesTheManualWhoseLinksAllWork(Packages packages) throws Exception {
+    Path top = packages.unpacked();
+    String help = Run.of(new ProcessBuilder(top + "/bin/tapdb", "--help")).succeeded();
+    List<Path> pages = new ArrayList<>(files(top, ".md"));
+    pages.removeIf(page -> page.startsWith(top.resolve("runtime")));
 
-  private static Path packages;
-  private static Path home;
-  private static Map<String, String> environment;
+    assertThat(help).contains("examples are in " + top + "\n");
+    assertThat(pages).contains(top.resolve("README.md"), top.resolve("docs/installing.md"));
+    for (Path page : pages) {
+      for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
+        assertThat(page.resolveSibling(link.group(1))).as("a link of %s", page).exists();
+      }
+    }
+  }
 
-  private record Run(int code, String output) {}
+  @Test
+  void theNoticeHasEveryLibraryAndTheRuntime(Packages packages) throws IOException {
+    String notice = Files.readString(packages.unpacked().resolve("NOTICE"));
 
-  @BeforeAll
-  static void makePackages() throws Exception {
-    Path build =
-        Path.of(
-            System.getProperty("tapdb.build", PROJECT.resolve("target/dist/current").toString()));
-    Assumptions.assumeTrue(
-        Files.isDirectory(build.resolve("lib")), "there are no jars; run ./tapdb build");
-    packages = folder.resolve("packages");
-    Path make = PROJECT.resolve("dist/src/main/package/make");
-    ProcessBuilder making =
-        new ProcessBuilder(make.toString(), build.toString(), "--dir", packages.toString());
+    assertThat(files(packages.unpacked().resolve("app"), ".jar"))
+        .map(jar -> jar.getFileName().toString())
+        .filteredOn(jar -> !jar.startsWith("tapdb-"))
+        .isNotEmpty()
+        .allMatch(jar -> notice.contains("  In " + jar + "\n"));
+    assertThat(notice)
+        .contains("Classpath Exception", "Eclipse Public License - v 2.0", "UNICODE LICENSE V3")
+        .contains("Redistributions in binary form", "META-INF/NOTICE.txt of lucene-core")
+        .doesNotContain("<year>");
+    assertThat(packages.unpacked().resolve("runtime/legal/java.base")).isNotEmptyDirectory();
+  }
+
+  @Test
+  void aLibraryWithoutALicenceStopsThePackaging(@TempDir Path build) throws Exception {
+    Files.writeString(build.resolve("node.classpath"), "@lib@/stranger-1.0.jar");
+    String make = Build.PROJECT + "/dist/src/main/package/make";
+    ProcessBuilder making = new ProcessBuilder(make, build.toString(), "--dir", build + "/out");
     making.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    Run made = run(making);
-    assertThat(made.code()).as(made.output()).isZero();
-    assertThat(made.output()).doesNotContain("warning");
-    unpack();
-  }
 
-  /** Unpacks the archive into a folder whose name has a blank, with a link to its launcher. */
-  private static void unpack() throws Exception {
-    Path place = Files.createDirectory(folder.resolve("my programs"));
-    run(new ProcessBuilder("tar", "-xzf", packaged(".tar.gz").toString(), "-C", place.toString()));
-    Path path = Files.createDirectory(folder.resolve("path"));
-    for (String program : PROGRAMS) {
-      Path real = Path.of("/usr/bin", program);
-      Files.createSymbolicLink(
-          path.resolve(program), Files.exists(real) ? real : Path.of("/bin", program));
-    }
-    try (Stream<Path> unpacked = Files.list(place)) {
-      Path launcher = unpacked.findFirst().orElseThrow().resolve("bin/tapdb");
-      Files.createSymbolicLink(path.resolve("tapdb"), launcher);
-    }
-    home = Files.createDirectory(folder.resolve("home"));
-    environment = Map.of("PATH", path.toString(), "HOME", home.toString(), "LANG", "C.UTF-8");
-  }
+    Run run = Run.of(making);
 
-  private static Path packaged(String ending) throws IOException {
-    try (Stream<Path> all = Files.list(packages)) {
-      return all.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
-    }
-  }
-
-  private static Run run(ProcessBuilder builder) throws IOException, InterruptedException {
-    Process process = builder.redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Run(process.waitFor(), output);
-  }
-
-  /** Runs the installed launcher where there is neither Java nor anything else. */
-  private static String tapdb(String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(environment.get("PATH") + "/tapdb"));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
-    builder.environment().clear();
-    builder.environment().putAll(environment);
-    Run run = run(builder);
-    assertThat(run.code()).as(run.output()).isZero();
-    return run.output();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.output()).contains("add the licence of [stranger-1.0.jar]");
   }
 
   @Test
-  void theArchiveRunsWithoutJava() throws Exception {
-    String port = Integer.toString(freePort());
-    Files.writeString(home.resolve("stock.ndjson"), "{\"_id\": 1, \"name\": \"pêche\"}\n");
+  void theImageTakesOnlyTheArchiveOfThisVersion(Packages packages) throws IOException {
+    String image = Files.readString(Build.PROJECT.resolve("dist/Dockerfile"));
+    String version = Files.readString(packages.unpacked().resolve("version")).strip();
 
-    tapdb("cluster", "start", "--dir", "set", "--members", "1", "--base-port", port, "--auth");
-    String password = Files.readString(home.resolve("set/password")).strip();
-    String uri =
-        "tapdb://root:"
-            + password
-            + "@127.0.0.1:"
-            + port
-            + "/shop?authSource=admin&serverSelectionTimeoutMS=60000";
-    try {
-      assertThat(tapdb("import", uri, "--collection", "stock", "--file", "stock.ndjson"))
-          .contains("1 documents imported");
-      String script =
-          "print(db.stock.findOne().name, new Date(0).toLocaleTimeString('de',"
-              + " {timeZone: 'Asia/Tokyo'}))";
-      assertThat(tapdb("shell", uri, "--quiet", "--eval", script)).isEqualTo("pêche 09:00:00\n");
-      assertThat(tapdb("cluster", "status", "--dir", "set")).contains("PRIMARY");
-    } finally {
-      tapdb("cluster", "stop", "--dir", "set");
-    }
-    assertThat(tapdb("inspect", "set/" + port)).contains("shop.stock");
+    assertThat(image)
+        .contains("\nARG VERSION=" + version + "\nADD tapdb-${VERSION}-linux-*.tar.gz ")
+        .containsPattern("\nUSER \\d+\n");
   }
 
   @Test
-  @Tag("soak")
-  void theDemoRunsWithoutJava() throws Exception {
-    assertThat(tapdb("demo")).contains("Every check passed.");
-  }
+  void theDebianPackageKeepsDataAndConfiguration(Packages packages, @TempDir Path copy)
+      throws Exception {
+    Path scripts = Build.PROJECT.resolve("acceptance/src/test/resources/packages");
+    String deb = packages.file(".deb").toString();
+    String port = Integer.toString(EveryCommandTest.freePort());
 
-  @Test
-  void theDebianPackageKeepsDataAndConfiguration() throws Exception {
-    Path copy = Files.createDirectory(folder.resolve("copy"));
-    Path scripts = PROJECT.resolve("acceptance/src/test/resources/packages");
-    List<String> command = new ArrayList<>(List.of("bash", scripts + "/apart.sh"));
-    command.addAll(List.of(copy.toString(), packaged(".deb").toString(), scripts + "/debian.sh"));
-    String port = Integer.toString(freePort());
-    command.add(port);
+    Run run =
+        Run.of(
+            new ProcessBuilder(
+                "bash", scripts + "/apart.sh", copy.toString(), deb, scripts + "/debian.sh", port));
 
-    Run run = run(new ProcessBuilder(command));
-
+    assertThat(Run.of(new ProcessBuilder("dpkg-deb", "--field", deb, "Depends")).succeeded())
+        .contains("libc6 (>= ", "libstdc++6 (>= ");
     Assumptions.assumeTrue(run.code() != NOT_POSSIBLE_HERE, run.output());
-    assertThat(run.code()).as(run.output()).isZero();
-    String[] steps = run.output().split("== ");
+    String[] steps = run.succeeded().split("== ");
     assertThat(steps[1])
         .startsWith("install")
         .contains("\"Unauthorized\"", "port: " + port, "dbPath: '/var/lib/tapdb'");
@@ -156,15 +109,33 @@ class PackagesTest {
     assertThat(steps[3]).startsWith("upgrade").contains("  port: " + port, "documents: 1\n");
     assertThat(steps[4]).isEqualTo("stopped with 0\n");
     assertThat(steps[5])
+        .contains("700 tapdb /var/lib/tapdb", "/usr/share/doc/tapdb/copyright")
+        .contains("see tapdb backup --help");
+    assertThat(steps[6]).isEqualTo("rotation\ndocuments: 1\ntapdb.log\ntapdb.log.1\n");
+    assertThat(steps[7]).isEqualTo("stopped with 0\n");
+    assertThat(steps[8]).startsWith("mistake").endsWith("the start failed\n");
+    assertThat(steps[9])
+        .isEqualTo(
+            """
+            maintainer scripts
+            active enabled upgrade configure: stop start
+            active disabled upgrade configure: stop start
+            activating enabled upgrade configure: stop start
+            failed enabled upgrade configure: stop
+            active enabled remove abort-remove: stop start
+            active disabled upgrade configure:
+            """);
+    assertThat(steps[10])
         .startsWith("remove")
         .containsPattern("cannot access '?/usr/bin/tapdb")
         .containsPattern("cannot access '?/usr/lib/tapdb")
         .contains("\n/etc/tapdb.conf\n/var/lib/tapdb/base\n");
-    assertThat(steps[6])
+    assertThat(steps[11])
         .startsWith("purge")
         .contains("The data are still in /var/lib/tapdb")
         .containsPattern("cannot access '?/etc/tapdb.conf")
+        .containsPattern("cannot access '?/etc/logrotate.d/tapdb")
         .contains("\n/var/lib/tapdb/base\n");
-    assertThat(steps[7]).endsWith("\n# open as before\n");
+    assertThat(steps[12]).endsWith("\n# open as before\n");
   }
 }

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/** The packages of this build, with the archive unpacked in a folder whose name has a blank. */
+final class Packages implements AutoCloseable {
+  private final Path folder;
+
+  /** The exit code of a process, and all that it has printed. */
+  record Run(int code, String output) {
+    static Run of(ProcessBuilder builder) throws IOException, InterruptedException {
+      Process process = builder.redirectErrorStream(true).start();
+      process.getOutputStream().close();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return new Run(process.waitFor(), output);
+    }
+
+    /** The output, if the process has succeeded. */
+    String succeeded() {
+      assertThat(code).as(output).isZero();
+      return output;
+    }
+  }
+
+  /** Makes the packages once for all tests that have them as a parameter. */
+  static final class Shared implements ParameterResolver {
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+      return parameter.getParameter().getType() == Packages.class;
+    }
+
+    @Override
+    public Packages resolveParameter(ParameterContext parameter, ExtensionContext context) {
+      Path build = Build.folder();
+      return context
+          .getRoot()
+          .getStore(ExtensionContext.Namespace.GLOBAL)
+          .computeIfAbsent(Packages.class, key -> made(build), Packages.class);
+    }
+
+    private static Packages made(Path build) {
+      try {
+        return new Packages(build);
+      } catch (IOException | InterruptedException failed) {
+        throw new ParameterResolutionException("the packages were not made", failed);
+      }
+    }
+  }
+
+  private Packages(Path build) throws IOException, InterruptedException {
+    folder = Files.createTempDirectory("packages").toRealPath();
+    Path make = Build.PROJECT.resolve("dist/src/main/package/make");
+    ProcessBuilder making =
+        new ProcessBuilder(make.toString(), build.toString(), "--dir", folder.toString());
+    making.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    assertThat(Run.of(making).succeeded()).doesNotContain("warning");
+    String place = Files.createDirectory(unpacked()).toString();
+    String archive = file(".tar.gz").toString();
+    Run.of(new ProcessBuilder("tar", "-xzf", archive, "--strip-components=1", "-C", place))
+        .succeeded();
+  }
+
+  /** The package whose name has this ending. */
+  Path file(String ending) throws IOException {
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
+    }
+  }
+
+  /** The content of the archive. */
+  Path unpacked() {
+    return folder.resolve("my programs");
+  }
+
+  @Override
+  public void close() throws IOException {
+    new ProcessBuilder("rm", "-rf", folder.toString()).start().onExit().join();
+  }
+}
