@@ -26,6 +26,10 @@ record CollationOptions(String locale, Map<String, Object> values) {
   /** What MongoDB records as the version, and so what its dumps contain. */
   private static final String MONGODB_VERSION = "57.1";
 
+  /** Collations that have another name in this version of ICU than in MongoDB's. */
+  private static final Map<String, String> RENAMED =
+      Map.of("sv@collation=standard", "sv@collation=traditional");
+
   private static final int MAX_STRENGTH = 5;
 
   static CollationOptions parse(Value spec) {
@@ -49,7 +53,7 @@ record CollationOptions(String locale, Map<String, Object> values) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE, "the locale 'simple' takes no other options, as in: " + spec);
     }
-    return new CollationOptions(locale, values);
+    return new CollationOptions(RENAMED.getOrDefault(locale, locale), values);
   }
 
   private static Object option(String name, Value value) {

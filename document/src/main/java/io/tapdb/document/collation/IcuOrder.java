@@ -27,6 +27,10 @@ final class IcuOrder implements Comparator<Value> {
   private static final Pattern LOCALE =
       Pattern.compile("[A-Za-z]{2,3}([_-][A-Za-z0-9]{2,8}){0,3}(@collation=[a-z0-9]{1,20})?");
 
+  /** Collations of MongoDB that this version of ICU lacks. */
+  private static final List<String> REMOVED =
+      List.of("zh@collation=gb2312han", "zh@collation=big5han");
+
   /** ICU's constants for the strengths 1 to 5. */
   private static final List<Integer> STRENGTHS =
       List.of(
@@ -57,6 +61,13 @@ final class IcuOrder implements Comparator<Value> {
   }
 
   private static RuleBasedCollator collatorOf(String locale) {
+    if (REMOVED.contains(locale)) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE,
+          "Field 'locale' is invalid: ICU has dropped the collation "
+              + Value.of(locale)
+              + ", and no other has its order; 'zh' sorts by pinyin, 'zh@collation=stroke' by strokes");
+    }
     String nearest = "";
     if (LOCALE.matcher(locale).matches()) {
       Collator collator = Collator.getInstance(new ULocale(locale));

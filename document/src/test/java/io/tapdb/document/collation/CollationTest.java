@@ -78,6 +78,7 @@ class CollationTest {
             {locale: 1} | 14 | collation.locale
             {locale: ''} | 2 | no collation
             {locale: 'xx'} | 2 | no collation
+            {locale: 'zh@collation=big5han'} | 2 | has dropped
             {locale: 'root'} | 2 | no collation
             {locale: 'de_DE'} | 2 | Did you mean 'de'?
             {locale: 'en-US'} | 2 | Did you mean 'en_US'?
@@ -226,5 +227,13 @@ class CollationTest {
                 .parallel()
                 .allMatch(i -> collation.compare(Value.of("é" + i), Value.of("E" + (i + 1))) < 0))
         .isTrue();
+  }
+
+  @Test
+  void theOldSwedishOrderIsTakenUnderMongoDbsName() {
+    Collation old = of("{locale: 'sv@collation=standard'}");
+    assertThat(old).isEqualTo(of("{locale: 'sv@collation=traditional'}"));
+    assertThat(old.compare(Value.of("wa"), Value.of("vb"))).isNegative();
+    assertThat(of("{locale: 'sv'}").compare(Value.of("wa"), Value.of("vb"))).isPositive();
   }
 }
