@@ -48,6 +48,12 @@ final class RocksOptions implements AutoCloseable {
    */
   private static final long BYTES_PER_OPEN_FILE = 64 << 10;
 
+  /**
+   * The size from which the MANIFEST, to which every flush appends, is written anew. A checkpoint
+   * copies it while flushes wait, and it is in every backup and initial sync.
+   */
+  private static final long MANIFEST_BYTES = 4L << 20;
+
   private static final int NEVER = Integer.MAX_VALUE;
 
   private final Cache blockCache;
@@ -100,6 +106,7 @@ final class RocksOptions implements AutoCloseable {
             .setTargetFileSizeMultiplier(FILE_GROWTH)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setKeepLogFileNum(2)
+            .setMaxManifestFileSize(MANIFEST_BYTES)
             .setBytesPerSync(1 << 20);
   }
 

@@ -67,6 +67,22 @@ class RocksOptionsTest {
     }
   }
 
+  @Test
+  void theManifestIsRenewedWhileItIsSmall() throws RocksDBException {
+    // each file is noted with its smallest and its largest key
+    byte[] key = new byte[256 << 10];
+    Path path = folder.resolve("store");
+    try (RocksOptions options = new RocksOptions(1 << 20);
+        FlushOptions wait = new FlushOptions().setWaitForFlush(true);
+        RocksDB store = RocksDB.open(options.options(), path.toString())) {
+      for (int flush = 0; flush < 30; flush++) {
+        store.put(key, new byte[] {1});
+        store.flush(wait);
+      }
+      assertThat(store.getLiveFiles(false).manifestFileSize).isLessThan(12L << 20);
+    }
+  }
+
   private void ingest(RocksOptions options, RocksDB store, int flush) throws RocksDBException {
     List<String> written = new ArrayList<>();
     try (SstWriter out =
