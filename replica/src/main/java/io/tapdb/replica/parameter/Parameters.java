@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.mirrorreads.MirrorParameters;
 import io.tapdb.replica.identity.Mechanism;
 import io.tapdb.replica.port.LogLevels;
+import io.tapdb.replica.scram.Scram;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,9 +131,9 @@ public final class Parameters {
   public final Parameter<Long> accessTokenLifetimeSecs =
       add(Parameter.number("accessTokenLifetimeSecs", 900, 1, 86_400));
   private final Parameter<Long> scramIterationCount =
-      add(Parameter.number("scramIterationCount", 10_000, 5000, 10_000_000));
+      add(Parameter.number("scramIterationCount", 10_000, 5000, Scram.MOST_ITERATIONS));
   private final Parameter<Long> scramSha256IterationCount =
-      add(Parameter.number("scramSHA256IterationCount", 15_000, 5000, 10_000_000));
+      add(Parameter.number("scramSHA256IterationCount", 15_000, 5000, Scram.MOST_ITERATIONS));
 
   /** The parameters of flow control, combined. */
   public final FlowSettings flow = new FlowSettings();

@@ -22,6 +22,9 @@ public enum Scram {
   /** The block index that PBKDF2 appends makes a salt as long as a key. */
   private static final int BLOCK_INDEX_BYTES = 4;
 
+  /** The most iterations that a node stores, and so the most that a client computes. */
+  public static final int MOST_ITERATIONS = 10_000_000;
+
   private final Mechanism mechanism;
   private final int keyBytes;
 
@@ -100,7 +103,7 @@ public enum Scram {
         plain ? StringPreparation.NO_PREPARATION : StringPreparation.SASL_PREPARATION;
     try {
       return ScramFunctions.saltedPassword(
-          functions(), preparation, secret.toCharArray(), salt, iterations);
+          functions(), preparation, asOfUnicode32(secret).toCharArray(), salt, iterations);
     } catch (IllegalArgumentException | IndexOutOfBoundsException forbidden) {
       // the library's message would show a character of the password
       throw new TapdbException(
@@ -108,5 +111,27 @@ public enum Scram {
           "the password is not allowed by SASLprep (RFC 4013): it is empty, mixes writing"
               + " directions, or has a control character or one that Unicode 3.2 lacks");
     }
+  }
+
+  /**
+   * Normalises the five ideographs that Unicode has corrected since version 3.2, which SASLprep
+   * prescribes; the JDK would apply the corrections.
+   */
+  private static String asOfUnicode32(String password) {
+    int[] prepared =
+        password
+            .codePoints()
+            .map(
+                each ->
+                    switch (each) {
+                      case 0x2F868 -> 0x2136A;
+                      case 0x2F874 -> 0x5F33;
+                      case 0x2F91F -> 0x43AB;
+                      case 0x2F95F -> 0x7AAE;
+                      case 0x2F9BF -> 0x4D57;
+                      default -> each;
+                    })
+            .toArray();
+    return new String(prepared, 0, prepared.length);
   }
 }

@@ -11,10 +11,9 @@ import java.util.regex.Pattern;
 
 /** The client's side of one SCRAM exchange: {@link #first}, {@link #answer}, {@link #isSigned}. */
 public final class ScramProof {
-  /** Fewer make passwords easy to guess; more would let a server keep the client busy. */
+  /** Fewer make passwords easy to guess. */
   private static final int FEWEST_ITERATIONS = 4096;
 
-  private static final int MOST_ITERATIONS = 1_000_000;
   private static final Pattern COUNT = Pattern.compile("\\d{1,9}");
 
   private final Scram scram;
@@ -58,7 +57,7 @@ public final class ScramProof {
     if (!both.startsWith(nonce)
         || salt.length == 0
         || iterations < FEWEST_ITERATIONS
-        || iterations > MOST_ITERATIONS) {
+        || iterations > Scram.MOST_ITERATIONS) {
       throw ScramText.malformed("the nonce, the salt or the iteration count is not acceptable");
     }
     byte[] salted = salting.salted(iterations, salt);

@@ -248,7 +248,10 @@ class UserCommandsTest {
     role("outer", "", "'r'");
     admin.ok("shop", "{createUser: 'b', pwd: 'pw', roles: ['outer'], customData: {a: 1}}");
     admin.ok("shop", "{createUser: 'a', pwd: 'pw', roles: [], mechanisms: ['SCRAM-SHA-1']}");
-    admin.ok("$external", "{createUser: 'CN=x', roles: []}");
+    assertThat(admin.ok("$external", "{createUser: 'CN=x', roles: []}").has("warning")).isFalse();
+    assertThat(show(admin.ok("$external", "{createUser: 'hobby=x', roles: []}"), "warning"))
+        .contains("No certificate can log in");
+    admin.ok("$external", "{dropUser: 'hobby=x'}");
     Doc plain = admin.ok("shop", "{usersInfo: 1}");
     assertThat(fields(TestNode.at(plain, "users.1")))
         .containsExactly("_id", "userId", "user", "db", "customData", "roles", "mechanisms");

@@ -133,4 +133,20 @@ class ScramTest {
     assertThatThrownBy(() -> proof.answer(challenge.replace("%s", nonce), "pw"))
         .isInstanceOf(TapdbException.class);
   }
+
+  @ParameterizedTest
+  @CsvSource({"2F868, 2136A", "2F874, 5F33", "2F91F, 43AB", "2F95F, 7AAE", "2F9BF, 4D57"})
+  void ideographsAreNormalisedAsInUnicode32(String typed, String prepared) {
+    passwordsArePrepared(
+        Character.toString(Integer.parseInt(typed, 16)),
+        Character.toString(Integer.parseInt(prepared, 16)));
+  }
+
+  @Test
+  void aClientAnswersForAsManyIterationsAsANodeMayStore() {
+    ScramProof proof = new ScramProof(Scram.SHA_256, "u", new Random(1));
+    String nonce = proof.first().substring(proof.first().indexOf("r="));
+    assertThat(proof.answer(nonce + ",s=AQ==,i=10000000", (iterations, salt) -> new byte[32]))
+        .contains(",p=");
+  }
 }

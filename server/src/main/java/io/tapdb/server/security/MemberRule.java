@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.security;
 
+import io.tapdb.replica.account.Subjects;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -85,7 +86,7 @@ interface MemberRule {
    */
   static X500Principal subject(String name) {
     try {
-      return new X500Principal(name);
+      return Subjects.parse(name);
     } catch (IllegalArgumentException malformed) {
       throw new IllegalArgumentException(
           "'" + name + "' is no distinguished name such as 'OU=members,O=Shop'", malformed);
@@ -102,7 +103,7 @@ interface MemberRule {
   private static Set<String> attributes(X500Principal subject) {
     Set<String> found = new HashSet<>();
     try {
-      for (Rdn part : new LdapName(subject.getName()).getRdns()) {
+      for (Rdn part : new LdapName(Subjects.of(subject)).getRdns()) {
         for (Attribute attribute : Collections.list(part.toAttributes().getAll())) {
           for (Object value : Collections.list(attribute.getAll())) {
             found.add(attribute.getID() + "=" + Rdn.escapeValue(value));

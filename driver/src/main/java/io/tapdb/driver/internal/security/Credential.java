@@ -77,12 +77,16 @@ public final class Credential {
     String secret = hash == ScramMechanism.SCRAM_SHA_1 ? digest() : password;
     try {
       return ScramFunctions.saltedPassword(
-          hash, StringPreparation.SASL_PREPARATION, secret.toCharArray(), salt, iterations);
-    } catch (IllegalArgumentException forbidden) {
+          hash,
+          StringPreparation.SASL_PREPARATION,
+          asOfUnicode32(secret).toCharArray(),
+          salt,
+          iterations);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException forbidden) {
       // its message would show a character of the password
       throw new TapException(
           "The password has a character that SCRAM-SHA-256 does not allow, such as a control"
-              + " character.");
+              + " character, or only such as it ignores.");
     }
   }
 
@@ -94,5 +98,27 @@ public final class Credential {
     } catch (NoSuchAlgorithmException disabled) {
       throw new TapException("SCRAM-SHA-1 needs MD5, which this JVM does not offer.", disabled);
     }
+  }
+
+  /**
+   * Normalises the five ideographs that Unicode has corrected since version 3.2, which SASLprep
+   * prescribes; the JDK would apply the corrections.
+   */
+  private static String asOfUnicode32(String password) {
+    int[] prepared =
+        password
+            .codePoints()
+            .map(
+                each ->
+                    switch (each) {
+                      case 0x2F868 -> 0x2136A;
+                      case 0x2F874 -> 0x5F33;
+                      case 0x2F91F -> 0x43AB;
+                      case 0x2F95F -> 0x7AAE;
+                      case 0x2F9BF -> 0x4D57;
+                      default -> each;
+                    })
+            .toArray();
+    return new String(prepared, 0, prepared.length);
   }
 }

@@ -20,6 +20,9 @@ final class ScramExchange {
   /** With fewer, a false server could get a proof from which the password is cheap to guess. */
   private static final int LEAST_ITERATIONS = 4096;
 
+  /** The most that a node stores; with more, a false server could keep the client busy. */
+  private static final int MOST_ITERATIONS = 10_000_000;
+
   private final Credential credential;
   private final Mechanism mechanism;
   private final ScramMechanism hash;
@@ -76,6 +79,14 @@ final class ScramExchange {
               + " SCRAM iterations; fewer than "
               + LEAST_ITERATIONS
               + " are not safe.");
+    }
+    if (challenge.getIterationCount() > MOST_ITERATIONS) {
+      throw new TapException(
+          "The server asks for "
+              + challenge.getIterationCount()
+              + " SCRAM iterations; the driver computes at most "
+              + MOST_ITERATIONS
+              + ".");
     }
     return challenge.getIterationCount();
   }

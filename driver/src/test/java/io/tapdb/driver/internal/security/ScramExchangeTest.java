@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ongres.scram.common.ScramMechanism;
+import io.tapdb.driver.TapException;
 import org.junit.jupiter.api.Test;
 
 /** The messages of SCRAM, compared with the examples of the drivers' specification. */
@@ -57,5 +58,20 @@ class ScramExchangeTest {
     assertThat(credential.keys(ScramMechanism.SCRAM_SHA_256, SALT, 4096)).isSameAs(first);
     assertThat(credential.keys(ScramMechanism.SCRAM_SHA_256, "AQID", 4096).client)
         .isNotEqualTo(first.client);
+  }
+
+  @Test
+  void passwordsAreNormalisedAsInUnicode32() {
+    assertThat(key("a" + Character.toString(0x2F868)))
+        .isEqualTo(key("a" + Character.toString(0x2136A)));
+    assertThatThrownBy(() -> key("\u00ad")).isInstanceOf(TapException.class);
+  }
+
+  @Test
+  void anEndlessChallengeIsRefused() {
+    ScramExchange exchange =
+        new ScramExchange(credential("user", "pencil"), Mechanism.SCRAM_SHA_256, "abc");
+    assertThatThrownBy(() -> exchange.proof("r=abcdef,s=" + SALT + ",i=10000001"))
+        .hasMessageContaining("at most 10000000");
   }
 }

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.account.AccountFields;
+import io.tapdb.replica.account.Subjects;
 import io.tapdb.replica.account.UserEdits;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -14,6 +15,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.QualifiedName;
+import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.scram.Scram;
 import java.util.List;
 import java.util.Set;
@@ -22,16 +24,23 @@ import java.util.Set;
 final class UserChangeCommands {
   private static final Set<String> ROLES = Set.of(UserFields.ROLES);
 
+  private static final int LOG_NO_SUBJECT = 7312218;
+  private static final String NO_SUBJECT =
+      "No certificate can log in as this user: its name is not a subject, or has an unknown"
+          + " attribute, which has to be written as its OID";
+
   private final AccountWrites writes;
+  private final NodeLog log;
   private final AccessControl access;
 
-  private UserChangeCommands(AccountWrites writes, AccessControl access) {
+  private UserChangeCommands(AccountWrites writes, AccessControl access, NodeLog log) {
+    this.log = log;
     this.writes = writes;
     this.access = access;
   }
 
-  static List<Command> all(AccountWrites writes, AccessControl access) {
-    UserChangeCommands users = new UserChangeCommands(writes, access);
+  static List<Command> all(AccountWrites writes, AccessControl access, NodeLog log) {
+    UserChangeCommands users = new UserChangeCommands(writes, access, log);
     return List.of(
         command(
             CommandSpec.of("createUser", "creates a user")
@@ -91,6 +100,12 @@ final class UserChangeCommands {
 
   private void create(Invocation invocation, Arguments arguments) {
     Doc fields = new UserFields(access, invocation, arguments).ofNew();
+    String name = AccountWrites.named(invocation.command(), invocation.database()).name();
+    if (invocation.database().equals(AccountFields.EXTERNAL) && Subjects.of(name) == null) {
+      log.warn(
+          NodeLog.Component.ACCESS, LOG_NO_SUBJECT, NO_SUBJECT, new DocWriter().put("user", name));
+      invocation.addToReply(new DocWriter().put("warning", NO_SUBJECT).build());
+    }
     writes.user(invocation, (edits, user) -> edits.create(user, fields));
   }
 

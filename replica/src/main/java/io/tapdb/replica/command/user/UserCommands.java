@@ -18,7 +18,7 @@ public final class UserCommands {
     AccountWrites writes = new AccountWrites(access, node.levels(), acknowledgement);
     List<Command> commands = new ArrayList<>();
     commands.addAll(LoginCommand.all(access, node.parameters(), node.workers()));
-    commands.addAll(UserChangeCommands.all(writes, access));
+    commands.addAll(UserChangeCommands.all(writes, access, node.log()));
     commands.addAll(RoleChangeCommands.all(writes));
     commands.add(new ConnectionStatusCommand(access));
     commands.add(new CreateAccessTokenCommand(access));
