@@ -119,6 +119,11 @@ final class MetricDefinitions {
             "security.certificateDaysLeft",
             "days until a certificate of this node, or its authority, expires"));
     into.add(
+        MetricDefinition.gauge(
+            "tapdb.revocation.list.days.left",
+            "security.revocationListDaysLeft",
+            "days until a revocation list expires; negative once it has"));
+    into.add(
         MetricDefinition.gauge("tapdb.connections", "connections.current", "open connections"));
     into.add(
         MetricDefinition.counter(

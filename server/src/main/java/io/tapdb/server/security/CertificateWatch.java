@@ -8,23 +8,28 @@ import io.tapdb.server.config.SecuritySetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * Keeps the TLS files of a node current: reads them again on request and when they have changed,
- * and warns before a certificate expires. Files that cannot be used leave the old ones in force.
- * Thread-safe.
+ * and warns before a certificate expires and when a revocation list has. Files that cannot be used
+ * leave the old ones in force. Thread-safe.
  */
 final class CertificateWatch {
   private static final int LOG_ROTATED = 7312210;
   private static final int LOG_NOT_ROTATED = 7312211;
   private static final int LOG_EXPIRES = 7312212;
+  private static final int LOG_LIST_EXPIRED = 7312216;
+  private static final int LOG_LIST_FOREIGN = 7312217;
   private static final Duration RETRY = Duration.ofMinutes(1);
   private static final Duration REMINDER = Duration.ofDays(1);
 
@@ -45,6 +50,7 @@ final class CertificateWatch {
   private Instant retryAt = Instant.MAX;
 
   private Instant remindAt = Instant.MIN;
+  private Instant remindOfListAt = Instant.MIN;
 
   CertificateWatch(
       SecurityOptions options,
@@ -60,6 +66,7 @@ final class CertificateWatch {
     this.log = log;
     stamps = stamps();
     files = read();
+    warnOfForeignLists();
     warnOfExpiry();
   }
 
@@ -98,6 +105,8 @@ final class CertificateWatch {
     stamps = before;
     retryAt = Instant.MAX;
     remindAt = Instant.MIN;
+    remindOfListAt = Instant.MIN;
+    warnOfForeignLists();
     log.info(
         NodeLog.Component.NETWORK,
         LOG_ROTATED,
@@ -144,7 +153,16 @@ final class CertificateWatch {
 
   /** Whole days until a certificate expires; negative once it has. */
   long daysLeft(X509Certificate certificate) {
-    long seconds = Duration.between(clock.instant(), TlsFiles.end(certificate)).toSeconds();
+    return daysUntil(TlsFiles.end(certificate));
+  }
+
+  /** The same for the revocation list that expires first, if there is one. */
+  Optional<Long> daysLeftOfLists() {
+    return files.revoked().firstToExpire().map(list -> daysUntil(RevocationLists.end(list)));
+  }
+
+  private long daysUntil(Instant end) {
+    long seconds = Duration.between(clock.instant(), end).toSeconds();
     return Math.floorDiv(seconds, Duration.ofDays(1).toSeconds());
   }
 
@@ -161,6 +179,34 @@ final class CertificateWatch {
           LOG_EXPIRES,
           "A certificate of this node expires soon or has expired; replace its file",
           describe(first));
+    }
+    files.revoked().firstToExpire().ifPresent(this::warnIfExpired);
+  }
+
+  /** It stays in force: to refuse all certificates would also part the members from each other. */
+  private void warnIfExpired(X509CRL list) {
+    Instant now = clock.instant();
+    if (now.isAfter(RevocationLists.end(list)) && now.isAfter(remindOfListAt)) {
+      remindOfListAt = now.plus(REMINDER);
+      log.warn(
+          NodeLog.Component.NETWORK,
+          LOG_LIST_EXPIRED,
+          "A revocation list has expired, so certificates that were revoked since are accepted;"
+              + " replace its file",
+          new DocWriter()
+              .put("issuer", list.getIssuerX500Principal().getName())
+              .putDate("nextUpdate", RevocationLists.end(list).toEpochMilli()));
+    }
+  }
+
+  private void warnOfForeignLists() {
+    for (X500Principal issuer : files.revoked().unknownIssuers()) {
+      log.warn(
+          NodeLog.Component.NETWORK,
+          LOG_LIST_FOREIGN,
+          "A revocation list is not from an authority of this node and cannot be verified; give"
+              + " the right file, or add its issuer to the authorities",
+          new DocWriter().put("issuer", issuer.getName()));
     }
   }
 

@@ -3,9 +3,7 @@ package io.tapdb.server.security;
 
 import java.net.Socket;
 import java.security.cert.CertificateException;
-import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -18,9 +16,9 @@ final class CheckedTrust extends X509ExtendedTrustManager {
   private static final String ANY_EXCHANGE = "UNKNOWN";
 
   private final X509ExtendedTrustManager authorities;
-  private final List<X509CRL> revoked;
+  private final RevocationLists revoked;
 
-  CheckedTrust(X509ExtendedTrustManager authorities, List<X509CRL> revoked) {
+  CheckedTrust(X509ExtendedTrustManager authorities, RevocationLists revoked) {
     this.authorities = authorities;
     this.revoked = revoked;
   }
@@ -33,7 +31,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
     try {
       byAuthorities.run();
       for (X509Certificate each : chain) {
-        if (revoked.stream().anyMatch(list -> list.isRevoked(each))) {
+        if (revoked.revokes(each)) {
           throw new CertificateException("it is revoked");
         }
       }

@@ -140,6 +140,7 @@ final class NodeTls implements Encryption, AutoCloseable {
         .put("SSLServerHasCertificateAuthority", !parameters.useSystemAuthorities.get())
         .putDate("SSLServerCertificateExpirationDate", TlsFiles.end(own).toEpochMilli())
         .put("certificateDaysLeft", watch.daysLeft(files().firstToExpire()));
+    watch.daysLeftOfLists().ifPresent(days -> into.put("revocationListDaysLeft", days.longValue()));
   }
 
   /** Connections that were accepted with a version, such as {@code 1.3}. */

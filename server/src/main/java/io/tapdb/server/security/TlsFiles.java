@@ -23,7 +23,6 @@ import io.tapdb.server.config.SecuritySetting;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
-import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +37,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -61,6 +61,7 @@ final class TlsFiles {
   private final KeyedCertificate own;
   private final KeyedCertificate forMembers;
   private final List<X509Certificate> authorities = new ArrayList<>();
+  private final RevocationLists revoked;
   private final CheckedTrust incomingTrust;
   private final CheckedTrust outgoingTrust;
   private final SSLContext incoming;
@@ -82,10 +83,12 @@ final class TlsFiles {
           options.file(CERTIFICATE_FILE)
               + " has a certificate that demands OCSP stapling (must-staple), which TapDB lacks");
     }
-    List<X509CRL> revoked =
-        options.has(CRL_FILE) ? Pem.revocationLists(options.file(CRL_FILE)) : List.of();
-    outgoingTrust = trust(CA_FILE, revoked);
-    incomingTrust = options.has(CLUSTER_CA_FILE) ? trust(CLUSTER_CA_FILE, revoked) : outgoingTrust;
+    X509ExtendedTrustManager ofServers = trust(CA_FILE);
+    X509ExtendedTrustManager ofClients =
+        options.has(CLUSTER_CA_FILE) ? trust(CLUSTER_CA_FILE) : ofServers;
+    revoked = revocationLists(ofServers);
+    outgoingTrust = new CheckedTrust(ofServers, revoked);
+    incomingTrust = new CheckedTrust(ofClients, revoked);
     incoming = context(own, incomingTrust);
     outgoing = context(forMembers, outgoingTrust);
     members = options.clusterAuthMode().takesCertificates() ? memberRule() : MemberRule.NONE;
@@ -111,13 +114,29 @@ final class TlsFiles {
     return certificate.getNotAfter().toInstant();
   }
 
-  private CheckedTrust trust(SecuritySetting file, List<X509CRL> revoked) throws IOException {
+  private X509ExtendedTrustManager trust(SecuritySetting file) throws IOException {
     if (!options.has(file)) {
-      return new CheckedTrust(Trust.ofSystem(), revoked);
+      return Trust.ofSystem();
     }
     List<X509Certificate> read = Pem.certificates(options.file(file));
     authorities.addAll(read);
-    return new CheckedTrust(Trust.of(read), revoked);
+    return Trust.of(read);
+  }
+
+  private RevocationLists revocationLists(X509ExtendedTrustManager trust) throws IOException {
+    if (!options.has(CRL_FILE)) {
+      return RevocationLists.NONE;
+    }
+    List<X509Certificate> known = new ArrayList<>(authorities);
+    // those of the system, if there is no file of them
+    Collections.addAll(known, trust.getAcceptedIssuers());
+    known.addAll(own.chain());
+    known.addAll(forMembers.chain());
+    return RevocationLists.read(options.file(CRL_FILE), known);
+  }
+
+  RevocationLists revoked() {
+    return revoked;
   }
 
   private SSLContext context(KeyedCertificate shown, CheckedTrust trust) throws IOException {

@@ -98,8 +98,8 @@ final class MetricsEndpointTest {
       Map<String, Double> scraped = figures(scrape(port));
       Doc after = status(client);
       for (MetricDefinition each : MetricDefinitions.all()) {
-        if (each.path().equals("security.certificateDaysLeft")) {
-          // only a node with TLS has it
+        if (each.path().matches("security\\.\\w+DaysLeft")) {
+          // only a node with TLS has them
           continue;
         }
         double low = figure(before, each);

@@ -262,4 +262,46 @@ class TlsFilesTest {
       throw new UncheckedIOException(failed);
     }
   }
+
+  @Test
+  void aListThatItsAuthorityHasNotSignedIsRefused() throws IOException {
+    Path forged = TestAuthority.create(folder.resolve("elsewhere"), "ca").revoke();
+    assertThatThrownBy(() -> files(Map.of(CRL_FILE, forged)))
+        .hasMessageContaining("has not signed");
+  }
+
+  private CertificateWatch watchWith(Path lists) throws IOException {
+    return new CertificateWatch(
+        options(Map.of(CRL_FILE, lists)), () -> -1000, MemberRule.NONE, () -> now, log::add);
+  }
+
+  @Test
+  void theLogNamesAListOfAnotherAuthority() throws IOException {
+    watchWith(TestAuthority.create(folder, "other").revoke()).look();
+    assertThat(log).singleElement().asString().contains("cannot be verified", "CN=other");
+  }
+
+  @Test
+  void theLogWarnsOnceADayOfAListThatHasExpired() throws IOException {
+    CertificateWatch watch = watchWith(authority.revoke());
+    Instant end = RevocationLists.end(watch.files().revoked().all().getFirst());
+    now = end.minusSeconds(1);
+    watch.look();
+    assertThat(log).isEmpty();
+    assertThat(watch.daysLeftOfLists()).contains(0L);
+    for (int hours = 1; hours < 48; hours++) {
+      now = end.plus(Duration.ofHours(hours));
+      watch.look();
+    }
+    assertThat(log).hasSize(2).allMatch(event -> event.message().contains("list has expired"));
+    assertThat(watch.daysLeftOfLists()).contains(-2L);
+  }
+
+  @Test
+  void theAttributesOfMembersMayHaveTheNamesOfOpenSsl() {
+    // the certificate has another ASN.1 type of string than Java would choose
+    X509Certificate member = certificate(authority.request("CN=x,2.5.4.72=#0c026462"));
+    assertThat(MemberRule.withAttributes("role=db").matches(member)).isTrue();
+    assertThat(MemberRule.withAttributes("role=app").matches(member)).isFalse();
+  }
 }
