@@ -7,6 +7,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * Creates folders whose names survive a power failure, which takes an fsync of the parent folder.
@@ -16,12 +18,22 @@ public final class DurableFolders {
 
   /** Creates a folder and its missing parents; each is on disk when this returns. */
   public static Path create(Path folder) throws IOException {
+    return createWith(folder);
+  }
+
+  /** The same for a folder that only its owner may enter; one that exists stays as it is. */
+  public static Path createPrivate(Path folder) throws IOException {
+    return createWith(
+        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+  }
+
+  private static Path createWith(Path folder, FileAttribute<?>... attributes) throws IOException {
     Path parent = folder.toAbsolutePath().getParent();
     if (!Files.isDirectory(folder) && parent != null) {
       if (!Files.exists(parent)) {
         create(parent);
       }
-      Files.createDirectories(folder);
+      Files.createDirectories(folder, attributes);
       force(parent);
     }
     return folder;

@@ -67,6 +67,7 @@ final class Staging implements AutoCloseable {
         delete(stage);
       }
     }
+    DurableFolders.createPrivate(dbpath);
     return new Staging(dbpath, created, DataFolder.open(stage, ServerOptions.ROCKSDB));
   }
 
@@ -130,7 +131,7 @@ final class Staging implements AutoCloseable {
     for (int number = 2; Files.exists(aside); number++) {
       aside = first.resolveSibling(first.getFileName() + "-" + number);
     }
-    moveAll(old, DurableFolders.create(aside));
+    moveAll(old, DurableFolders.createPrivate(aside));
     return aside;
   }
 

@@ -65,7 +65,7 @@ public final class ToolNode implements Rehearsal.Stage {
     Path folder = temporary(dir);
     try {
       DataFolder data = DataFolder.open(folder, ServerOptions.ROCKSDB);
-      link(plan.backup(), dir, DurableFolders.create(folder.resolve("base.import")));
+      link(plan.backup(), dir, DurableFolders.createPrivate(folder.resolve("base.import")));
       new Restoring(dir, plan, terminal).build(data, true);
       return start(folder);
     } catch (IOException | RuntimeException failed) {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 /**
  * The data folder of a node, locked by one process at a time. It contains {@code FORMAT}, {@code
  * ROOM}, {@code tapdb.lock}, {@code oplog/}, {@code base/}, {@code local/}, {@code scratch/} and
- * {@code rollback/}.
+ * {@code rollback/}. The folders that it creates are private to their owner, so data are private
+ * also in a data folder that somebody else has created.
  */
 public final class DataFolder implements AutoCloseable {
   /**
@@ -89,7 +91,7 @@ public final class DataFolder implements AutoCloseable {
 
   private static void create(Path path) throws IOException {
     try {
-      DurableFolders.create(path);
+      DurableFolders.createPrivate(path);
     } catch (NoSuchFileException impossible) {
       // the file system has no room for folders of users, as /proc
       throw new IOException(
@@ -111,7 +113,7 @@ public final class DataFolder implements AutoCloseable {
       List<String> lost = lost(path);
       FolderFormat format = FolderFormat.open(path, engine);
       for (String part : new String[] {"oplog", "base", "local", SCRATCH, "rollback"}) {
-        DurableFolders.create(path.resolve(part));
+        DurableFolders.createPrivate(path.resolve(part));
       }
       empty(path.resolve(SCRATCH));
       return new DataFolder(path, held, channel, lock, format, lost);
@@ -152,6 +154,21 @@ public final class DataFolder implements AutoCloseable {
   /** Parts that were missing from a folder with data and have been created again, empty. */
   public List<String> lost() {
     return lost;
+  }
+
+  /** Whether any user of the machine may enter the folder and a part of it that has data. */
+  public boolean isOpenToOthers() {
+    return othersMayEnter(path)
+        && Stream.of("oplog", "base", "local", "rollback")
+            .anyMatch(part -> othersMayEnter(path.resolve(part)));
+  }
+
+  private static boolean othersMayEnter(Path folder) {
+    try {
+      return Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE);
+    } catch (IOException unknown) {
+      return false;
+    }
   }
 
   private static FileLock lock(Path path, FileChannel channel) throws IOException {

@@ -53,6 +53,7 @@ public final class NodeProcess implements AutoCloseable {
   private static final int LOG_MEMORY_ENGINE = 7310055;
   private static final int LOG_NOT_LEFT = 7310056;
   private static final int LOG_PARTS_LOST = 7310058;
+  private static final int LOG_FOLDER_OPEN = 7310077;
   private static final int FAULT_EXIT = 14;
   private static final long LEAVE_SECONDS = 20;
   private static final int NETWORK_THREADS = 2;
@@ -102,14 +103,7 @@ public final class NodeProcess implements AutoCloseable {
       folder.close();
       throw taken;
     }
-    if (!folder.lost().isEmpty()) {
-      log.warn(
-          NodeLog.Component.STORAGE,
-          LOG_PARTS_LOST,
-          "Parts of the data folder were missing and are made anew; what they held comes back from"
-              + " the oplog, as far as that reaches",
-          new DocWriter().put("parts", String.join(", ", folder.lost())));
-    }
+    warnOfFolder();
     Limits limits = Limits.ofHeap(Runtime.getRuntime().maxMemory());
     this.workers = new WorkerPool(limits.workers(), limits.workerQueue(), this::fault);
     this.packers = new WorkerPool(packers(limits), limits.workerQueue(), this::fault);
@@ -143,6 +137,25 @@ public final class NodeProcess implements AutoCloseable {
             Compressors.load(folder.part("scratch"), log));
     this.replication = network.service(node.dispatcher(), node.streams(), connectionIds);
     grpc.serveMembers(replication);
+  }
+
+  private void warnOfFolder() {
+    if (!folder.lost().isEmpty()) {
+      log.warn(
+          NodeLog.Component.STORAGE,
+          LOG_PARTS_LOST,
+          "Parts of the data folder were missing and are made anew; what they held comes back from"
+              + " the oplog, as far as that reaches",
+          new DocWriter().put("parts", String.join(", ", folder.lost())));
+    }
+    if (folder.isOpenToOthers()) {
+      log.warn(
+          NodeLog.Component.STORAGE,
+          LOG_FOLDER_OPEN,
+          "Other users of this machine can read the data folder, with all documents and password"
+              + " keys; run chmod 700 on it",
+          new DocWriter().put("dbPath", folder.path().toString()));
+    }
   }
 
   /** Connects the parts that decide who may connect and log in. */

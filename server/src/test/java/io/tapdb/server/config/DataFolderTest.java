@@ -9,7 +9,10 @@ import io.tapdb.server.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,6 +142,34 @@ class DataFolderTest {
     }
     try (DataFolder whole = DataFolder.open(folder, "rocksdb")) {
       assertThat(whole.lost()).isEmpty();
+    }
+  }
+
+  private static String mode(Path path) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+  }
+
+  @Test
+  void aNewFolderIsPrivate() throws IOException {
+    try (DataFolder made = DataFolder.open(folder.resolve("new/data"), "rocksdb")) {
+      assertThat(mode(made.path())).isEqualTo("rwx------");
+    }
+  }
+
+  @Test
+  void aGivenFolderKeepsItsModeAndIsReportedIfOthersReachItsData() throws IOException {
+    Set<PosixFilePermission> open = PosixFilePermissions.fromString("rwxr-xr-x");
+    Files.setPosixFilePermissions(folder, open);
+    try (DataFolder given = DataFolder.open(folder, "rocksdb")) {
+      assertThat(mode(folder)).isEqualTo("rwxr-xr-x");
+      for (String part : List.of("oplog", "base", "local", "scratch", "rollback")) {
+        assertThat(mode(given.part(part))).as(part).isEqualTo("rwx------");
+      }
+      assertThat(given.isOpenToOthers()).isFalse();
+      Files.setPosixFilePermissions(given.part("oplog"), open);
+      assertThat(given.isOpenToOthers()).isTrue();
+      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-x---"));
+      assertThat(given.isOpenToOthers()).isFalse();
     }
   }
 }

@@ -4,6 +4,7 @@ package io.tapdb.shell.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,6 +114,12 @@ public record Layout(
     }
   }
 
+  /** Creates a folder that only its owner may enter, unless it exists. */
+  static void createPrivate(Path folder) throws IOException {
+    Files.createDirectories(
+        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+  }
+
   void write(Path folder) throws IOException {
     Document kept =
         new Document("members", members)
@@ -125,7 +132,7 @@ public record Layout(
     if (spares > 0) {
       kept.append("spares", spares);
     }
-    Files.createDirectories(folder);
+    createPrivate(folder);
     Files.writeString(folder.resolve(FILE), kept.toJson() + "\n");
   }
 }

@@ -83,7 +83,7 @@ public final class LocalMember {
    * @param javaOptions JVM flags
    */
   Process start(List<String> start, List<String> options, String javaOptions) throws IOException {
-    Files.createDirectories(folder);
+    Layout.createPrivate(folder);
     List<String> command = new ArrayList<>(detachedCommand());
     command.addAll(start);
     command.addAll(List.of("--replSet", Layout.SET, "--dbpath", folder.toString()));

@@ -29,7 +29,7 @@ abstract class FolderImport implements StableStoreImport {
   /** Begins with what an earlier copy has left. */
   FolderImport(Path base) throws IOException {
     this.folders = new StoreFolders(base);
-    Files.createDirectories(folders.imported());
+    StoreFolders.create(folders.imported());
   }
 
   /** The folder of the files until the copy is finished. */

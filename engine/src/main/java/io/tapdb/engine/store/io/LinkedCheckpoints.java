@@ -30,7 +30,7 @@ final class LinkedCheckpoints {
 
   /** Makes a checkpoint of the current state, of hard links if possible and accepted. */
   Checkpoint make(long id, List<String> accepted, RocksStableStore base) throws IOException {
-    Files.createDirectories(checkpoints);
+    StoreFolders.create(checkpoints);
     if (!accepted.contains(RocksStableStore.FORMAT) || !base.hasLinks()) {
       EntriesFile.checkAccepted(accepted);
       try (StableSnapshot snapshot = base.snapshot()) {

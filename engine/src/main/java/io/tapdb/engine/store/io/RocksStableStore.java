@@ -144,7 +144,7 @@ public final class RocksStableStore implements StableStore {
       Path folder, Method method, RocksOptions settings, boolean mayLink) throws IOException {
     try {
       new StoreFolders(folder).tidy();
-      Files.createDirectories(folder);
+      StoreFolders.create(folder);
       deleteLeftovers(folder);
       boolean links = mayLink && HardLinks.areSupportedIn(folder, FILE_PREFIX);
       RocksDB db = RocksDB.open(settings.options(), folder.toString());

@@ -18,6 +18,7 @@ import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -324,6 +325,22 @@ class CheckpointTest {
         Path imported = base.resolveSibling(base.getFileName() + ".import");
         // an incomplete copy may be continued
         assertThat(Files.exists(imported)).isEqualTo(steps == 0);
+      }
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the folders exist while copy and checkpoint are open
+  void theFoldersOfAStoreAndItsCopiesArePrivate() throws IOException {
+    try (StableStore store = kinds("private").get("rocks").open()) {
+      fill(store, Seeds.random(8), 1, 2);
+      try (StableStoreImport copy = store.beginImport();
+          Checkpoint checkpoint = store.checkpoint(1, copy.formats())) {
+        for (String name : List.of("rocks", "rocks.import", "rocks.checkpoint")) {
+          assertThat(Files.getPosixFilePermissions(folder.resolve("private").resolve(name)))
+              .as(name)
+              .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
       }
     }
   }
