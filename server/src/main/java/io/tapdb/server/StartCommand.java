@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -144,6 +145,7 @@ final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    refuseEmptyFlags();
     RotationSignal signal = new RotationSignal();
     signal.install();
     ConfigFile file = ConfigFile.NONE;
@@ -178,6 +180,18 @@ final class StartCommand implements Callable<Integer> {
     }
     awaitEnd();
     return 0;
+  }
+
+  /** The library would take {@code --auth=$UNSET} for {@code --auth=false}. */
+  private void refuseEmptyFlags() {
+    List<String> given = spec.commandLine().getParseResult().expandedArgs();
+    for (OptionSpec option : spec.options()) {
+      if (option.typeInfo().isBoolean() && given.contains(option.longestName() + "=")) {
+        throw new ParameterException(
+            spec.commandLine(),
+            "Invalid value for option '" + option.longestName() + "': '' is not a boolean");
+      }
+    }
   }
 
   private void warnOf(ConfigFile file, ServerLog log) {

@@ -229,4 +229,11 @@ class StartCommandTest {
     assertThat(refused("--dbpath", data.toString(), "--port", "0"))
         .contains("--storageEngine memory");
   }
+
+  @Test
+  void anEmptyValueDoesNotSwitchAFlagOff() {
+    for (String flag : new String[] {"--auth=", "--redactClientLogData=", "--bind_ip_all=yes"}) {
+      assertThat(refused(flag)).contains("is not a boolean");
+    }
+  }
 }
