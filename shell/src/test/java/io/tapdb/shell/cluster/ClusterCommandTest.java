@@ -7,6 +7,7 @@ import io.tapdb.shell.ToolRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.Test;
@@ -107,5 +108,12 @@ class ClusterCommandTest {
     assertThat(layout.configuration().getList("members", Document.class).getLast())
         .isEqualTo(
             new Document("_id", 2).append("host", "127.0.0.1:27019").append("arbiterOnly", true));
+  }
+
+  @Test
+  void theFolderOfANewSetIsPrivate() throws IOException {
+    new Layout(1, false, 27901, Map.of()).write(folder.resolve("set"));
+    assertThat(Files.getPosixFilePermissions(folder.resolve("set")))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 }
