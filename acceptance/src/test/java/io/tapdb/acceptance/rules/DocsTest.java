@@ -47,6 +47,9 @@ class DocsTest {
           "RetryableWriteError",
           "TransientTransactionError",
           "MongoNetworkError",
+          "SystemOverloadedError",
+          "RetryableError",
+          "UnknownTransactionCommitResult",
           "NoWritesPerformed");
 
   /** A type that some file imports. */

@@ -65,7 +65,7 @@ public enum Rotation {
     }
   }
 
-  /** Whoever was allowed to read the log, such as a collector, may go on. */
+  /** A log collector that could read the old file can read the new one. */
   private static void keepPermissions(Path from, Path to) throws IOException {
     Set<PosixFilePermission> wanted = Files.getPosixFilePermissions(from);
     if (!wanted.equals(Files.getPosixFilePermissions(to))) {

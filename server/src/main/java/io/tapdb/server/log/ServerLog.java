@@ -202,7 +202,7 @@ public final class ServerLog implements NodeLog {
     }
   }
 
-  /** Rotates the log and the audit log, for a caller that cannot be told of a failure. */
+  /** Rotates the log and the audit log, for a caller that cannot be notified of a failure. */
   public void rotateAll() {
     attempt(this::rotate);
     if (audit != null) {

@@ -49,8 +49,8 @@ final class RocksOptions implements AutoCloseable {
   private static final long BYTES_PER_OPEN_FILE = 64 << 10;
 
   /**
-   * The size from which the MANIFEST, to which every flush appends, is written anew. A checkpoint
-   * copies it while flushes wait, and it is in every backup and initial sync.
+   * The size from which the MANIFEST, to which every flush appends, is written from scratch. A
+   * checkpoint copies it while flushes wait, and it is in every backup and initial sync.
    */
   private static final long MANIFEST_BYTES = 4L << 20;
 
