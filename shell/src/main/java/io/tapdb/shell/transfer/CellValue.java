@@ -46,6 +46,16 @@ final class CellValue {
     };
   }
 
+  /** Whether a value is written as text, and not as a number, a boolean or Extended JSON. */
+  static boolean isText(BsonValue value) {
+    return switch (value.getBsonType()) {
+      case STRING, OBJECT_ID, DATE_TIME -> true;
+      case DOUBLE -> !Double.isFinite(value.asDouble().getValue());
+      case DECIMAL128 -> !value.asDecimal128().getValue().isFinite();
+      default -> false;
+    };
+  }
+
   /** The most likely value of a text. */
   static BsonValue read(String text) {
     if (text.isEmpty()) {

@@ -15,18 +15,27 @@ import org.bson.RawBsonDocument;
 final class CsvSink implements DocumentSink {
   private final CSVPrinter printer;
   private final List<String> names;
+  private final boolean isRaw;
 
-  CsvSink(Writer out, List<String> names) throws IOException {
+  /**
+   * Writes the header.
+   *
+   * @param isRaw whether text is written without a {@link TextMark}
+   */
+  CsvSink(Writer out, List<String> names, boolean isRaw) throws IOException {
     this.printer = new CSVPrinter(out, CsvSource.FORMAT);
     this.names = names;
-    printer.printRecord(names);
+    this.isRaw = isRaw;
+    printer.printRecord(isRaw ? names : names.stream().map(TextMark::addToName).toList());
   }
 
   @Override
   public void write(RawBsonDocument document) throws IOException {
     List<String> cells = new ArrayList<>(names.size());
     for (String name : names) {
-      cells.add(CellValue.write(find(document, name)));
+      BsonValue value = find(document, name);
+      String cell = CellValue.write(value);
+      cells.add(!isRaw && cell != null && CellValue.isText(value) ? TextMark.add(cell) : cell);
     }
     printer.printRecord(cells);
   }

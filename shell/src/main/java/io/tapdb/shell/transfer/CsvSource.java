@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.transfer;
 
+import io.tapdb.shell.print.Plural;
 import io.tapdb.shell.transfer.CsvRows.Row;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
 import org.bson.BsonDocument;
+import org.bson.BsonString;
 import org.bson.BsonValue;
 
 /**
@@ -40,6 +42,8 @@ final class CsvSource implements DocumentSource {
   private final long top;
   private final List<String> names;
   private final CellReader cells;
+  private final boolean hasMarks;
+  private long marks;
 
   /**
    * Detects the layout of the table.
@@ -58,14 +62,19 @@ final class CsvSource implements DocumentSource {
     skip(text, skipped);
     char[] sample = new char[SAMPLE];
     int length = fill(text, sample);
-    TableShape shape =
-        TableShape.of(new String(sample, 0, length), length < SAMPLE, skipped, options);
+    String beginning = new String(sample, 0, length);
+    TableShape shape = TableShape.of(beginning, length < SAMPLE, skipped, options);
+    this.hasMarks = !options.isRaw() && TextMark.exportedColumns(beginning) > 0;
     shape.notes().forEach(notes);
     PushbackReader all = new PushbackReader(text, SAMPLE);
     all.unread(sample, 0, length);
     this.rows = new CsvRows(all, shape.separator(), skipped);
     this.top = shape.top();
-    this.names = checked(options.fields().isEmpty() ? shape.names() : options.fields());
+    this.names =
+        checked(
+            options.fields().isEmpty()
+                ? shape.names().stream().map(this::nameIn).toList()
+                : options.fields().stream().map(TextMark::trimmed).toList());
     this.cells =
         new CellReader(names, textColumns(options.text()), options.decimal(), rows::isQuoted);
   }
@@ -108,12 +117,19 @@ final class CsvSource implements DocumentSource {
     return length;
   }
 
-  /** The column names, trimmed; columns with an empty name are skipped. */
-  private static List<String> checked(List<String> cells) {
+  private String nameIn(String cell) {
+    if (cell != null && hasMarks && TextMark.isOnName(cell)) {
+      marks++;
+      return cell.substring(1);
+    }
+    return cell == null ? "" : TextMark.trimmed(cell);
+  }
+
+  /** The column names; columns with an empty name are skipped. */
+  private static List<String> checked(List<String> given) {
     List<String> names = new ArrayList<>();
     Map<String, Integer> columns = new HashMap<>();
-    for (String cell : cells) {
-      String name = cell == null ? "" : cell.replace('\u00a0', ' ').strip();
+    for (String name : given) {
       names.add(name);
       if (name.isEmpty()) {
         continue;
@@ -157,6 +173,12 @@ final class CsvSource implements DocumentSource {
       if (hint != null) {
         notes.accept(hint);
       }
+      if (marks > 0) {
+        notes.accept(
+            "the ' that export writes in front of text was removed from "
+                + Plural.of(marks, "cell")
+                + "; --raw keeps it");
+      }
       return null;
     }
     return row.problem() == null ? read(row) : Entry.rejected(row.line(), row.problem());
@@ -166,7 +188,8 @@ final class CsvSource implements DocumentSource {
     int width = row.width();
     if (width > names.size() || (row.doubtful() && row.cells().size() != names.size())) {
       return Entry.rejected(
-          row.line(), "it has " + width + " values, the first line names " + names.size());
+          row.line(),
+          "it has " + Plural.of(width, "value") + ", the first line names " + names.size());
     }
     BsonDocument document = new BsonDocument();
     int bytes = 0;
@@ -176,13 +199,22 @@ final class CsvSource implements DocumentSource {
         continue;
       }
       String problem = problemOf(cell, i);
-      problem = problem == null ? put(document, names.get(i), cells.read(i, cell)) : problem;
+      problem = problem == null ? put(document, names.get(i), valueOf(cell, i)) : problem;
       if (problem != null) {
         return Entry.rejected(row.line(), problem);
       }
       bytes += cell.length() + names.get(i).length() + ROUGH_BYTES_OF_VALUE;
     }
     return Entry.of(row.line(), document, bytes);
+  }
+
+  private BsonValue valueOf(String cell, int column) {
+    String text = hasMarks ? TextMark.remove(cell) : cell;
+    if (text.length() == cell.length() || !rows.isQuoted(column)) {
+      return cells.read(column, cell);
+    }
+    marks++;
+    return new BsonString(text);
   }
 
   private String problemOf(String cell, int column) {

@@ -5,6 +5,7 @@ import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapCursor;
 import io.tapdb.shell.cli.Passwords;
+import io.tapdb.shell.print.Plural;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -71,6 +72,12 @@ public final class ExportCommand implements Callable<Integer> {
           "columns of a table (default: all fields, which takes a second pass over the data)")
   private List<String> fields = new ArrayList<>();
 
+  @Option(
+      names = "--raw",
+      description =
+          "writes no ' in front of text that a spreadsheet would take for a formula or a number")
+  private boolean raw;
+
   @Option(names = "--no-progress", description = "shows no progress bar")
   private boolean noProgress;
 
@@ -84,8 +91,9 @@ public final class ExportCommand implements Callable<Integer> {
     if (type == null) {
       type = FileType.isCsv(file) ? Form.CSV : Form.NDJSON;
     }
-    if (!fields.isEmpty() && type != Form.CSV) {
-      throw new IllegalArgumentException("--fields is only for tables (--type csv)");
+    if ((raw || !fields.isEmpty()) && type != Form.CSV) {
+      throw new IllegalArgumentException(
+          (raw ? "--raw" : "--fields") + " is only for tables (--type csv)");
     }
     BsonDocument filter = filter();
     TapCollection<RawBsonDocument> collection =
@@ -142,8 +150,8 @@ public final class ExportCommand implements Callable<Integer> {
     } catch (IOException failed) {
       left = "the incomplete file remains: " + failed.getMessage();
     }
-    System.err.printf(
-        Locale.ROOT, "The export was interrupted after %,d documents: %s%n", exported, left);
+    System.err.println(
+        "The export was interrupted after " + Plural.of(exported, "document") + ": " + left);
   }
 
   private BsonDocument filter() {
@@ -171,7 +179,7 @@ public final class ExportCommand implements Callable<Integer> {
       return new JsonSink(out, type == Form.ARRAY);
     }
     if (!fields.isEmpty()) {
-      return new CsvSink(out, fields);
+      return new CsvSink(out, fields, raw);
     }
     Set<String> names = new LinkedHashSet<>();
     try (TapCursor<RawBsonDocument> documents = cursor(collection, filter)) {
@@ -179,7 +187,7 @@ public final class ExportCommand implements Callable<Integer> {
         CsvSink.addNames(documents.next(), "", names);
       }
     }
-    return new CsvSink(out, List.copyOf(names));
+    return new CsvSink(out, List.copyOf(names), raw);
   }
 
   private Progress progress(long expected, AtomicLong exported) {

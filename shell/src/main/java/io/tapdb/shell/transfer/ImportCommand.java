@@ -79,8 +79,7 @@ public final class ImportCommand implements Callable<Integer> {
     FileType named = type == null ? FileType.ofName(file) : type;
     if (table.isUsed() && named != FileType.CSV) {
       throw new IllegalArgumentException(
-          "--separator, --skip-lines, --fields, --decimal and --text need a table (--type csv)"
-              + " only");
+          "--separator, --skip-lines, --fields, --decimal, --raw and --text need a table (--type csv)");
     }
     try (InputFile input = InputFile.open(file)) {
       InputStream content = new BufferedInputStream(input.content());

@@ -3,8 +3,8 @@ package io.tapdb.shell.transfer;
 
 import io.tapdb.shell.cli.Terminals;
 import io.tapdb.shell.cli.WindowSize;
+import io.tapdb.shell.print.Plural;
 import io.tapdb.shell.transfer.ProgressLine.Unit;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
@@ -67,7 +67,7 @@ public final class Progress implements AutoCloseable {
   void update(long documents) {
     if (bar != null) {
       bar.stepTo(position.getAsLong());
-      bar.setExtraMessage(String.format(Locale.ROOT, "%,d documents", documents));
+      bar.setExtraMessage(Plural.of(documents, "document"));
     }
   }
 

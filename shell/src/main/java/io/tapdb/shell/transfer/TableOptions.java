@@ -42,6 +42,11 @@ final class TableOptions {
       description = "columns of a table that are always text")
   private List<String> text = List.of();
 
+  @Option(
+      names = "--raw",
+      description = "keeps the ' that export writes in front of text such as =1+1 or -5")
+  private boolean raw;
+
   /** Creates options as the command line would. */
   static TableOptions of(String... arguments) {
     TableOptions options = new TableOptions();
@@ -55,7 +60,8 @@ final class TableOptions {
         || skipLines != null
         || !fields.isEmpty()
         || decimal != null
-        || !text.isEmpty();
+        || !text.isEmpty()
+        || raw;
   }
 
   /** The separator, or null to detect it. */
@@ -92,6 +98,11 @@ final class TableOptions {
       throw new IllegalArgumentException("--decimal must be , or . and not '" + decimal + "'");
     }
     return decimal == null ? null : decimal.charAt(0);
+  }
+
+  /** Whether cells are read without looking for a {@link TextMark}. */
+  boolean isRaw() {
+    return raw;
   }
 
   /** The columns that are always text. */

@@ -84,6 +84,8 @@ record TableShape(char separator, List<String> names, long top, List<String> not
       known = known == null ? Character.valueOf(reported.group(1).charAt(0)) : known;
       table = sample.substring(reported.end()).replaceFirst("\\R", "");
       top++;
+    } else if (known == null && TextMark.exportedColumns(sample) > 1) {
+      known = ',';
     }
     boolean named = !options.fields().isEmpty();
     boolean mayHaveTitle = !named && options.skipLines() == null;

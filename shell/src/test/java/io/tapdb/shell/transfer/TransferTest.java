@@ -217,9 +217,14 @@ class TransferTest {
     Path table = folder.resolve("texts.csv");
 
     transfer("export", name, table);
-    assertThat(transfer("import", name + "Copy", table, "--text", "t").code()).isZero();
-
+    assertThat(transfer("import", name + "Copy", table).code()).isZero();
     assertThat(contents(name + "Copy")).isEqualTo(contents(name));
+
+    transfer("export", name, table, "--raw");
+    assertThat(Files.readString(table)).doesNotContain("'");
+    assertThat(transfer("import", name + "Raw", table, "--raw", "--text", "t").code()).isZero();
+    assertThat(contents(name + "Raw")).isEqualTo(contents(name));
+    assertThat(transfer("export", name, file, "--raw").err()).contains("--raw is only for tables");
   }
 
   @Test
