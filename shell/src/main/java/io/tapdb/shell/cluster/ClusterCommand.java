@@ -2,6 +2,7 @@
 package io.tapdb.shell.cluster;
 
 import io.tapdb.shell.cli.Connection;
+import io.tapdb.shell.print.Plural;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,8 +146,13 @@ public final class ClusterCommand implements Runnable {
               place.folder(),
               layout(place, new Layout(asked(members), arbiter, 0, given, auth, spares)),
               List.of(launcher, "start"));
+      boolean wasRunning = set.isRunning();
       LocalMember primary = set.start();
       tell(set, primary, place.folder().toAbsolutePath());
+      if (wasRunning && !given.isEmpty()) {
+        System.out.println(
+            "Members that were running get the parameters at their next start; the command setParameter changes them at once.");
+      }
       return 0;
     } catch (ClusterFailure | IOException failed) {
       return failed(failed.getMessage());
@@ -187,8 +193,7 @@ public final class ClusterCommand implements Runnable {
       throw new ClusterFailure(
           place.folder()
               + " holds a set of "
-              + there.members()
-              + " members"
+              + Plural.of(there.members(), "member")
               + (asked.spares() == 0 ? "" : " and " + spares(there))
               + (there.arbiter() ? " with an arbiter" : " without an arbiter")
               + "; give another --dir, or delete the folder");
@@ -211,7 +216,7 @@ public final class ClusterCommand implements Runnable {
   }
 
   private static String spares(Layout layout) {
-    return layout.spares() + (layout.spares() == 1 ? " spare" : " spares");
+    return Plural.of(layout.spares(), "spare");
   }
 
   private static void tell(LocalCluster set, LocalMember primary, Path folder) {
@@ -220,8 +225,8 @@ public final class ClusterCommand implements Runnable {
         "The set "
             + Layout.SET
             + " of "
-            + layout.members()
-            + (layout.spares() == 0 ? " members" : " members and " + spares(layout))
+            + Plural.of(layout.members(), "member")
+            + (layout.spares() == 0 ? "" : " and " + spares(layout))
             + " is up; "
             + primary.host()
             + " is primary. Data and logs are in "
@@ -255,19 +260,29 @@ public final class ClusterCommand implements Runnable {
     if (json) {
       System.out.println(asJson(rows));
     } else {
-      for (Document row : rows) {
-        Object pid = row.get("pid");
-        System.out.printf(
-            Locale.ROOT,
-            "%-8s %-6s %-10s %s%n",
-            pid == null ? "-" : pid,
-            row.get("port"),
-            row.get("state"),
-            row.get("host"));
+      rows.forEach(row -> System.out.println(line(row)));
+    }
+    for (Document row : rows) {
+      if (row.get("pid") != null && LocalMember.DOWN.equals(row.get("state"))) {
+        System.err.println(
+            "tapdb: the member on port "
+                + row.get("port")
+                + " runs but does not answer: it is starting or frozen, or its TLS demands a client certificate");
       }
     }
     boolean led = rows.stream().anyMatch(row -> "PRIMARY".equals(row.get("state")));
     return led ? 0 : Connection.FAILED;
+  }
+
+  private static String line(Document row) {
+    return String.format(
+        Locale.ROOT,
+        "%-8s %-6s %-10s %s%s",
+        row.get("pid") == null ? "-" : row.get("pid"),
+        row.get("port"),
+        row.containsKey("spare") ? "SPARE" : row.get("state"),
+        row.get("host"),
+        row.containsKey("tls") ? " TLS" : "");
   }
 
   private static String asJson(List<Document> rows) {

@@ -69,10 +69,18 @@ public record Layout(
     return arbiter && member == members - 1;
   }
 
-  /** The URI of the whole set. */
+  /** Whether the member on that port began as a spare. */
+  boolean isSpare(int port) {
+    return port >= basePort + members;
+  }
+
+  /** The URI of the set, without the spares, which are hidden from clients. */
   public String uri(String scheme, String database) {
     String hosts =
-        ports().stream().map(port -> ADDRESS + ":" + port).collect(Collectors.joining(","));
+        ports().stream()
+            .limit(members)
+            .map(port -> ADDRESS + ":" + port)
+            .collect(Collectors.joining(","));
     return scheme + "://" + hosts + "/" + database + "?replicaSet=" + SET;
   }
 

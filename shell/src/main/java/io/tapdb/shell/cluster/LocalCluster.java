@@ -20,6 +20,8 @@ public final class LocalCluster {
   private static final int PATIENCE_SECONDS = 90;
   private static final int END_SECONDS = 60;
   private static final int POLL_MILLIS = 100;
+  private static final int ALREADY_INITIALIZED = 23;
+  private static final int CONFIGURATION_IN_PROGRESS = 109;
 
   /**
    * Members of sets up to this size get the default memory, which leaves more than half of the
@@ -64,7 +66,9 @@ public final class LocalCluster {
   public LocalMember start() throws IOException, InterruptedException {
     layout.write(folder);
     startMissing();
-    initiateOnce();
+    await(
+        this::initiateOnce,
+        "the members do not answer; their logs are in the folders of " + folder);
     LocalMember primary = awaitPrimary();
     if (layout.auth()) {
       new LocalAccess(folder).createUserOnce(primary);
@@ -122,34 +126,36 @@ public final class LocalCluster {
         : 4096;
   }
 
-  /** Initiates the set through its first member, unless a member has a configuration already. */
-  private void initiateOnce() throws InterruptedException {
-    for (LocalMember member : members) {
-      if (member.readiness() == Readiness.CONFIGURED) {
-        return;
-      }
+  /**
+   * Initiates the set through its first member, unless a member has a configuration already.
+   *
+   * @return false if that has to be tried again: a member that does not answer in time may have one
+   */
+  private boolean initiateOnce() {
+    List<Readiness> all = members.stream().map(LocalMember::readiness).toList();
+    if (all.contains(Readiness.CONFIGURED) || all.contains(Readiness.SILENT)) {
+      return all.contains(Readiness.CONFIGURED);
     }
     try {
-      Document reply =
-          members.getFirst().ask(new Document("replSetInitiate", layout.configuration()));
-      if (reply == null) {
-        throw new ClusterFailure(
-            "the member on port "
-                + members.getFirst().port()
-                + " does not answer; its log is "
-                + members.getFirst().log());
-      }
+      return members.getFirst().ask(new Document("replSetInitiate", layout.configuration()))
+          != null;
     } catch (TapCommandException refused) {
-      throw new ClusterFailure("the set could not be initiated: " + refused.getMessage());
+      return switch (refused.code()) {
+        case ALREADY_INITIALIZED -> true;
+        case CONFIGURATION_IN_PROGRESS -> false;
+        default ->
+            throw new ClusterFailure("the set could not be initiated: " + refused.getMessage());
+      };
     }
   }
 
   /** Waits for a member that accepts writes. */
   public LocalMember awaitPrimary() throws InterruptedException {
+    List<LocalMember> found = new ArrayList<>();
     await(
-        () -> primary().isPresent(),
+        () -> primary().map(found::add).isPresent(),
         "no member became primary; their logs are in the folders of " + folder);
-    return primary().orElseThrow(() -> new ClusterFailure("the primary is gone again"));
+    return found.getFirst();
   }
 
   /** Whether any member runs. */
@@ -166,7 +172,9 @@ public final class LocalCluster {
 
   /** One document per member, as {@code status} shows it. */
   List<Document> status() {
-    return members.parallelStream().map(LocalMember::row).toList();
+    return members.parallelStream()
+        .map(member -> member.row(layout.isSpare(member.port())))
+        .toList();
   }
 
   /** Stops all members: secondaries first, which avoids an election, and the arbiter last. */

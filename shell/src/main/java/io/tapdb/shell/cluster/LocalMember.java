@@ -33,8 +33,14 @@ public final class LocalMember {
 
   private final Path folder;
   private final int port;
+  private final boolean usesTls;
 
   LocalMember(Path folder, int port) {
+    this(folder, port, false);
+  }
+
+  private LocalMember(Path folder, int port, boolean usesTls) {
+    this.usesTls = usesTls;
     this.folder = folder;
     this.port = port;
   }
@@ -136,7 +142,8 @@ public final class LocalMember {
             + "?directConnection=true&appName=tapdb-cluster&serverSelectionTimeoutMS="
             + patienceMillis
             + "&timeoutMS="
-            + patienceMillis);
+            + patienceMillis
+            + (usesTls ? "&tls=true&tlsAllowInvalidCertificates=true" : ""));
   }
 
   /** Its reply to a command; null if it does not answer. */
@@ -196,9 +203,14 @@ public final class LocalMember {
 
   /** Whether it accepts writes. */
   public boolean isWritable() {
+    return says("isWritablePrimary");
+  }
+
+  /** Whether a flag is set in its reply to {@code hello}. */
+  private boolean says(String flag) {
     try {
       Document hello = ask(new Document("hello", 1));
-      return hello != null && hello.getBoolean("isWritablePrimary", false);
+      return hello != null && hello.getBoolean(flag, false);
     } catch (TapCommandException refused) {
       return false;
     }
@@ -227,14 +239,27 @@ public final class LocalMember {
     CONFIGURED
   }
 
-  /** Its entry in the output of {@code status}. */
-  Document row() {
+  /**
+   * Its entry in the output of {@code status}. A member that was started by hand may demand TLS.
+   * Its certificate is not checked, since it is only asked for its state, without a login.
+   *
+   * @param wasSpare whether it began as a spare, which it is for as long as it is hidden
+   */
+  Document row(boolean wasSpare) {
     OptionalLong pid = pid();
     String state = pid.isPresent() ? state() : DOWN;
-    return new Document("pid", pid.isPresent() ? pid.getAsLong() : null)
-        .append("port", port)
-        .append("state", state)
-        .append("host", host());
+    if (pid.isPresent() && state.equals(DOWN) && !usesTls) {
+      return new LocalMember(folder, port, true).row(wasSpare);
+    }
+    Document row =
+        new Document("pid", pid.isPresent() ? pid.getAsLong() : null)
+            .append("port", port)
+            .append("state", state)
+            .append("host", host());
+    if (wasSpare && state.equals("SECONDARY") && says("hidden")) {
+      row.append("spare", true);
+    }
+    return usesTls && !state.equals(DOWN) ? row.append("tls", true) : row;
   }
 
   /** Server parameters as command-line options. */

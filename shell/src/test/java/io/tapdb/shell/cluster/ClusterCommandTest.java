@@ -82,6 +82,8 @@ class ClusterCommandTest {
     assertThat(Layout.read(folder)).contains(made);
     assertThat(cluster("start", "--members", "5").err()).contains("holds a set of 3 members");
     assertThat(cluster("start", "--base-port", "27001").err()).contains("from port 27901 on");
+    new Layout(1, false, 27901, Map.of()).write(folder);
+    assertThat(cluster("start", "--members", "2").err()).contains("a set of 1 member without");
     Files.writeString(folder.resolve("cluster.json"), "{members: 3}");
     assertThat(cluster("status").err()).contains("is damaged");
   }
@@ -95,6 +97,7 @@ class ClusterCommandTest {
             "[_id, host]", "[_id, host]", "[_id, host, arbiterOnly]", "[_id, host, spare]");
     made.write(folder);
     assertThat(Layout.read(folder)).contains(made);
+    assertThat(made.uri("tapdb", "")).contains(":27903/").doesNotContain("27904");
     assertThat(cluster("status").lines()).hasSize(4);
     assertThat(cluster("start", "--spares", "2").err()).contains("3 members and 1 spare");
     assertThat(cluster("start", "--spares", "-1").err()).contains("--spares must be from 0");
