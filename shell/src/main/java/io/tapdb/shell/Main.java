@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell;
 
+import io.tapdb.shell.cli.Messages;
 import io.tapdb.shell.cli.MongoOptions;
 import io.tapdb.shell.cli.Secrets;
 import io.tapdb.shell.cli.Spelling;
@@ -8,6 +9,7 @@ import io.tapdb.shell.cli.Version;
 import io.tapdb.shell.cluster.ClusterCommand;
 import io.tapdb.shell.console.ShellCommand;
 import io.tapdb.shell.demo.DemoCommand;
+import io.tapdb.shell.print.Printable;
 import io.tapdb.shell.report.ReportCommand;
 import io.tapdb.shell.rollback.RollbackCommand;
 import io.tapdb.shell.transfer.ExportCommand;
@@ -60,11 +62,17 @@ public final class Main implements Runnable {
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main()).setCaseInsensitiveEnumValuesAllowed(true);
+    line.setExecutionStrategy(
+        parsed -> Messages.around(() -> new CommandLine.RunLast().execute(parsed)));
     line.setParameterExceptionHandler(
         (refused, given) -> {
           String tool = refused.getCommandLine().getCommandSpec().qualifiedName();
           System.err.println(
-              "tapdb: " + Secrets.masked(reason(refused)) + "; see " + tool + " --help");
+              "tapdb: "
+                  + Printable.line(Secrets.masked(reason(refused)))
+                  + "; see "
+                  + tool
+                  + " --help");
           return 2;
         });
     return line;

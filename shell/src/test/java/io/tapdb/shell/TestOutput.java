@@ -9,10 +9,19 @@ import java.util.List;
 /** Captures what a script prints. */
 public final class TestOutput implements ShellOutput {
   private final List<String> lines = new ArrayList<>();
+  private final Palette palette;
+
+  public TestOutput() {
+    this(Palette.PLAIN);
+  }
+
+  public TestOutput(Palette palette) {
+    this.palette = palette;
+  }
 
   @Override
   public Palette palette() {
-    return Palette.PLAIN;
+    return palette;
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.tapdb.server.backup;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Printable;
 import io.tapdb.document.TapdbException;
 import io.tapdb.server.config.SimilarNames;
 import io.tapdb.server.log.ServerLog;
@@ -54,7 +55,7 @@ public final class Main {
           if (!(cause instanceof IOException || cause instanceof TapdbException)) {
             throw failure;
           }
-          line.getErr().println("tapdb: " + FolderDisk.explain(cause));
+          line.getErr().println("tapdb: " + Printable.line(FolderDisk.explain(cause)));
           return cause instanceof TapdbException refused
                   && refused.code() == ErrorCode.HOST_UNREACHABLE
               ? CANNOT_CONNECT

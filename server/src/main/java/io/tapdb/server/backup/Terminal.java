@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
+import io.tapdb.document.Printable;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 
@@ -29,13 +30,13 @@ public final class Terminal {
 
   /** Writes a line of the result. */
   public void say(String line) {
-    out.println(line);
+    out.println(Printable.line(line));
     out.flush();
   }
 
   /** Writes a line about a problem. */
   public void warn(String line) {
-    err.println("tapdb: " + line);
+    err.println("tapdb: " + Printable.line(line));
     err.flush();
   }
 

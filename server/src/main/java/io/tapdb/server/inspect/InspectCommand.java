@@ -2,6 +2,7 @@
 package io.tapdb.server.inspect;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Printable;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
@@ -132,7 +133,7 @@ final class InspectCommand implements Callable<Integer> {
   }
 
   private int refuse(int exitCode, String message) {
-    spec.commandLine().getErr().println("tapdb: " + message);
+    spec.commandLine().getErr().println("tapdb: " + Printable.line(message));
     return exitCode;
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.inspect;
 
+import io.tapdb.document.Printable;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -55,7 +56,7 @@ final class TextReport {
   }
 
   private void row(String name, String text) {
-    out.format("%-14s%s%n", name, text);
+    out.format("%-14s%s%n", name, Printable.line(text));
   }
 
   private String state() {
@@ -171,7 +172,7 @@ final class TextReport {
     }
     out.format("%nDamage:%n");
     for (FolderFacts.Problem problem : facts.problems()) {
-      out.format("  %s: %s%n", problem.file(), problem.what());
+      out.format("  %s: %s%n", problem.file(), Printable.line(problem.what()));
     }
     for (LogReport.Damage damage : facts.log().damage()) {
       out.format("  oplog/%s, byte %d: %s%n", damage.file(), damage.offset(), damage.what());
@@ -217,11 +218,15 @@ final class TextReport {
     for (StoredData.StoredCollection each : stored.collections()) {
       out.format(
           "%-46s%12d%12s%10d%n",
-          each.namespace(), each.documents(), size(each.bytes()), each.indexes());
+          name(each.namespace()), each.documents(), size(each.bytes()), each.indexes());
     }
     for (StoredData.StoredView each : stored.views()) {
-      out.format("%-46s  view on %s%n", each.namespace(), each.viewOn());
+      out.format("%-46s  view on %s%n", name(each.namespace()), name(each.viewOn()));
     }
+  }
+
+  private static String name(Object name) {
+    return Printable.line(name.toString());
   }
 
   private static String brief(OpTime opTime) {

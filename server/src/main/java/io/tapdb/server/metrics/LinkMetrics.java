@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.tapdb.document.Printable;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
@@ -45,9 +46,7 @@ final class LinkMetrics {
     FieldCursor each = (all.isArray() ? all.doc() : Doc.EMPTY).fields();
     while (each.next()) {
       Doc link = each.value().doc();
-      now.put(
-          Tags.of("target", link.get("target").string(), "origin", link.get("origin").string()),
-          link);
+      now.put(Tags.of("target", label(link, "target"), "origin", label(link, "origin")), link);
     }
     links = now;
     for (Tags gone : meters.keySet().stream().filter(tags -> !now.containsKey(tags)).toList()) {
@@ -57,6 +56,10 @@ final class LinkMetrics {
       meters.computeIfAbsent(
           tags, any -> DEFINITIONS.stream().map(metric -> register(metric, tags)).toList());
     }
+  }
+
+  private static String label(Doc link, String field) {
+    return Printable.name(link.get(field).string());
   }
 
   private Meter register(MetricDefinition metric, Tags tags) {

@@ -4,6 +4,7 @@ package io.tapdb.server.user;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Printable;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.account.AccountFields;
@@ -101,7 +102,7 @@ final class ResetCommand implements Callable<Integer> {
   }
 
   private int fail(String why) {
-    spec.commandLine().getErr().println("tapdb: " + why);
+    spec.commandLine().getErr().println("tapdb: " + Printable.line(why));
     return 1;
   }
 

@@ -45,6 +45,12 @@ class TextReportTest {
   }
 
   @Test
+  void controlCharactersInStoredNamesAreEscaped() {
+    SyncMarker copying = new SyncMarker("b\u001b[2J\n:2", OpTime.NULL, OpTime.NULL, 5);
+    assertThat(TextReport.of(facts(copying, 0, List.of()))).contains("b\\u001b[2J\\u000a:2");
+  }
+
+  @Test
   void aWholeMemberIsDescribedInShort() {
     assertThat(TextReport.of(facts(null, 1, List.of())))
         .contains(

@@ -22,6 +22,15 @@ class LinkMetricsTest {
   }
 
   @Test
+  void labelsHaveNoControlCharactersAndStayDifferent() {
+    links(
+        "{target: 'a.T', origin: 'a.b\\u0007\\r', lag: 1},"
+            + "{target: 'a.T', origin: 'a.b\\\\u0007\\r', lag: 2}");
+    assertThat(gauge("lag.documents", "a.b\\u0007\\u000d")).isEqualTo(1);
+    assertThat(gauge("lag.documents", "a.b\\u005cu0007\\u000d")).isEqualTo(2);
+  }
+
+  @Test
   void eachLinkHasMetricsForAsLongAsItExists() {
     links(
         "{target: 'a.T', origin: 'a.X', state: 'STOPPED', lag: 7, tasks: 3},"

@@ -4,6 +4,7 @@ package io.tapdb.shell.console;
 import io.tapdb.driver.TapException;
 import io.tapdb.shell.cli.Passwords;
 import io.tapdb.shell.cli.Version;
+import io.tapdb.shell.print.Printable;
 import io.tapdb.shell.script.ResultPrinter;
 import io.tapdb.shell.script.ScriptEngine;
 import io.tapdb.shell.script.ScriptFailure;
@@ -127,6 +128,7 @@ final class InteractiveShell {
         .map(Document::parse)
         .filter(line -> line.getInteger("id", 0) != 0)
         .map(line -> "warning: " + line.getString("msg") + remedyIn(line))
+        .map(Printable::lines)
         .toList();
   }
 

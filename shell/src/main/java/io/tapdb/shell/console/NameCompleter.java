@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.console;
 
+import io.tapdb.shell.print.Printable;
 import io.tapdb.shell.script.ScriptEngine;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ final class NameCompleter implements Completer {
   List<String> candidates(String before, String word) {
     List<String> fitting = new ArrayList<>();
     for (String name : all(before)) {
-      if (name.startsWith(word)) {
+      if (name.startsWith(word) && Printable.line(name).equals(name)) {
         fitting.add(name);
       }
     }

@@ -2,6 +2,7 @@
 package io.tapdb.shell.console;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.shell.print.Printable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,7 @@ final class ServerState {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return role + database + "> ";
+    return Printable.line(role + database) + "> ";
   }
 
   /**

@@ -3,7 +3,6 @@ package io.tapdb.shell.print;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.Locale;
 
 /** Formats strings and numbers as JavaScript literals. */
 final class JsText {
@@ -54,19 +53,14 @@ final class JsText {
 
   private static void appendEscaped(StringBuilder out, char c, char mark) {
     switch (c) {
-      case '\n' -> out.append("\\n");
-      case '\r' -> out.append("\\r");
-      case '\t' -> out.append("\\t");
       case '\b' -> out.append("\\b");
       case '\f' -> out.append("\\f");
       case '\\' -> out.append("\\\\");
       default -> {
         if (c == mark) {
           out.append('\\').append(c);
-        } else if (c < ' ' || (c >= 0x7f && c < 0xa0) || c == '\ufeff') {
-          out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
         } else {
-          out.append(c);
+          Printable.append(out, c);
         }
       }
     }
@@ -81,7 +75,7 @@ final class JsText {
       if (c == '/' && !escaped) {
         out.append('\\');
       }
-      out.append(c == '\n' ? "\\n" : String.valueOf(c));
+      Printable.append(out, c);
       escaped = c == '\\' && !escaped;
     }
     return out.toString();

@@ -29,7 +29,7 @@ record Scalar(String text, Ink ink) {
   /** Formats a value that is neither document nor array. */
   static Scalar of(BsonValue value) {
     if (value instanceof Verbatim special) {
-      return new Scalar(special.getValue(), Ink.FUNCTION);
+      return new Scalar(Printable.lines(special.getValue()), Ink.FUNCTION);
     }
     return switch (value.getBsonType()) {
       case STRING -> new Scalar(JsText.quote(value.asString().getValue()), Ink.TEXT);

@@ -2,12 +2,15 @@
 package io.tapdb.shell.print;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** A table of text in a frame of {@code +}, {@code -} and {@code |}. */
+/** A table of text in a frame of {@code +}, {@code -} and {@code |}, with notes below it. */
 public final class TextTable {
   private final List<String> head;
   private final List<List<String>> rows = new ArrayList<>();
+  private final Map<String, String> notes = new LinkedHashMap<>();
   private final int[] widths;
 
   public TextTable(List<String> columns) {
@@ -25,9 +28,22 @@ public final class TextTable {
     return this;
   }
 
-  /** The cells without control characters, which would break the frame. */
+  /**
+   * Puts a message below the table, since it would make its column too wide.
+   *
+   * @return the reference for its cell, such as {@code [1]}; empty for an empty message
+   */
+  public String note(String message) {
+    if (message.isEmpty()) {
+      return "";
+    }
+    String next = "[" + (notes.size() + 1) + "]";
+    return notes.computeIfAbsent(message, any -> next);
+  }
+
+  /** The cells with escapes for control characters, which would break the frame. */
   private List<String> measured(List<String> cells) {
-    List<String> plain = cells.stream().map(cell -> cell.replaceAll("\\p{Cc}", " ")).toList();
+    List<String> plain = cells.stream().map(Printable::line).toList();
     for (int i = 0; i < widths.length; i++) {
       widths[i] = Math.max(widths[i], width(plain.get(i)));
     }
@@ -58,6 +74,7 @@ public final class TextTable {
     if (!rows.isEmpty()) {
       lines.add(rule.toString());
     }
+    notes.forEach((message, reference) -> lines.add(reference + " " + Printable.line(message)));
     return String.join("\n", lines);
   }
 

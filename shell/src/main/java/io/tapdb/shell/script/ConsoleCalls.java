@@ -3,6 +3,7 @@ package io.tapdb.shell.script;
 
 import io.tapdb.shell.cli.Version;
 import io.tapdb.shell.print.Pretty;
+import io.tapdb.shell.print.Printable;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.graalvm.polyglot.Value;
@@ -23,6 +24,7 @@ final class ConsoleCalls {
       HostFunctions table, JsReader reader, ShellOutput output, Consumer<Path> scriptLoader) {
     ConsoleCalls calls = new ConsoleCalls(reader, output);
     table.add("print", calls::print);
+    table.add("printable", arguments -> Printable.line(arguments[0].asString()));
     table.add("sleep", ConsoleCalls::sleep);
     table.add("quit", arguments -> calls.quit(arguments[0].asInt()));
     table.add("clearScreen", arguments -> calls.clear());

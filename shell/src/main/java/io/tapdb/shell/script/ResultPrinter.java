@@ -2,8 +2,11 @@
 package io.tapdb.shell.script;
 
 import io.tapdb.shell.print.JsonText;
+import io.tapdb.shell.print.Palette;
 import io.tapdb.shell.print.Pretty;
+import io.tapdb.shell.print.Printable;
 import org.bson.BsonArray;
+import org.bson.BsonString;
 import org.bson.BsonValue;
 import org.graalvm.polyglot.PolyglotException;
 import org.graalvm.polyglot.Value;
@@ -42,13 +45,28 @@ public final class ResultPrinter {
       case "stream" -> follow(value);
       case "deferred" -> print(value.invokeMember("finish"));
       case "promise" -> print(Promises.settled(value));
-      case "shown" -> text(value.invokeMember("_shown").asString());
+      case "shown" -> shown(value);
       default -> plain(value);
     }
   }
 
+  /** A table or report has its fields for JSON; a name or a help text is only text. */
+  private void shown(Value value) {
+    Value fields = form == Form.JSON ? value.getMember("_fields") : null;
+    if (fields != null && engine.kind(fields).equals("object")) {
+      plain(fields);
+    } else {
+      text(value.invokeMember("_shown").asString());
+    }
+  }
+
+  /** A pipe gets a string as it is. */
   private void text(String text) {
-    output.line(form == Form.JSON ? JsonText.relaxed(new org.bson.BsonString(text)) : text);
+    if (form == Form.JSON) {
+      output.line(JsonText.relaxed(new BsonString(text)));
+    } else {
+      output.line(output.palette() == Palette.PLAIN ? text : Printable.lines(text));
+    }
   }
 
   private void plain(Value value) {

@@ -4,6 +4,7 @@ package io.tapdb.shell.script;
 import static java.util.stream.Collectors.joining;
 
 import io.tapdb.driver.TapException;
+import io.tapdb.shell.print.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,9 @@ public record ScriptFailure(
     }
     String start = code == OF_SCRIPT || name.equals(codeName) ? name : name + "[" + codeName + "]";
     String end = labels.stream().filter(OF_TRANSACTIONS::contains).collect(joining(", "));
-    return start + ": " + message + (end.isEmpty() ? "" : " (" + end + ")");
+    String line = start + ": " + message + (end.isEmpty() ? "" : " (" + end + ")");
+    // a syntax error quotes the script on further lines
+    return code == OF_SCRIPT ? Printable.lines(line) : Printable.line(line);
   }
 
   /** The JSON form for programs; the message shows whether the script itself caused the error. */

@@ -4,6 +4,8 @@ package io.tapdb.shell.watch;
 import io.tapdb.shell.cli.Connection;
 import io.tapdb.shell.cli.Terminals;
 import io.tapdb.shell.cli.WindowSize;
+import io.tapdb.shell.print.Plural;
+import io.tapdb.shell.print.Printable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -109,13 +111,12 @@ public final class TopCommand implements Callable<Integer> {
     text.append(
         String.format(
             Locale.ROOT,
-            "flow control of %s: limit %s, pace of the others %.0f/s, lag %.1f s, %.0f writes"
-                + " wait%n",
+            "flow control of %s: limit %s, pace of the others %.0f/s, lag %.1f s, %s waiting%n",
             host,
             limit.equals("-") ? limit : limit + "/s",
             pace.figure("flowControl.sustainerRate"),
             pace.figure("flowControl.lagMillis") / 1000,
-            pace.figure("flowControl.waiting")));
+            writes(pace, "flowControl.waiting")));
     text.append(
         String.format(
             Locale.ROOT,
@@ -127,11 +128,16 @@ public final class TopCommand implements Callable<Integer> {
     text.append(
         String.format(
             Locale.ROOT,
-            "waiting for members: %.0f writes%n",
-            pace.figure("queues.waitingForReplication")));
+            "waiting for members: %s%n",
+            writes(pace, "queues.waitingForReplication")));
   }
 
-  private static void line(String line, StringBuilder into) {
+  private static String writes(MemberActivity pace, String figure) {
+    return Plural.of(Math.round(pace.figure(figure)), "write");
+  }
+
+  private static void line(String text, StringBuilder into) {
+    String line = Printable.line(text);
     into.append(line, 0, Math.min(line.length(), WIDTH)).append('\n');
   }
 }

@@ -12,8 +12,10 @@
   const limited = (limit) => ({ tasks: limit < 0 ? 1000 : limit });
 
   const cell = (value) => (value instanceof Date ? value.toISOString().slice(0, 19).replace('T', ' ') : value);
+  /** People know a replica by its label; its name is the id of its set. */
+  const shown = (row, column) => (['name', 'replica'].includes(column) ? row.label : undefined) ?? cell(row[column]);
   /** Prints as a table; scripts find the documents in `rows`. */
-  const table = (columns, rows) => tap.table(columns, rows.map((row) => columns.map((name) => cell(row[name]))), { rows });
+  const table = (columns, rows) => tap.table(columns, rows.map((row) => columns.map((name) => shown(row, name))), { rows });
 
   const task = ['taskId', 'operationType', 'dbName', 'tableName', 'operations'];
 
@@ -28,7 +30,7 @@
 
     getMasterReplicationStatus: (limit = -1) =>
       table(['replica', ...task, 'state'],
-        status('origin', limited(limit)).replicas.flatMap(({ name, tasks }) => tasks.map((one) => ({ replica: name, ...one })))),
+        status('origin', limited(limit)).replicas.flatMap(({ name, label, tasks }) => tasks.map((one) => ({ replica: name, label, ...one })))),
 
     getRecentSlaveReplicationInfo: () =>
       table(['name', 'members', 'state', 'lastFinishedTaskId', 'lastPullTime'], status('origin', { tasks: 0 }).replicas),

@@ -23,7 +23,7 @@
       return 'shown';
     }
     _shown() {
-      return this.getFullName();
+      return tap.host.printable(this.getFullName());
     }
     toString() {
       return this.getFullName();

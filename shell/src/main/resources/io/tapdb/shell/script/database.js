@@ -57,7 +57,7 @@
       return 'shown';
     }
     _shown() {
-      return this._databaseName;
+      return host.printable(this._databaseName);
     }
     toString() {
       return this._databaseName;
@@ -128,7 +128,7 @@
     }
     printCollectionStats() {
       for (const { name } of this.getCollectionInfos({ type: 'collection' }, { nameOnly: true })) {
-        globalThis.print(name);
+        globalThis.print(host.printable(name));
         globalThis.printjson(this.getCollection(name).stats());
       }
     }

@@ -47,10 +47,11 @@
   const shows = {
     dbs() {
       const { databases } = global.db.adminCommand({ listDatabases: 1 });
-      const width = Math.max(0, ...databases.map((one) => one.name.length));
-      return databases.map((one) => `${one.name.padEnd(width)}  ${size(Number(one.sizeOnDisk ?? 0)).padStart(11)}`).join('\n');
+      const names = databases.map((one) => host.printable(one.name));
+      const width = Math.max(0, ...names.map((name) => name.length));
+      return databases.map((one, i) => `${names[i].padEnd(width)}  ${size(Number(one.sizeOnDisk ?? 0)).padStart(11)}`).join('\n');
     },
-    collections: () => global.db.getCollectionNames().join('\n') || undefined,
+    collections: () => global.db.getCollectionNames().map((name) => host.printable(name)).join('\n') || undefined,
     users: () => global.db.runCommand({ usersInfo: 1 }).users,
     roles: () => global.db.runCommand({ rolesInfo: 1, showBuiltinRoles: true }).roles,
     profile: () => global.db.getCollection('system.profile').find({}).sort({ ts: -1 }).limit(5).toArray(),
@@ -71,7 +72,7 @@
   global.use = (name) => {
     const same = global.db.getName() === name;
     global.db = global.db.getSiblingDB(name);
-    return `${same ? 'already on' : 'switched to'} db ${name}`;
+    return `${same ? 'already on' : 'switched to'} db ${host.printable(name)}`;
   };
 
   global.db = new global.Mongo().getDB(host.mainDatabase());

@@ -4,6 +4,8 @@ package io.tapdb.shell.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.shell.TestOutput;
+import io.tapdb.shell.print.Palette;
+import io.tapdb.shell.script.ResultPrinter;
 import io.tapdb.shell.script.ScriptEngine;
 import io.tapdb.shell.script.ScriptFailure;
 import java.io.ByteArrayInputStream;
@@ -112,6 +114,16 @@ class InteractiveShellTextTest {
     assertThat(NextStep.after(failure(93, "it would change the default write concern")))
         .contains("setDefaultRWConcern");
     assertThat(NextStep.after(failure(59, "no such command"))).isNull();
+  }
+
+  @Test
+  void errorsAndStringsDoNotControlTheTerminal() {
+    assertThat(failure(48, "a\u001b[2J\nb exists").line()).endsWith("a\\u001b[2J\\nb exists");
+
+    TestOutput terminal = new TestOutput(Palette.COLOURED);
+    new ResultPrinter(engine, terminal, ResultPrinter.Form.PAGES)
+        .print(engine.eval("'a\\x1b[2J\\nb'", "test"));
+    assertThat(terminal.take()).containsExactly("a\\u001b[2J\nb");
   }
 
   @Test

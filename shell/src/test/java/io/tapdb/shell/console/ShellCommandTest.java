@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.bson.BsonDocument;
 import org.bson.BsonType;
 import org.bson.codecs.BsonDocumentCodec;
@@ -60,6 +61,54 @@ class ShellCommandTest {
         .singleElement()
         .asString()
         .contains("'maxPoolSize'");
+  }
+
+  @Test
+  void controlCharactersInNamesAreShownEscaped() {
+    String odd =
+        "db = db.getSiblingDB('odd\\x07'); const name = 'a\\x1b[2J\\r\\n\\x9b\\u202eb';"
+            + "const odd = db.getCollection(name);";
+    String shown = "a\\u001b[2J\\r\\n\\u009b\\u202eb";
+    eval(
+        odd
+            + "odd.insertOne({p: new BSONRegExp('\\x1b')}); db.createCollection('m', {mirror: name})");
+
+    assertThat(eval(odd + "show('collections')").lines()).containsExactly(shown, "m");
+    for (String script :
+        List.of(
+            "show('dbs')",
+            "db",
+            "odd",
+            "use(db.getName())",
+            "odd.info()",
+            "db.m.info()",
+            "rs.report()",
+            "odd.findOne()",
+            "[odd]",
+            "db.printCollectionStats()")) {
+      assertThat(eval(odd + script).out())
+          .as(script)
+          .contains("\\u00")
+          .doesNotContainPattern("[\\p{Cc}\\x{202e}&&[^\\n]]");
+    }
+    assertThat(ToolRun.of("export", node.uri("test"), "--collection", "no\u001b\n").err())
+        .startsWith("0 documents exported from test.no\\u001b\\n, in");
+    assertThat(ToolRun.of("report", node.uri("test"), "test.no\u0007").err())
+        .endsWith("there is no collection test.no\\u0007");
+    assertThat(eval("'raw\\x07for pipes'").out()).isEqualTo("raw\u0007for pipes");
+  }
+
+  @Test
+  void reportsAndTablesAreDocumentsInJson() {
+    eval("db.reported.insertOne({})");
+
+    assertThat(BsonDocument.parse(evalJson("rs.report()").out()))
+        .containsKeys("collections", "links", "readers", "unreachable");
+    BsonDocument info = BsonDocument.parse(evalJson("db.reported.info()").out());
+    assertThat(info.getArray("collections").get(0).asDocument().getNumber("documents").intValue())
+        .isEqualTo(1);
+    assertThat(evalJson("getScheduledJobs()").out()).isEqualTo("{\"rows\": []}");
+    assertThat(evalJson("db.reported").out()).isEqualTo("\"test.reported\"");
   }
 
   @Test
