@@ -85,9 +85,9 @@ public final class ClusterRoles {
           "User writes blocked: the database "
               + database
               + " is replicated from another cluster; write there, or take it over with"
-              + " {setClusterReplication: \""
+              + " setDatabaseForClusterReplication(\""
               + database
-              + "\", enabled: false}");
+              + "\", false)");
     }
   }
 

@@ -174,7 +174,8 @@ public final class Alignment {
                 + wanted.namespace()
                 + " exists here as "
                 + present.namespace()
-                + ", in a database that is not replicated; drop it there");
+                + ", in a database that is not replicated; drop it there",
+            Offers.about(wanted.namespace().database()));
       }
       CollectionEntry other = plan.catalog().find(wanted.namespace());
       if (other != null) {

@@ -8,6 +8,8 @@ import static io.tapdb.engine.catalog.DatabaseRole.Kind.OWN;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
@@ -63,12 +65,13 @@ final class Offers {
                   + offer.database()
                   + " cannot be replicated: "
                   + obstacle
-                  + "; keep it with {setClusterReplication: \""
+                  + "; keep it with setDatabaseForClusterReplication(\""
                   + offer.database()
-                  + "\", enabled: false}"
+                  + "\", false)"
                   + (own == null
                       ? ", or drop it here"
-                      : "; to replace it, then drop it and turn it on with follow: true")));
+                      : "; to replace it, then drop it and turn it on with {follow: true}"),
+              about(offer.database())));
     }
     return obstacle == null;
   }
@@ -88,11 +91,21 @@ final class Offers {
             + own.generation()
             + " from a later takeover; name the cluster that took over in "
             + RoleSwitch.Sides.OF_REPLICA
-            + ", or give up its writes with {setClusterReplication: \""
+            + ", or give up its writes with the command {setClusterReplication: \""
             + offer.database()
             + "\", enabled: true, follow: true, generation: "
             + offer.generation()
-            + "}");
+            + "}, in the shell setDatabaseForClusterReplication(\""
+            + offer.database()
+            + "\", true, {follow: true, generation: "
+            + offer.generation()
+            + "})",
+        about(offer.database()));
+  }
+
+  /** The details of an error, from which the status of the link takes the database. */
+  static Doc about(String database) {
+    return new DocWriter().put("dbName", database).build();
   }
 
   /** Describes something in a database that the origin does not have, or returns null. */

@@ -39,6 +39,9 @@ import java.util.List;
  * ({@link CatalogRounds}), and copies or compares one collection after another ({@link CopyOrder}).
  */
 final class ClusterLink implements LinkDefinition {
+  /** What reports show in place of a target collection. */
+  static final String TARGET = "(databases)";
+
   /** In the notes of the row: the set to whose oplog the position belongs. */
   private static final String ORIGIN = "originSet";
 
@@ -81,7 +84,7 @@ final class ClusterLink implements LinkDefinition {
 
   @Override
   public LinkLabel label() {
-    return new LinkLabel("Cluster", "(databases)", address, Doc.EMPTY);
+    return new LinkLabel(LinkLabel.CLUSTER, TARGET, address, Doc.EMPTY);
   }
 
   @Override

@@ -148,7 +148,7 @@ public final class ClusterStatus {
     for (FeedHolds.Row reader : node.feeds().holds().readers()) {
       if (ReplicaNote.isOfReplica(reader)) {
         ReplicaNote note = new ReplicaNote(reader.note());
-        note.write(reply.addOpen().put("name", reader.name()));
+        note.write(reply.addOpen().put("name", reader.name()).put("label", note.label(reader)));
         reply.putDate("lastPullTime", reader.lastSeenMillis()).openArray("tasks");
         tasksOf(note).forEach(reply::add);
         reply.close().close();

@@ -49,6 +49,13 @@ record ReplicaNote(Doc note) {
     return reader.note().has(LAST_TASK);
   }
 
+  /** The replica for people: its set and the first of its members, or a standalone's address. */
+  String label(FeedHolds.Row reader) {
+    String set = reader.target().replace("/" + ClusterLink.TARGET, "");
+    String members = note.get("members").isString() ? note.get("members").string() : "";
+    return members.isEmpty() ? set : set + "/" + members.split(",", 2)[0];
+  }
+
   /** Writes who the replica is and how far it has come. */
   void write(DocWriter into) {
     for (String field : List.of("members", "state", LAST_TASK, POSITION)) {

@@ -42,22 +42,24 @@ final class TaskRows {
         .build();
   }
 
+  /**
+   * Only a change has a number, by which it can be skipped. Any other failure lies between tasks: a
+   * database cannot be followed, or the link as a whole cannot go on.
+   */
   private static Doc failed(LinkFailure failure) {
     FailedChange change = failure.change();
-    int dot = failure.kind().isEmpty() ? -1 : change.namespace().indexOf('.');
-    Namespace namespace =
-        dot < 0
-            ? new Namespace("", "")
-            : new Namespace(
-                change.namespace().substring(0, dot), change.namespace().substring(dot + 1));
-    return describe(
-            new DocWriter().put("taskId", change.task()),
-            failure.kind(),
-            namespace,
-            dot < 0 ? 0 : 1)
-        .put("state", "FAILED")
-        .put("details", change.reason())
-        .build();
+    String subject = change.namespace().equals(ClusterLink.TARGET) ? "" : change.namespace();
+    String[] parts = subject.split("\\.", 2);
+    Namespace namespace = new Namespace(parts[0], parts.length > 1 ? parts[1] : "");
+    DocWriter row =
+        failure.isSkippable()
+            ? describe(new DocWriter().put("taskId", change.task()), failure.kind(), namespace, 1)
+            : describe(
+                new DocWriter().putNull("taskId"),
+                subject.isEmpty() ? "link" : "followDatabase",
+                namespace,
+                0);
+    return row.put("state", "FAILED").put("details", change.reason()).build();
   }
 
   /** Operations that a replica has not taken yet. Only it numbers its tasks. */

@@ -308,8 +308,7 @@ public final class Diagnosis {
               + " a second because a majority is "
               + seen.flow().lagMillis()
               + " ms behind; "
-              + seen.flow().waiting()
-              + " writes wait",
+              + writesWait(seen.flow().waiting()),
           new DocWriter()
               .put("targetRateLimit", Math.round(seen.flow().limit()))
               .put("lagMillis", seen.flow().lagMillis())
@@ -318,12 +317,15 @@ public final class Diagnosis {
     if (seen.waiting().forMembers() > 0) {
       add(
           "writesWaitForMembers",
-          seen.waiting().forMembers()
-              + " writes wait for the members that their write concerns require",
+          writesWait(seen.waiting().forMembers()) + " for the members that write concerns require",
           new DocWriter().put("waiting", seen.waiting().forMembers()));
     }
     if (role().phase() == LeaderPhase.STEPPING_DOWN) {
       add("steppingDown", "writes wait because this primary is stepping down", new DocWriter());
     }
+  }
+
+  private static String writesWait(long writes) {
+    return writes + (writes == 1 ? " write waits" : " writes wait");
   }
 }

@@ -37,6 +37,7 @@ final class Link {
   private final Rounds rounds;
   private final Pace pace;
   private final Attempts attempts = new Attempts();
+  private final WaitingChanges waiting = new WaitingChanges();
   private final Uncommitted uncommitted;
   private volatile boolean forgetsFailures;
   private LinkRow row;
@@ -320,7 +321,7 @@ final class Link {
                 : stored);
   }
 
-  /** Skips the change that a user has named, or else only asks how far the origin is. */
+  /** Skips the change that a user has named, or else only finds out what waits. */
   private void whileHalted() {
     succeeded();
     FeedPosition position = Batches.position(row);
@@ -328,9 +329,7 @@ final class Link {
     rounds.ask(
         skips
             ? request(position, true)
-            : request(position.again().withCopied(FeedPosition.ALL), true)
-                .with(FeedRequest.Copy.NOTHING)
-                .waiting(0));
+            : request(waiting.next(row), true).with(FeedRequest.Copy.NOTHING).waiting(0));
     rounds.take(
         answer -> {
           FeedMessage round = answer.round();
@@ -338,8 +337,11 @@ final class Link {
             follow(round, batch(round), true);
             return;
           }
+          if (!skips) {
+            waiting.add(answer);
+          }
           if (round != null) {
-            pulse.halted(round, row);
+            pulse.halted(round, row, waiting);
           }
           thread.beginAfter(HALTED_MILLIS);
         });

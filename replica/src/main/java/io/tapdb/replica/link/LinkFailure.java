@@ -15,16 +15,22 @@ import io.tapdb.engine.link.LinkRow;
  * @param kind the kind of the task; empty if the cause is not one change of the origin
  */
 public record LinkFailure(FailedChange change, String kind) {
-  /** A failure of the next task as a whole, such as a full disk or a missing right. */
+  /**
+   * A failure of the next task as a whole, such as a full disk or a missing right.
+   *
+   * @param target what the failure is about, unless the error names a database
+   */
   static LinkFailure of(LinkRow row, String target, TapdbException why, long nowMillis) {
+    Value database = why.details().get("dbName");
+    String subject = database.isString() ? database.string() : target;
     return new LinkFailure(
         new FailedChange(
-            row.task() + 1, target, Value.MISSING, why.code().code(), why.getMessage(), nowMillis),
+            row.task() + 1, subject, Value.MISSING, why.code().code(), why.getMessage(), nowMillis),
         "");
   }
 
   /** Whether the link could go on by leaving out one change. */
-  boolean isSkippable() {
+  public boolean isSkippable() {
     return !kind.isEmpty();
   }
 

@@ -13,6 +13,14 @@ import io.tapdb.document.bson.DocWriter;
  * @param filter empty if it carries all documents
  */
 public record LinkLabel(String kind, String target, String origin, Doc filter) {
+  /** The kind of the link between clusters. */
+  public static final String CLUSTER = "Cluster";
+
+  /** The command that enables the link, for advice in messages. */
+  public String startCommand() {
+    return kind.equals(CLUSTER) ? "startClusterReplication" : "startReplication";
+  }
+
   /** The attributes of a log line about the link. */
   DocWriter attributes() {
     return new DocWriter().put("kind", kind).put("target", target).put("origin", origin);

@@ -22,10 +22,9 @@ public record LinkLag(long documents, long seconds, int copiedPercent, OpTime or
    * @param arrived the largest record id of the origin that needs no further insert
    */
   static LinkLag before(FeedMessage round, LinkRow row, long arrived) {
-    long fetched = round.entries().stream().mapToLong(entry -> entry.operations().size()).sum();
     OpTime oldest =
         round.entries().isEmpty() ? round.position().after() : round.entries().getFirst().opTime();
-    return of(round, row, Math.max(fetched, missing(round, row, arrived)), oldest);
+    return of(round, row, Math.max(changesIn(round), missing(round, row, arrived)), oldest);
   }
 
   /** The lag of a link that has applied a round. */
@@ -34,8 +33,13 @@ public record LinkLag(long documents, long seconds, int copiedPercent, OpTime or
   }
 
   /** The lag of a link that stands at its row. */
-  static LinkLag halted(FeedMessage answer, LinkRow row, long arrived) {
-    return of(answer, row, missing(answer, row, arrived), row.position().at());
+  static LinkLag halted(FeedMessage answer, LinkRow row, long arrived, WaitingChanges waiting) {
+    long documents = Math.max(waiting.count(), missing(answer, row, arrived));
+    return of(answer, row, documents, waiting.since(row));
+  }
+
+  static long changesIn(FeedMessage round) {
+    return round.entries().stream().mapToLong(entry -> entry.operations().size()).sum();
   }
 
   private static LinkLag of(FeedMessage round, LinkRow row, long documents, OpTime from) {

@@ -74,8 +74,8 @@ final class LinkPulse {
     lag = LinkLag.after(round, row, arrived(round));
   }
 
-  synchronized void halted(FeedMessage answer, LinkRow row) {
-    lag = LinkLag.halted(answer, row, arrived(answer));
+  synchronized void halted(FeedMessage answer, LinkRow row, WaitingChanges waiting) {
+    lag = LinkLag.halted(answer, row, arrived(answer), waiting);
   }
 
   private long arrived(FeedMessage round) {

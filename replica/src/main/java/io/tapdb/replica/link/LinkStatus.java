@@ -36,7 +36,11 @@ public record LinkStatus(
         row,
         isForeign ? LinkState.DISABLED : row.state(),
         LinkNotes.failure(row),
-        isForeign ? "it was restored from another set; startReplication lets it go on here" : "",
+        isForeign
+            ? "it was restored from another set; "
+                + definition.label().startCommand()
+                + " lets it go on here"
+            : "",
         null,
         0,
         null);

@@ -71,7 +71,7 @@ public final class LinkHealth {
       into.add(
           new Finding(
               "linkStopped",
-              subject + " is STOPPED" + why + "; startReplication lets it go on",
+              subject + " is STOPPED" + why + "; " + label.startCommand() + " lets it go on",
               facts.put("task", link.row().task() + 1).build()));
     } else if (link.state() == LinkState.ENABLED && !link.error().isEmpty()) {
       into.add(new Finding("linkWaits", subject + " waits: " + link.error(), facts.build()));

@@ -7,8 +7,11 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.link.CollectionLink;
 import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
@@ -32,6 +35,9 @@ import java.util.stream.Stream;
 
 /** What one member knows about its collections, the links into them, and their readers. */
 final class MemberReport {
+  /** In a link inside the set: the present name of its origin; null if that does not exist. */
+  static final String FOLLOWS = "follows";
+
   private final NodeContext node;
   private final Links links;
   private final RollbackFiles rollbackFiles;
@@ -73,6 +79,7 @@ final class MemberReport {
       if (isWanted.test(status.label().target())) {
         status.write(report.addOpen().put("member", host), node.clock().millis());
         status.writeSkipped(report);
+        report.put(FOLLOWS, follows(status));
         report.close();
       }
     }
@@ -89,6 +96,18 @@ final class MemberReport {
     lost.keySet().removeIf(isWanted.negate());
     lost.forEach((name, count) -> report.addOpen().put("ns", name).put("documents", count).close());
     return report.close();
+  }
+
+  private Value follows(LinkStatus link) {
+    if (link.definition().isRemote()) {
+      return Value.MISSING;
+    }
+    try (ReadView view = view(false)) {
+      UUID uuid = link.row().origin();
+      CollectionEntry found = uuid == null ? null : view.catalog().find(uuid);
+      found = found == null ? view.catalog().find(Namespace.parse(link.label().origin())) : found;
+      return found == null ? Value.NULL : Value.of(found.namespace().toString());
+    }
   }
 
   private ReadView view(boolean isLocal) {
@@ -129,8 +148,17 @@ final class MemberReport {
         .putCount("documents", totals.records())
         .putCount("bytes", totals.bytes())
         .putCount("firstRecordId", first)
-        .putCount("lastRecordId", totals.lastRecordId())
-        .putCount("deleted", first == 0 ? 0 : totals.lastRecordId() - first + 1 - totals.records());
+        .putCount("lastRecordId", totals.lastRecordId());
+    long gaps = first == 0 ? 0 : totals.lastRecordId() - first + 1 - totals.records();
+    CollectionLink mirror = isMirror ? LinkOptions.of(collection).getFirst() : null;
+    if (gaps == 0 || mirror == null || mirror.filter().isEmpty()) {
+      into.putCount("deleted", gaps);
+    } else {
+      // a filter leaves gaps too; nothing was deleted if all that the link has written is there
+      LinkRow row = LinkRows.read(view.snapshot(), mirror.id());
+      boolean hasAll = row != null && row.counts().documents() == totals.records();
+      into.put("deleted", hasAll ? Value.of(0) : Value.NULL);
+    }
   }
 
   private static long firstRecordId(CollectionEntry collection, ReadView view) {

@@ -5,11 +5,14 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.election.config.Spares;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.peer.Peers;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,6 +23,7 @@ public final class Reports {
   private final NodeContext node;
   private final MemberReport own;
   private final Peers peers;
+  private final LocalCollections localCollections = new LocalCollections();
 
   Reports(NodeContext node, MemberReport own, Peers peers) {
     this.node = node;
@@ -64,26 +68,42 @@ public final class Reports {
         command,
         PATIENCE_MILLIS,
         answers ->
-            node.workers().execute(() -> done.accept(merged(mine, answers, withGraph).build())));
+            node.workers()
+                .execute(
+                    () -> done.accept(merged(mine, answers, only == null, withGraph).build())));
   }
 
-  private static DocWriter merged(Doc mine, List<MemberPoll.Answer> answers, boolean withGraph) {
+  private DocWriter merged(
+      Doc mine, List<MemberPoll.Answer> answers, boolean isOfAll, boolean withGraph) {
     List<Doc> parts = new ArrayList<>(List.of(mine));
     answers.stream().map(MemberPoll.Answer::reply).filter(Objects::nonNull).forEach(parts::add);
-    SetReport set = new SetReport(parts);
+    SetReport set = new SetReport(parts, spares());
+    List<Doc> collections = set.collections();
     DocWriter reply = new DocWriter(4096).openArray("collections");
-    set.collections().forEach(reply::add);
+    collections.forEach(reply::add);
     reply.close().openArray("links");
     set.links().forEach(reply::add);
     reply.close().openArray("readers");
     set.readers().forEach(reply::add);
     reply.close().openArray("unreachable");
+    Set<String> silent = new HashSet<>();
     for (MemberPoll.Answer answer : answers) {
       if (answer.reply() == null) {
+        silent.add(answer.host());
         reply.addOpen().put("host", answer.host()).put("error", answer.error()).close();
       }
     }
+    reply.close().openArray("absent");
+    if (isOfAll) {
+      localCollections.absentFrom(parts, silent, node.clock().millis()).forEach(reply::add);
+    }
     reply.close();
-    return withGraph ? reply.put("dot", LinkGraph.of(set.links())) : reply;
+    return withGraph ? reply.put("dot", LinkGraph.of(collections, set.links())) : reply;
+  }
+
+  private List<String> spares() {
+    return node.member().view().config().map(Spares::of).orElse(List.of()).stream()
+        .map(spare -> spare.host().toString())
+        .toList();
   }
 }

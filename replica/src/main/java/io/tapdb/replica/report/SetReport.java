@@ -17,13 +17,16 @@ import java.util.TreeMap;
 final class SetReport {
   private final List<Doc> members;
   private final Doc leading;
+  private final List<String> spares;
 
   /**
    * Merges reports.
    *
    * @param reports that of this member first, which counts if no primary has answered
+   * @param spares the hosts of the spare members
    */
-  SetReport(List<Doc> reports) {
+  SetReport(List<Doc> reports, List<String> spares) {
+    this.spares = spares;
     this.leading =
         reports.stream()
             .filter(report -> report.get("writable").bool())
@@ -88,7 +91,10 @@ final class SetReport {
                 .putCount("lost", lost.getOrDefault(name, 0L))
                 .put("writer", isLocal || report.get("writable").bool() ? host(report) : "")
                 .openArray("members");
-        (isLocal ? List.of(host(report)) : holders.get(name)).forEach(merged::add);
+        List<String> hosts = isLocal ? List.of(host(report)) : holders.get(name);
+        hosts.forEach(merged::add);
+        merged.close().openArray("spares");
+        hosts.stream().filter(spares::contains).forEach(merged::add);
         all.add(merged.close().build());
       }
     }

@@ -4,6 +4,7 @@
  * the view of one member, {@link io.tapdb.replica.report.MemberPoll} asks the others, and {@link
  * io.tapdb.replica.report.SetReport} merges their answers, of which {@link
  * io.tapdb.replica.report.LinkGraph} draws the links. {@link io.tapdb.replica.report.LinkHealth}
- * names the links that need attention.
+ * names the links that need attention, and {@link io.tapdb.replica.report.LocalCollections} the
+ * collections that have gone with their member.
  */
 package io.tapdb.replica.report;

@@ -6,6 +6,7 @@ import static io.tapdb.shell.report.Figures.number;
 import static io.tapdb.shell.report.Figures.rows;
 import static io.tapdb.shell.report.Figures.text;
 
+import io.tapdb.shell.print.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +34,7 @@ public final class CollectionInfo {
                       !text(collection, "ns").startsWith("local.")
                           || text(link, "member").equals(text(collection, "writer")))
               .toList();
-      info.heading("Information for Collection " + text(collection, "ns"));
+      info.heading("Information for Collection " + Printable.line(text(collection, "ns")));
       info.configuration(collection, links);
       info.state(collection, rows(report, "readers"));
       info.origins(links);
@@ -54,7 +55,9 @@ public final class CollectionInfo {
   }
 
   private void line(String label, String value) {
-    lines.add(String.format(Locale.ROOT, "%22s %s", label.isEmpty() ? "" : label + ":", value));
+    lines.add(
+        String.format(
+            Locale.ROOT, "%22s %s", label.isEmpty() ? "" : label + ":", Printable.line(value)));
   }
 
   private void list(String label, List<String> values) {
@@ -95,7 +98,7 @@ public final class CollectionInfo {
     line("Bytes", Figures.bytes(number(collection, "bytes")));
     line("First Record Id", count(collection, "firstRecordId"));
     line("Last Record Id", count(collection, "lastRecordId"));
-    line("Deleted", count(collection, "deleted"));
+    line("Deleted", Figures.deleted(collection));
     line("Lost", count(collection, "lost"));
     line("Readers", count(collection, "readers"));
     list("Read By", readers.stream().map(reader -> text(reader, "name")).toList());

@@ -76,13 +76,8 @@ final class Figures {
         + (seconds > 0 ? " (" + duration(Math.round(seconds * SECOND)) + ")" : "");
   }
 
-  /** What keeps a link from running; empty if nothing does. */
-  static String trouble(BsonDocument link) {
-    String state = text(link, "state");
-    String error = text(link, "error");
-    if (state.equals("ENABLED")) {
-      return error;
-    }
-    return error.isEmpty() ? state : state + ": " + error;
+  /** The deleted documents of a collection; {@code ?} if their number is unknown. */
+  static String deleted(BsonDocument collection) {
+    return collection.isNull("deleted") ? "?" : count(collection, "deleted");
   }
 }

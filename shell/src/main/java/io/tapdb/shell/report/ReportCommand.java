@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -113,8 +114,8 @@ public final class ReportCommand implements Callable<Integer> {
       return isOfOne ? CollectionInfo.of(report) : ReportText.of(report);
     }
     BsonDocument shown = new BsonDocument();
-    List.of("collections", "links", "readers", "unreachable")
-        .forEach(field -> shown.put(field, report.get(field)));
+    List.of("collections", "links", "readers", "unreachable", "absent")
+        .forEach(field -> shown.put(field, report.get(field, new BsonArray())));
     return shown.toJson(
         JsonWriterSettings.builder().outputMode(JsonMode.RELAXED).indent(true).build());
   }

@@ -7,12 +7,15 @@ import static io.tapdb.shell.report.Figures.text;
 
 import io.tapdb.shell.print.Palette;
 import io.tapdb.shell.print.Pretty;
+import io.tapdb.shell.print.Printable;
 import io.tapdb.shell.print.TextTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.bson.BsonArray;
 import org.bson.BsonDocument;
+import org.bson.BsonString;
 import org.bson.BsonValue;
 
 /** The tables of a report: collections, links, and tasks that were skipped. */
@@ -33,13 +36,33 @@ public final class ReportText {
     for (BsonDocument link : links) {
       if (link.containsKey("warning")) {
         String subject = "The link from " + text(link, "origin") + " to " + text(link, "target");
-        parts.add(subject + " " + text(link, "warning"));
+        parts.add(Printable.line(subject + " " + text(link, "warning")));
       }
     }
-    for (BsonDocument member : rows(report, "unreachable")) {
-      parts.add("No report from " + text(member, "host") + ": " + text(member, "error"));
-    }
+    remarks(report).forEach(remark -> parts.add(Printable.line(remark)));
     return String.join("\n", parts);
+  }
+
+  /** What the tables lack, and what they would lack without one member. */
+  private static List<String> remarks(BsonDocument report) {
+    List<String> remarks = new ArrayList<>();
+    for (BsonDocument member : rows(report, "unreachable")) {
+      remarks.add("No report from " + text(member, "host") + ": " + text(member, "error"));
+    }
+    for (BsonDocument absent : rows(report, "absent")) {
+      boolean isRemoved = absent.getBoolean("removed").getValue();
+      remarks.add(
+          text(absent, "ns")
+              + " is missing: it was only on "
+              + text(absent, "host")
+              + (isRemoved ? ", which has been removed from the set" : ", which does not answer"));
+    }
+    List<BsonDocument> collections = rows(report, "collections");
+    if (collections.stream().anyMatch(each -> hosts(each).size() > 1)
+        && collections.stream().anyMatch(each -> text(each, "ns").startsWith("local."))) {
+      remarks.add("A collection in local is on one member only, and leaves the set with it.");
+    }
+    return remarks;
   }
 
   private static String collections(List<BsonDocument> collections) {
@@ -72,7 +95,7 @@ public final class ReportText {
               count(each, "documents"),
               Figures.bytes(Figures.number(each, "bytes")),
               count(each, "lost"),
-              count(each, "deleted"),
+              Figures.deleted(each),
               members(each, oneMachine)));
     }
     return table.toString();
@@ -84,11 +107,13 @@ public final class ReportText {
 
   /** The members that have a collection, with a star at the one that writes it. */
   static String members(BsonDocument collection, boolean portsOnly) {
+    List<BsonValue> spares = collection.getArray("spares", new BsonArray());
     return hosts(collection).stream()
         .map(
             host ->
                 (portsOnly ? host.substring(host.lastIndexOf(':') + 1) : host)
-                    + (host.equals(text(collection, "writer")) ? "*" : ""))
+                    + (host.equals(text(collection, "writer")) ? "*" : "")
+                    + (spares.contains(new BsonString(host)) ? " (spare)" : ""))
         .collect(Collectors.joining(", "));
   }
 
@@ -105,7 +130,8 @@ public final class ReportText {
       if (copying) {
         cells.add(link.isNumber("copied") ? count(link, "copied") + "%" : "");
       }
-      cells.add(Figures.trouble(link));
+      String state = text(link, "state").equals("ENABLED") ? "" : text(link, "state");
+      cells.add((state + " " + table.note(text(link, "error"))).strip());
       table.add(cells);
     }
     return table.toString();
@@ -121,7 +147,7 @@ public final class ReportText {
                 text(task, "ns"),
                 task.containsKey("_id") ? inOneLine(task.get("_id")) : "",
                 Instant.ofEpochSecond(task.getDateTime("time").getValue() / 1000).toString(),
-                text(task, "reason")));
+                table.note(text(task, "reason"))));
       }
     }
     return table.toString();

@@ -36,6 +36,7 @@ class LinksPageTest {
   private static final Pattern TYPED =
       Pattern.compile("(?m)^(\\$|rs0 \\[primary] shop>) (.*)\\n((?:(?!\\$ |rs0 |```).*\\n)*+)");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+?) \\| `(.+?)` \\|.*\\|$");
+  private static final Pattern ARROW = Pattern.compile("(\\w+) -->\\S* (\\w+)");
   private static final int ATTEMPTS = 200;
 
   /** For each row of the table, what becomes true when its example has run and returned `last`. */
@@ -109,6 +110,7 @@ class LinksPageTest {
         .replaceAll("\\d+\\.\\d\\ds", "TIME")
         .replaceAll("ObjectId\\('\\w+'\\)", "ID")
         .replaceAll("(127\\.0\\.0\\.1:)?\\d{4,5}\\*(, (127\\.0\\.0\\.1:)?\\d{5})*", "MEMBERS")
+        .replaceAll("A collection in local is on one member only.*", "")
         .replaceAll("-+", "-")
         .replaceAll("[ \\n]+", " ")
         .replaceAll("\\{ ok: 1.*", "OK")
@@ -153,9 +155,17 @@ class LinksPageTest {
         assertThat(comparable(printed)).as("%s%n%s", typed, printed).isEqualTo(expected);
       }
     }
+    List<String> drawn =
+        ARROW
+            .matcher(section("The graph"))
+            .results()
+            .map(arrow -> "\"shop." + arrow.group(1) + "\" -> " + arrow.group(2))
+            .toList();
     assertThat(Files.readAllLines(folder.resolve("replication.dot")))
         .filteredOn(line -> line.contains("->"))
-        .hasSize(3);
+        .map(line -> line.strip().replaceFirst("-> \"\\w+\\.(\\w+).*", "-> $1"))
+        .hasSize(3)
+        .containsExactlyInAnyOrderElementsOf(drawn);
   }
 
   @Test

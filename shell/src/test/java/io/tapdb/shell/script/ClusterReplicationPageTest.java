@@ -63,7 +63,7 @@ class ClusterReplicationPageTest {
       `getDatabaseClusterReplicationStatus` | String(last).includes('| testDB | true ')
       `rpc(getControllerAlias(), f)` | last === true
       `getMasterReplicationStatus` | last.rows[0].operationType == 'INSERT'
-      `getRecentSlaveReplicationInfo` | last.rows.length == 1 && last.rows[0].lastFinishedTaskId > 0
+      `getRecentSlaveReplicationInfo` | last.rows.length == 1 && last.rows[0].lastFinishedTaskId > 0 && !String(last).includes('/cluster')
       `getSlaveReplicationStatus` | last.rows.every((task) => task.state == 'FINISHED')
       `getClusterReplicationMetrics` | last.finishedTasks > 2 && last.maxCostPerTask >= last.avgCostPerTask
       groups and hash queues | last >= 0
@@ -83,7 +83,7 @@ class ClusterReplicationPageTest {
   /** A node with a shell. */
   private record Side(TestNode node, TapClient client, ScriptEngine engine, TestOutput output) {
     static Side start(String name, String... options) throws Exception {
-      TestNode node = TestNode.start(Files.createDirectory(folder.resolve(name)), options);
+      TestNode node = TestNode.start(Files.createDirectories(folder.resolve(name)), options);
       TapClient client = node.client("testDB");
       TestOutput output = new TestOutput();
       ScriptEngine engine = new ScriptEngine(output);
@@ -161,7 +161,7 @@ class ClusterReplicationPageTest {
   void aMissingRightIsAFailedTaskThatSaysSo() {
     assertThat(replica.type("until(() => attempt(status).tasks?.length > 0)")).isEqualTo("true");
     assertThat(replica.type("String(getSlaveReplicationStatus())"))
-        .contains("FAILED", "not authorized");
+        .containsPattern("\\| LINK .*\\| FAILED \\| \\[1] +\\|\\n.*\\n\\[1] .*not authorized");
     grantTheRight();
     assertThat(replica.type("tojson([status(), db.adminCommand({getLog: 'global'})])"))
         .doesNotContain("not-for-logs");
@@ -271,14 +271,27 @@ class ClusterReplicationPageTest {
     }
   }
 
+  /** The parameters that {@code cluster start} keeps for the set b after all steps of the page. */
+  private static String[] startOptionsOfReplica() throws IOException {
+    Map<String, String> kept = new LinkedHashMap<>();
+    Files.readAllLines(ROOT.resolve("docs/cluster-replication.md")).stream()
+        .filter(line -> line.startsWith("$ ./tapdb cluster start --dir b"))
+        .flatMap(line -> Pattern.compile("--setParameter ((\\w+)=\\S*)").matcher(line).results())
+        .forEach(parameter -> kept.put(parameter.group(2), "--setParameter=" + parameter.group(1)));
+    return kept.values().toArray(String[]::new);
+  }
+
   @Test
   @Order(6)
-  void theReplicaTakesOverAndTurnsRoundAsThePageShows() throws IOException {
+  void theReplicaTakesOverAndTurnsRoundAsThePageShows() throws Exception {
     assertThat(replica.type("attempt(() => db.testTB.insertOne({}))")).isEqualTo("371");
     List<MatchResult> lines = session("Losing the origin");
     assertThat(lines).hasSize(3);
     lines.forEach(ClusterReplicationPageTest::assertPrintsWhatThePageShows);
     assertThat(replica.type("db.testTB.insertOne({_id: 'new'}).acknowledged")).isEqualTo("true");
+    replica.close();
+    replica = Side.start("b", startOptionsOfReplica());
+    assertThat(replica.type("status().role")).isEqualTo("origin");
 
     origin.type(
         "db.adminCommand({setParameter: 1, clusterReplicationMasterCtl: '"

@@ -105,6 +105,30 @@ class SpareMembersTest {
   }
 
   @Test
+  void theReportNamesSparesAndTheLocalCollectionsOfARemovedMember() {
+    try (TestSet set = TestSet.of(4).initiate("spare: true")) {
+      TestMember primary = set.primary();
+      primary.ok("{insert: 'c', documents: [{}]}");
+      set.members().forEach(member -> member.ok("local", "{create: 'COPY', mirror: 'test.c'}"));
+      set.advance(5000);
+      String report = "{replicationReport: 1}";
+      assertThat(Pending.at(primary.ok("admin", report), "collections.4.spares"))
+          .hasToString("[\"" + set.member(3).host() + "\"]");
+      assertThat(show(primary.ok("admin", report), "absent")).isEqualTo("[]");
+
+      TestMember lost = killSecondary(set);
+      set.advance(15_000);
+      String absent = "[{\"ns\": \"local.COPY\", \"host\": \"" + lost.host() + "\", \"removed\": ";
+      assertThat(show(primary.ok("admin", report), "absent")).isEqualTo(absent + "false}]");
+      remove(primary, lost);
+      set.advance(10_000);
+      Doc after = primary.ok("admin", report);
+      assertThat(show(after, "absent")).isEqualTo(absent + "true}]");
+      assertThat(Pending.at(after, "collections.3.spares")).hasToString("[]");
+    }
+  }
+
+  @Test
   void withoutAMajorityNothingChanges() {
     try (TestSet set = TestSet.of(4).initiate("spare: true")) {
       set.advance(5000);
