@@ -7,6 +7,7 @@ import io.tapdb.shell.cli.Connection;
 import io.tapdb.shell.cli.LoginOptions;
 import io.tapdb.shell.cli.Passwords;
 import io.tapdb.shell.print.JsonText;
+import io.tapdb.shell.print.Printable;
 import io.tapdb.shell.print.TextTable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public final class RollbackCommand implements Runnable {
       TapClient client, SavedRollback saved, String namespace, Restorer.Mode mode)
       throws IOException {
     if (saved.left().orElse(1L) == 0) {
-      System.out.println(saved.id() + " " + namespace + ": was put back earlier");
+      System.out.println(saved.id() + " " + Printable.line(namespace) + ": was put back earlier");
       return true;
     }
     // a damaged file changes nothing
@@ -170,7 +171,7 @@ public final class RollbackCommand implements Runnable {
           Locale.ROOT,
           "%s %s: %d %s, %d already there, %d left%n",
           saved.id(),
-          target,
+          Printable.line(target),
           outcome.restored(),
           mode.dryRun() ? "would be put back" : "put back",
           outcome.there(),
