@@ -336,7 +336,14 @@ class EveryCommandTest {
   }
 
   private void demo() throws Exception {
-    assertThat(shell.run("tapdb demo --data é.bson")).contains("Every check passed.");
+    String output =
+        shell.run(
+            """
+            for n in {1..50}; do printf '{"shelf": %d, "count": %d}\\n' $((n % 5)) $n; done >few.ndjson
+            tapdb demo --data few.ndjson
+            """);
+
+    assertThat(output).contains("Every check passed.");
   }
 
   private void help() throws Exception {
