@@ -194,10 +194,10 @@ final class ProjectionNode implements ProjectionItem {
       }
       return elements.buildArray();
     }
-    if (inclusion) {
-      return Value.MISSING;
+    if (!computes) {
+      return inclusion ? Value.MISSING : value;
     }
-    return computes ? Value.of(apply(Doc.EMPTY, root, variables)) : value;
+    return Value.of(apply(Doc.EMPTY, root, variables));
   }
 
   void addIncluded(String prefix, Dependencies needed) {
