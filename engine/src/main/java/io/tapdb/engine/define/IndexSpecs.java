@@ -150,8 +150,12 @@ final class IndexSpecs {
           "TTL index 'expireAfterSeconds' option must be numeric, but is "
               + BsonTypes.name(seconds.type()));
     }
+    if (Numbers.isNaN(seconds)) {
+      throw new TapdbException(
+          ErrorCode.CANNOT_CREATE_INDEX, "TTL index 'expireAfterSeconds' option must not be NaN");
+    }
     long number = Numbers.toLong(seconds);
-    if (number < 0 || number > MAX_EXPIRE_SECONDS) {
+    if (Numbers.toDouble(seconds) < 0 || number > MAX_EXPIRE_SECONDS) {
       throw new TapdbException(
           ErrorCode.CANNOT_CREATE_INDEX,
           "TTL index 'expireAfterSeconds' option must be within 0 and " + MAX_EXPIRE_SECONDS);

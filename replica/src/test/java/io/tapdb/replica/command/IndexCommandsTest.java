@@ -102,6 +102,7 @@ class IndexCommandsTest {
       {"14", "[{key: {a: 1}, name: 'x', unique: 'yes'}]"},
       {"67", "[{key: {a: 1}, name: 'x', expireAfterSeconds: 'x'}]"},
       {"67", "[{key: {a: 1}, name: 'x', expireAfterSeconds: -1}]"},
+      {"67", "[{key: {a: 1}, name: 'x', expireAfterSeconds: {$numberDouble: 'NaN'}}]"},
       {"67", "[{key: {a: 1, b: 1}, name: 'x', expireAfterSeconds: 1}]"},
       {"67", "[{key: {_id: 1, b: 1}, name: 'x', expireAfterSeconds: 1}]"},
       {"67", "[{key: {a: 1}, name: 'x', partialFilterExpression: {b: {$ne: 1}}}]"},
