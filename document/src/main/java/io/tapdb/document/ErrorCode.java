@@ -130,6 +130,7 @@ public enum ErrorCode implements AnyErrorCode {
   TRANSACTION_EXCEEDED_LIFETIME_LIMIT_SECONDS(290, "TransactionExceededLifetimeLimitSeconds"),
   NO_QUERY_EXECUTION_PLANS(291, "NoQueryExecutionPlans"),
   QUERY_EXCEEDED_MEMORY_LIMIT_NO_DISK_USE_ALLOWED(292, "QueryExceededMemoryLimitNoDiskUseAllowed"),
+  DATA_CORRUPTION_DETECTED(301, "DataCorruptionDetected"),
   CURRENT_CONFIG_NOT_COMMITTED_YET(308, "CurrentConfigNotCommittedYet"),
   TOO_STALE_TO_SYNC_FROM_SOURCE(315, "TooStaleToSyncFromSource"),
   API_VERSION_ERROR(322, "APIVersionError"),

@@ -405,6 +405,7 @@ public final class CommitLane implements Writer {
   public <R> R runNow(WriteTask<R> task) {
     try (ReadView moment = catalogs.readView(store.open())) {
       WriteTask.Planned<R> planned = task.plan(moment);
+      RecordIdAssignment.assign(planned.writes(), store);
       planCommitter.make(planned.writes(), leadership.gate().term());
       return planned.answer();
     }

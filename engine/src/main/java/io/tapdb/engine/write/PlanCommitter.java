@@ -28,7 +28,11 @@ final class PlanCommitter {
     this.applier = applier;
   }
 
-  /** Commits a plan in that term; returns the last optime. */
+  /**
+   * Commits a plan in that term; returns the last optime.
+   *
+   * @param plan has passed {@link RecordIdAssignment}
+   */
   OpTime make(WritePlan plan, long term) {
     if (plan.isEmpty()) {
       return store.published();
@@ -39,7 +43,6 @@ final class PlanCommitter {
     long wall = opTimes.wallMillis();
     OpTime last = store.published();
     boolean logged = false;
-    RecordIdAssignment ids = plan.link() == null ? null : new RecordIdAssignment(store);
     for (WritePlan.Step step : plan.steps()) {
       if (step instanceof WritePlan.FillStep fill) {
         applier.fill(fill, last);
@@ -49,7 +52,8 @@ final class PlanCommitter {
       logged = true;
       switch (step) {
         case WritePlan.DocumentStep document -> {
-          make(document, ids, last, wall);
+          log(document.entry(), last, wall, document.write().recordId());
+          applier.apply(document.write(), last);
           if (document.mark() != null) {
             applier.note(plan.session(), document.mark(), document.write(), last);
           }
@@ -82,11 +86,9 @@ final class PlanCommitter {
     TransactionEntry entry = plan.together();
     long wall = opTimes.wallMillis();
     OpTime at = opTimes.next(wall, term, entry.timestamps());
-    RecordIdAssignment ids = new RecordIdAssignment(store);
     int operation = 0;
     for (WritePlan.Step step : plan.steps()) {
       if (step instanceof WritePlan.DocumentStep document) {
-        ids.assign(document.write());
         entry.recordId(operation, document.write().recordId());
       }
       operation++;
@@ -120,18 +122,6 @@ final class PlanCommitter {
    */
   OpTime durabilityTarget(OpTime last) {
     return journal.durabilityTarget(last);
-  }
-
-  private void make(WritePlan.DocumentStep step, RecordIdAssignment ids, OpTime opTime, long wall) {
-    DocumentWrite write = step.write();
-    if (ids != null) {
-      ids.assign(write);
-    }
-    if (write.recordId() == 0) {
-      write.assign(store.totals(write.collection().recordTable()).lastRecordId() + 1);
-    }
-    log(step.entry(), opTime, wall, write.recordId());
-    applier.apply(write, opTime);
   }
 
   private void log(byte[] entry, OpTime opTime, long wall, long recordId) {

@@ -87,6 +87,11 @@ final class WriteProcessor {
       job.returnClaim();
       return Outcome.PARKED;
     }
+    try {
+      RecordIdAssignment.assign(job.planned.writes(), store);
+    } catch (TapdbException unsound) {
+      return fail(job, unsound);
+    }
     OpTime last = commits.make(job.planned.writes(), job.gate.term());
     OpTime awaited;
     try {

@@ -161,6 +161,20 @@ class IntoSetTest {
   }
 
   @Test
+  void severalUsersAllArrive() {
+    List<String> users = List.of("ann", "bob", "eve");
+    users.forEach(user -> ok(atA, "db1", "{createUser: '" + user + "', pwd: 'pw', roles: []}"));
+    try {
+      assertThat(online("--ns", "db1.mt", "--users")).contains("Restored 3 users");
+
+      assertThat(ok(atB, "db1", "{usersInfo: 1}").toString()).contains(users);
+    } finally {
+      ok(atA, "db1", "{dropAllUsersFromDatabase: 1}");
+      ok(atB, "db1", "{dropAllUsersFromDatabase: 1}");
+    }
+  }
+
+  @Test
   void usersAreNotRestoredOverACollectionOfTheTarget() {
     ok(atB, "admin", "{insert: 'tempusers', documents: [{_id: 'mine'}]}");
     try {
