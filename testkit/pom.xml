@@ -14,6 +14,12 @@
   <description>What the tests of all modules share.</description>
 
   <dependencies>
+    <!-- for FinalChecks -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- for TestAuthority; modules whose tests use that have it themselves -->
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -132,6 +132,11 @@ public record Namespace(String database, String collection) {
     return collection.startsWith(UNFINISHED_CLONE);
   }
 
+  /** Whether it is one of {@code admin.system.*}, where users, roles and the feature level are. */
+  public boolean isAdminSystem() {
+    return isSystem() && database.equals("admin");
+  }
+
   public boolean isSystem() {
     return collection.startsWith("system.");
   }

@@ -285,6 +285,19 @@ public final class Listings {
     }
   }
 
+  /** Validates every collection, system and hidden ones too, and returns the damage in words. */
+  public List<String> validateAll(Operation operation) {
+    List<String> errors = new ArrayList<>();
+    for (DataSet set : List.of(replicated, local)) {
+      try (ReadView moment = set.readView()) {
+        for (CollectionEntry each : moment.catalog().all()) {
+          errors.addAll(Validation.errors(each, moment, queries.parsing(operation)));
+        }
+      }
+    }
+    return errors;
+  }
+
   /**
    * Checksums of collections.
    *

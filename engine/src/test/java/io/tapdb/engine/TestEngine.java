@@ -34,6 +34,7 @@ import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.Transactions;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.testkit.FinalChecks;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,6 +86,7 @@ public final class TestEngine {
   private MemoryTables memory = new MemoryTables(1 << 20);
   private volatile boolean logFull;
   private boolean leads = true;
+  private boolean isDamaged;
   private RetryableWrite retryable;
   private Transaction transaction;
   private Operation operation = Operation.UNSTOPPABLE;
@@ -101,6 +103,7 @@ public final class TestEngine {
     this.workers = workers;
     this.background = null;
     start();
+    FinalChecks.add(this::validate);
   }
 
   /**
@@ -112,6 +115,20 @@ public final class TestEngine {
     this.workers = background::add;
     this.background = background;
     start();
+    FinalChecks.add(this::validate);
+  }
+
+  private void validate() {
+    List<String> errors =
+        isDamaged ? List.of() : engine.listings().validateAll(Operation.UNSTOPPABLE);
+    if (!errors.isEmpty()) {
+      throw new AssertionError("the test leaves damaged collections: " + errors);
+    }
+  }
+
+  /** For a test that damages collections on purpose: they are not validated when it ends. */
+  public void expectDamage() {
+    isDamaged = true;
   }
 
   /** Sets how the log decides whether it has room. */

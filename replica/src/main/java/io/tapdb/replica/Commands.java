@@ -71,6 +71,7 @@ import io.tapdb.replica.command.definition.ListIndexesCommand;
 import io.tapdb.replica.command.definition.ReIndexCommand;
 import io.tapdb.replica.command.definition.RenameCollectionCommand;
 import io.tapdb.replica.command.definition.SearchIndexCommand;
+import io.tapdb.replica.command.definition.ValidateAllCommand;
 import io.tapdb.replica.command.definition.ValidateCommand;
 import io.tapdb.replica.command.document.AggregateCommand;
 import io.tapdb.replica.command.document.BulkWriteCommand;
@@ -282,6 +283,7 @@ public final class Commands {
   private List<Command> collections() {
     return List.of(
         new ValidateCommand(data),
+        new ValidateAllCommand(data),
         new CollStatsCommand(data, collectionLinks),
         new DbStatsCommand(data, node.process()),
         new CountExpiredCommand(data, node.clock()),

@@ -30,7 +30,9 @@ public final class Seeds {
     long last = only == null ? Long.getLong("seeds", count) : only;
     for (long seed = only == null ? 1 : only; seed <= last; seed++) {
       try {
+        int earlierChecks = FinalChecks.count();
         property.check(random(seed));
+        FinalChecks.runAfter(earlierChecks);
       } catch (Throwable failure) {
         throw new AssertionError("failed with -Dseed=" + seed + ": " + failure, failure);
       }

@@ -17,6 +17,7 @@ import io.tapdb.engine.session.SessionState;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -85,7 +86,7 @@ public final class DocumentEdit {
     return hasLeftSome;
   }
 
-  /** Whether {@link #isFull} has turned a change away. */
+  /** Whether {@link #isFull} has turned a change away, or a collection is being rebuilt. */
   public boolean hasLeftSome() {
     return hasLeftSome;
   }
@@ -126,6 +127,16 @@ public final class DocumentEdit {
       plan.delete(entry(collection), found.recordId(), found.document());
       changes++;
     }
+  }
+
+  /**
+   * Replaces a damaged collection by a sound one. Anything else has to be left to another edit.
+   *
+   * @return the ids of the documents that could not be kept
+   */
+  public List<String> rebuild(Namespace collection) {
+    hasLeftSome = true;
+    return Rebuild.plan(moment, moment.find(collection), plan, context.uuids().get());
   }
 
   private CollectionEntry entry(Namespace collection) {

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.Queries;
+import io.tapdb.engine.query.Validation;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -70,6 +71,14 @@ public final class StoredDocuments {
   public boolean isEmpty(Namespace collection) {
     CollectionEntry entry = moment.find(collection);
     return entry == null || moment.snapshot().totals(entry.recordTable()).records() == 0;
+  }
+
+  /** Whether a collection exists and {@code validate} finds errors in it. */
+  public boolean isDamaged(Namespace collection) {
+    CollectionEntry entry = moment.find(collection);
+    return entry != null
+        && !Validation.errors(entry, moment, context.queries().parsing(context.operation()))
+            .isEmpty();
   }
 
   /** Passes on all documents of a collection, in the order in which they were inserted. */

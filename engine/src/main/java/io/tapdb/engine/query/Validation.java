@@ -5,6 +5,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.validation.Validator;
@@ -12,6 +13,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
@@ -21,8 +23,8 @@ import java.util.List;
 
 /**
  * Validates one collection: every record must be a document and have all its keys in every index,
- * and the indexes must contain nothing else. Documents that its validator would refuse are counted,
- * but are no damage.
+ * the indexes must contain nothing else, and the collection's totals must count them. Documents
+ * that its validator would refuse are counted, but are no damage.
  *
  * <p>Checksums over documents and indexes show whether the keys match. Only if they differ is each
  * key looked up, to report what is missing.
@@ -62,8 +64,37 @@ public final class Validation {
   /** Validates the collection in that snapshot and returns the findings. */
   public static Doc run(CollectionEntry collection, ReadView moment, ParseContext parsing) {
     Validation validation = new Validation(collection, moment, parsing);
+    CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
     validation.walk(validation::checkRecord);
+    validation.checkTotals(totals);
     return validation.report();
+  }
+
+  /** The damage that {@link #run} finds, each with the collection's name; empty if it is valid. */
+  public static List<String> errors(
+      CollectionEntry collection, ReadView moment, ParseContext parsing) {
+    List<String> errors = new ArrayList<>();
+    FieldCursor each = run(collection, moment, parsing).get("errors").doc().fields();
+    while (each.next()) {
+      errors.add(collection.namespace() + ": " + each.value().string());
+    }
+    return errors;
+  }
+
+  /**
+   * Totals have no versions, so they say something about the snapshot only if the collection has
+   * been neither written nor dropped since. A refill in memory changes them without a trace.
+   */
+  private void checkTotals(CollectionTotals totals) {
+    boolean areOfSnapshot =
+        !collection.isInMemory()
+            && !totals.equals(CollectionTotals.NONE)
+            && Long.compareUnsigned(totals.changed(), moment.timestamp()) <= 0;
+    if (areOfSnapshot && (totals.records() != records || totals.bytes() != bytes)) {
+      find(
+          ("it has " + records + " documents of " + bytes + " bytes")
+              + (", but counts " + totals.records() + " of " + totals.bytes()));
+    }
   }
 
   /** Called with each record. */
@@ -87,6 +118,9 @@ public final class Validation {
   private void checkRecord(long recordId, byte[] record) {
     records++;
     bytes += record.length;
+    if (recordId <= 0) {
+      find("record " + recordId + " has an id that is not valid");
+    }
     String problem = BsonCheck.problem(record, 0, record.length, MAX_DEPTH);
     if (problem != null) {
       invalid++;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
-import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
@@ -20,6 +19,7 @@ import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -80,8 +80,7 @@ final class Applier {
     if (write.isExpired()) {
       LinkRows.noteExpired(store, write.collection(), write.recordId(), opTime);
     }
-    Namespace namespace = write.collection().namespace();
-    if (namespace.isSystem() && namespace.database().equals("admin")) {
+    if (write.collection().namespace().isAdminSystem()) {
       lastSystemWrite = opTime.timestamp();
     }
   }
@@ -196,6 +195,9 @@ final class Applier {
       CollectionEntry now = catalogs.newest().find(changed);
       if (old != null) {
         LinkRows.removeEnded(store, old, now, opTime);
+        if (old.namespace().isAdminSystem()) {
+          lastSystemWrite = opTime.timestamp();
+        }
       }
       memory.defined(old, now, command, opTime);
     }
@@ -253,9 +255,11 @@ final class Applier {
       }
       try (ReadView moment = new ReadView(store.openUnpublished(), catalogs.newest())) {
         EntryWrites writes = new EntryWrites(moment);
+        List<DocumentWrite> run = new ArrayList<>();
         for (; next < operations.size() && !operations.get(next).isCommand(); next++) {
-          apply(writes.next(operations.get(next)), entry.opTime());
+          run.add(writes.next(operations.get(next)));
         }
+        run.forEach(write -> apply(write, entry.opTime()));
       }
     }
   }

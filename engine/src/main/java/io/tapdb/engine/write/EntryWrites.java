@@ -13,7 +13,11 @@ import java.util.Map;
  * Computes the document writes of log entries from one snapshot on; each entry sees the effect of
  * earlier ones on the same record. Used by one thread at a time.
  *
- * <p>An entry that does not fit the state it is applied to is a broken invariant.
+ * <p>An entry that does not fit the state it is applied to is a broken invariant, with one
+ * exception. A primary of version 0.6.0 or earlier puts all users and roles of a restore into
+ * record 0 of their collection, and logs a later change of that record under the next free id. Such
+ * entries do here what they did there, so that all members stay equal until the collection is
+ * rebuilt.
  */
 final class EntryWrites {
   private record Place(int table, long recordId) {}
@@ -27,12 +31,15 @@ final class EntryWrites {
 
   DocumentWrite next(ParsedLogEntry entry) {
     CollectionEntry collection = moment.catalog().find(entry.collection());
-    if (collection == null || entry.recordId() == 0) {
+    if (collection == null || (entry.recordId() == 0 && !collection.namespace().isAdminSystem())) {
       throw new IllegalStateException("the entry does not fit the catalog: " + entry);
     }
     DocumentWrite write = write(entry, collection);
     write.expired(entry.isExpiry());
-    newest.put(new Place(collection.recordTable(), entry.recordId()), write);
+    // the old primary has planned all changes of record 0 in one entry on the same version
+    if (entry.recordId() != 0) {
+      newest.put(new Place(collection.recordTable(), entry.recordId()), write);
+    }
     return write;
   }
 
@@ -41,6 +48,9 @@ final class EntryWrites {
       return DocumentWrite.passingOver(collection, entry);
     }
     Doc before = entry.isInsert() ? null : before(collection.recordTable(), entry.recordId());
+    if (before == null && !entry.isInsert() && collection.namespace().isAdminSystem()) {
+      before = before(collection.recordTable(), 0);
+    }
     return DocumentWrite.logged(collection, entry.recordId(), before, after(entry, before))
         .bornIn(entry.born());
   }

@@ -115,10 +115,15 @@ public final class ParsedLogEntry {
     return operations;
   }
 
-  /** Whether it becomes visible by itself, because it contains DDL operations. */
+  /**
+   * Whether it becomes visible by itself, because it contains DDL operations, or writes record 0,
+   * on which entries about other records depend ({@link EntryWrites}).
+   */
   boolean standsAlone() {
     return isCommand()
-        || (isTransaction() && operations().stream().anyMatch(ParsedLogEntry::isCommand));
+        || (isTransaction()
+            && operations().stream()
+                .anyMatch(each -> each.isCommand() || (each.recordId == 0 && each.isDocument())));
   }
 
   boolean isInsert() {

@@ -47,15 +47,18 @@ public final class AccountChanges {
    */
   public void make(
       Operation operation, Consumer<DocumentEdit> change, WriteListener<Integer> done) {
-    enqueue(
-        new Job(
-            operation,
-            false,
-            edit -> {
-              change.accept(edit);
-              return 0;
-            },
-            done));
+    makeInSteps(
+        operation,
+        edit -> {
+          change.accept(edit);
+          return 0;
+        },
+        done);
+  }
+
+  /** The same for a change that may take several edits. */
+  public void makeInSteps(Operation operation, Change change, WriteListener<Integer> done) {
+    enqueue(new Job(operation, false, change, done));
   }
 
   /**
@@ -88,15 +91,15 @@ public final class AccountChanges {
   /** One change, from its turn to its end. */
   private final class Job implements Runnable, WriteListener<Round> {
     private final Operation operation;
-    private final boolean ofMany;
+    private final boolean asOneEntry;
     private final Change change;
     private final WriteListener<Integer> done;
     private final AtomicBoolean hasTurn = new AtomicBoolean(true);
     private int dropped;
 
-    Job(Operation operation, boolean ofMany, Change change, WriteListener<Integer> done) {
+    Job(Operation operation, boolean asOneEntry, Change change, WriteListener<Integer> done) {
       this.operation = operation;
-      this.ofMany = ofMany;
+      this.asOneEntry = asOneEntry;
       this.change = change;
       this.done = done;
     }
@@ -104,7 +107,8 @@ public final class AccountChanges {
     @Override
     public void run() {
       try {
-        if (!data.use(() -> data.engine().system().edit(operation, ofMany, this::round, this))) {
+        if (!data.use(
+            () -> data.engine().system().edit(operation, asOneEntry, this::round, this))) {
           failed(NodeData.closedForNow());
         }
       } catch (RuntimeException unforeseen) {
@@ -116,7 +120,7 @@ public final class AccountChanges {
 
     private Round round(DocumentEdit edit) {
       operation.checkForInterrupt();
-      return new Round(change.make(edit), !ofMany || !edit.hasLeftSome());
+      return new Round(change.make(edit), !edit.hasLeftSome());
     }
 
     @Override

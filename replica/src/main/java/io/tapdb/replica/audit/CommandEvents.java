@@ -50,7 +50,8 @@ final class CommandEvents {
     return switch (name) {
       case "insert", "update", "delete", "findAndModify" -> directChanges(List.of(namespace()));
       case "bulkWrite" -> directChanges(bulkNamespaces());
-      case "_mergeAuthzCollections" -> directChanges(ACCOUNTS.stream().sorted().toList());
+      case "_mergeAuthzCollections", "repairUsersAndRoles" ->
+          directChanges(ACCOUNTS.stream().sorted().toList());
       case "createIndexes" -> indexes();
       default -> Stream.ofNullable(event()).toList();
     };

@@ -22,6 +22,10 @@ public final class OplogSecrets {
    * The keys in a user's document and in the difference between two of them, and the secret from
    * which the salts of unknown users are made up.
    */
+
+  /** The hidden collections in which damaged ones are rebuilt. */
+  private static final String OF_REPAIR = "admin.system.tmp.";
+
   private static final Set<String> HIDDEN = Set.of("credentials", "scredentials", "secret");
 
   private OplogSecrets() {}
@@ -70,7 +74,8 @@ public final class OplogSecrets {
     Value namespace = operation.get("ns");
     return namespace.sameBytes(OF_USERS)
         || namespace.sameBytes(OF_RESTORE)
-        || namespace.sameBytes(OF_SET);
+        || namespace.sameBytes(OF_SET)
+        || (namespace.isString() && namespace.string().startsWith(OF_REPAIR));
   }
 
   private static DocWriter copy(Doc from, DocWriter into) {

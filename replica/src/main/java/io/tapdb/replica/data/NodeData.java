@@ -2,6 +2,7 @@
 package io.tapdb.replica.data;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -22,6 +23,8 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -281,6 +284,13 @@ public final class NodeData {
       uses.exit();
     }
     return true;
+  }
+
+  /** The damage that validating all collections finds; none while the data are closed. */
+  public List<String> validateAll() {
+    List<String> errors = new ArrayList<>();
+    var unused = use(() -> errors.addAll(engine().listings().validateAll(Operation.UNSTOPPABLE)));
+    return errors;
   }
 
   /** The error for requests that arrive while the data are closed. */

@@ -8,6 +8,7 @@ import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.account.AccountDamage;
 import io.tapdb.replica.account.AccountFields;
 import io.tapdb.replica.account.AuthSchema;
 import io.tapdb.replica.account.BuiltinRoles;
@@ -171,6 +172,7 @@ public final class RequestedUsers {
     }
     UserEdits users = new UserEdits(edit, access.random());
     try {
+      AccountDamage.requireNone(edit.stored());
       if (users.has(reset.user())) {
         users.reset(reset.user(), reset.credentials(), reset.asRoot());
       } else if (reset.asRoot()) {

@@ -141,6 +141,28 @@ class DirectoryCacheTest {
   }
 
   @Test
+  void everyUserAndRoleOfADumpArrivesAndSurvivesACrash() {
+    copies(3);
+    admin.ok("shop", "{createRole: 'other', privileges: [], roles: []}");
+    dump("users");
+    dump("roles");
+    admin.ok("shop", "{dropAllUsersFromDatabase: 1}");
+    admin.ok("shop", "{dropAllRolesFromDatabase: 1}");
+
+    admin.ok(
+        "admin",
+        "{_mergeAuthzCollections: 1, tempUsersCollection: 'admin.tempusers',"
+            + " tempRolesCollection: 'admin.temproles', db: ''}");
+
+    assertThat(admin.ok("shop", "{rolesInfo: 1}").get("roles").doc().size()).isEqualTo(2);
+    assertThat(admin.ok("admin", "{repairUsersAndRoles: 1}").get("repaired").doc().size()).isZero();
+    node.crash();
+    for (String user : new String[] {"app", "u0", "u1", "u2"}) {
+      TestClient.of(node, user).ok("shop", "{find: 'c'}");
+    }
+  }
+
+  @Test
   void thousandsOfUsersAreChangedInSeveralEntries() {
     copies(5000);
     dump("users");

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.replset;
 
+import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.account.AccountDamage;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -79,6 +82,9 @@ public final class ReplSetHealthCommand extends SetCommand {
             parts.clock().nanos() / NANOS_PER_MILLI);
     List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
     findings.addAll(ofLinks);
+    if (view.state().isReadable()) {
+      var unused = parts.data().use(() -> checkAccounts(findings));
+    }
     DocWriter reply =
         new DocWriter(1024)
             .put("healthy", findings.isEmpty())
@@ -90,6 +96,16 @@ public final class ReplSetHealthCommand extends SetCommand {
     reply.close().openArray("warnings");
     parts.exposure().ifPresent(each -> each.finding().write(reply));
     invocation.reply(reply.close());
+  }
+
+  private void checkAccounts(List<Finding> into) {
+    List<Namespace> damaged =
+        parts.data().engine().system().read(Operation.UNSTOPPABLE, AccountDamage::in);
+    if (!damaged.isEmpty()) {
+      DocWriter names = new DocWriter().openArray("collections");
+      damaged.forEach(each -> names.add(each.toString()));
+      into.add(new Finding("usersDamaged", AccountDamage.describe(damaged), names.close().build()));
+    }
   }
 
   private boolean isShortOfRoom() {

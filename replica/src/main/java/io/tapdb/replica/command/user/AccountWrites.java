@@ -9,6 +9,7 @@ import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.access.AccessControl;
 import io.tapdb.replica.access.AccountChanges;
+import io.tapdb.replica.account.AccountDamage;
 import io.tapdb.replica.account.RoleEdits;
 import io.tapdb.replica.account.UserEdits;
 import io.tapdb.replica.command.Acknowledgement;
@@ -23,6 +24,7 @@ import io.tapdb.replica.node.FeatureLevels;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Makes the change that a command asks for, and replies when its write concern is satisfied. */
 final class AccountWrites {
@@ -94,6 +96,7 @@ final class AccountWrites {
                     invocation.command().firstName()
                         + " needs a login: a user or role has been created already");
               }
+              AccountDamage.requireNone(edit.stored());
               change.accept(edit);
             },
             listener(invocation, false));
@@ -106,12 +109,25 @@ final class AccountWrites {
    */
   void many(Invocation invocation, boolean counts, AccountChanges.Change change) {
     WriteListener<Integer> listener = listener(invocation, counts);
+    AccountChanges.Change checked =
+        edit -> {
+          AccountDamage.requireNone(edit.stored());
+          return change.make(edit);
+        };
     levels.run(
         FeatureLevel.TRANSACTIONS,
         "changes of several users or roles",
         invocation.operation(),
-        () -> access.changes().makeAtomically(invocation.operation(), change, listener),
+        () -> access.changes().makeAtomically(invocation.operation(), checked, listener),
         invocation::fail);
+  }
+
+  /** Makes a change although the collections are damaged, and then replies as given. */
+  void repair(Invocation invocation, AccountChanges.Change change, Supplier<DocWriter> reply) {
+    WriteConcern concern = acknowledgement.concern(invocation, WriteConcern.MAJORITY);
+    WriteListener<Integer> listener =
+        acknowledgement.listener(invocation, concern, n -> reply.get());
+    access.changes().makeInSteps(invocation.operation(), change, listener);
   }
 
   private WriteListener<Integer> listener(Invocation invocation, boolean counts) {

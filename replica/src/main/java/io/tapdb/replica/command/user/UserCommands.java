@@ -24,6 +24,7 @@ public final class UserCommands {
     commands.add(new CreateAccessTokenCommand(access));
     commands.add(new InvalidateUserCacheCommand(access));
     commands.add(new MergeAuthzCollectionsCommand(writes, access));
+    commands.add(new RepairUsersAndRolesCommand(writes, access, node.log()));
     commands.add(new UsersInfoCommand(node.data(), access));
     commands.add(new RolesInfoCommand(node.data(), access));
     return commands;

@@ -3,8 +3,12 @@ package io.tapdb.replica.command.rights;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.TestNode;
+import io.tapdb.replica.account.User;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,23 @@ class StoredKeysTest {
     node.ok(
         "admin",
         "{update: 'system.users', updates: [{q: {}, u: {$set: {'credentials.SCRAM-SHA-1.iterationCount': 6000}}}]}");
+    node.engine()
+        .system()
+        .edit(
+            Operation.UNSTOPPABLE,
+            false,
+            edit -> edit.rebuild(User.STORED),
+            new WriteListener<>() {
+              @Override
+              public void committed(List<String> lost, OpTime at) {
+                assertThat(lost).isEmpty();
+              }
+
+              @Override
+              public void failed(RuntimeException failure) {
+                throw failure;
+              }
+            });
   }
 
   @Test
