@@ -492,11 +492,13 @@ public final class TestNode implements AutoCloseable {
     }
   }
 
-  /** Stops the node; it must not have reported a fault. */
+  /** Stops the node; it must not have reported a fault, and its collections must be valid. */
   @Override
   public void close() {
     if (node != null) {
+      List<String> damage = node.data().validateAll();
       stop();
+      assertThat(damage).as("damage").isEmpty();
     }
     assertThat(faults).isEmpty();
     assertThat(process.events())

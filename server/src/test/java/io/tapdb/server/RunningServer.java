@@ -22,9 +22,16 @@ public final class RunningServer implements AutoCloseable {
   private static final int OPLOG_MEGABYTES = 256;
 
   private final NodeProcess process;
+  private boolean isClosed;
 
   private RunningServer(NodeProcess process) {
     this.process = process;
+  }
+
+  /** Starts a node with any options. */
+  public static RunningServer start(ServerOptions options) throws IOException {
+    return new RunningServer(
+        NodeProcess.start(options, List.of(), ServerLog.open(options.logFile())));
   }
 
   /** Starts a node with its data in that folder. */
@@ -87,8 +94,7 @@ public final class RunningServer implements AutoCloseable {
             parameters,
             new SecurityOptions(security));
     java.nio.file.Files.createDirectories(folder.resolve("data"));
-    return new RunningServer(
-        NodeProcess.start(options, List.of(), ServerLog.open(options.logFile())));
+    return start(options);
   }
 
   public int port() {
@@ -104,8 +110,19 @@ public final class RunningServer implements AutoCloseable {
     return new RawClient(port());
   }
 
+  /** Stops the node, whose collections must be valid. */
   @Override
   public void close() throws IOException {
-    process.close();
+    if (!isClosed) {
+      isClosed = true;
+      close(process);
+    }
+  }
+
+  /** The same for a node that a test has started itself. */
+  public static void close(NodeProcess process) throws IOException {
+    try (process) {
+      assertThat(process.node().data().validateAll()).as("damage").isEmpty();
+    }
   }
 }

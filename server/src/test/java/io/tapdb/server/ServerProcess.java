@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server;
 
+import io.grpc.StatusRuntimeException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import java.io.BufferedReader;
@@ -170,8 +171,30 @@ public final class ServerProcess implements AutoCloseable {
     return process.exitValue();
   }
 
+  /** Kills it; if it can be read without a login, its collections must be valid. */
   @Override
   public void close() {
+    try {
+      if (port != 0 && process.isAlive()) {
+        validate();
+      }
+    } finally {
+      end();
+    }
+  }
+
+  private void validate() {
+    try (RawClient client = client()) {
+      Doc reply = client.run("admin", Json.parse("{validateAll: 1}"));
+      if (reply.has("valid") && !reply.get("valid").bool()) {
+        throw new AssertionError("the test leaves damaged collections: " + reply);
+      }
+    } catch (StatusRuntimeException unreachable) {
+      // it needs TLS, or is on its way out
+    }
+  }
+
+  private void end() {
     process.destroyForcibly();
     try {
       process.waitFor(SECONDS, TimeUnit.SECONDS);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGeneratorFactory;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,11 @@ class FullCopyingDiskTest {
       new SimNode(
           RandomGeneratorFactory.of("L64X128MixRandom").create(1), Durability.HONEST, new Trace());
   private final List<Doc> replies = new ArrayList<>();
+
+  @AfterEach
+  void validate() {
+    assertThat(node.damage()).isEmpty();
+  }
 
   @BeforeEach
   void fillTheDiskUnderAWrite() throws IOException {

@@ -329,7 +329,25 @@ public final class SecuredNodes implements AutoCloseable {
 
   @Override
   public void close() {
-    clients.forEach(MongoClient::close);
-    processes.values().forEach(ChildProcess::kill);
+    try {
+      processes.keySet().stream().filter(each -> process(each).isAlive()).forEach(this::validate);
+    } finally {
+      clients.forEach(MongoClient::close);
+      processes.values().forEach(ChildProcess::kill);
+    }
+  }
+
+  /** A node that cannot be read, or does not let {@code root} in, passes. */
+  private void validate(int member) {
+    String uri = "mongodb://" + login("root") + host(member) + "/?directConnection=true";
+    Document reply;
+    try {
+      reply = run(connect(uri + "&serverSelectionTimeoutMS=2000"), "admin", "{validateAll: 1}");
+    } catch (MongoException unreadable) {
+      return;
+    }
+    if (!reply.getBoolean("valid")) {
+      throw new AssertionError("the test leaves damaged collections: " + reply.toJson());
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapReadPreference;
 import io.tapdb.perf.node.ChildProcess;
+import io.tapdb.perf.node.FinalValidation;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
 
@@ -145,7 +147,13 @@ final class RunningFolders implements AutoCloseable {
         inOrder.add(nodes.get(i));
       }
     }
-    clients.forEach(TapClient::close);
-    inOrder.forEach(ChildProcess::close);
+    try {
+      IntStream.range(0, clients.size())
+          .filter(i -> nodes.get(i).isAlive())
+          .forEach(i -> FinalValidation.of(() -> clients.get(i)));
+    } finally {
+      clients.forEach(TapClient::close);
+      inOrder.forEach(ChildProcess::close);
+    }
   }
 }

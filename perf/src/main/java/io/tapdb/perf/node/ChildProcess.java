@@ -24,8 +24,10 @@ public final class ChildProcess implements AutoCloseable {
   private final Process process;
   private final int port;
   private final Duration readyAfter;
+  private final boolean isNode;
 
-  private ChildProcess(Process process, int port, Duration readyAfter) {
+  private ChildProcess(Process process, int port, Duration readyAfter, boolean isNode) {
+    this.isNode = isNode;
     this.process = process;
     this.port = port;
     this.readyAfter = readyAfter;
@@ -64,7 +66,11 @@ public final class ChildProcess implements AutoCloseable {
       if (line.contains(ready) && port.find()) {
         Duration readyAfter = Duration.ofNanos(System.nanoTime() - begun);
         discard(lines);
-        return new ChildProcess(process, Integer.parseInt(port.group(1)), readyAfter);
+        return new ChildProcess(
+            process,
+            Integer.parseInt(port.group(1)),
+            readyAfter,
+            ready.equals(NodeUnderTest.READY));
       }
     }
     throw new IOException(
@@ -153,6 +159,16 @@ public final class ChildProcess implements AutoCloseable {
   /** Stops the process and waits for its end. */
   @Override
   public void close() {
+    try {
+      if (isNode && isAlive()) {
+        FinalValidation.at(port);
+      }
+    } finally {
+      stop();
+    }
+  }
+
+  private void stop() {
     process.destroy();
     try {
       if (!process.waitFor(20, TimeUnit.SECONDS)) {

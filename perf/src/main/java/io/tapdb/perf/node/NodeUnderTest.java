@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** A node in its own process, with a client. */
 public final class NodeUnderTest implements AutoCloseable {
   private static final String LAUNCHER = "perf.launcher";
-  private static final String READY = "Waiting for connections";
+  static final String READY = "Waiting for connections";
 
   private final ChildProcess process;
   private final TapClient client;

@@ -4,6 +4,7 @@ package io.tapdb.perf.set;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
 import io.tapdb.perf.node.ChildProcess;
+import io.tapdb.perf.node.FinalValidation;
 import io.tapdb.perf.node.NodeUnderTest;
 import java.io.IOException;
 import java.net.BindException;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
 
@@ -378,6 +380,16 @@ public final class TestCluster implements AutoCloseable {
 
   @Override
   public void close() {
+    try {
+      IntStream.range(0, size())
+          .filter(member -> isAlive(member) && !frozen.contains(member))
+          .forEach(member -> FinalValidation.of(() -> direct(member)));
+    } finally {
+      kill();
+    }
+  }
+
+  private void kill() {
     for (TapClient client : direct) {
       if (client != null) {
         client.close();

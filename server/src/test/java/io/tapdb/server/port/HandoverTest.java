@@ -3,17 +3,15 @@ package io.tapdb.server.port;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.ServerOptions;
-import io.tapdb.server.log.ServerLog;
-import io.tapdb.server.process.NodeProcess;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,11 +43,10 @@ class HandoverTest {
             0,
             8,
             ServerOptions.ROCKSDB,
-            null,
+            folder.resolve("log"),
             Map.of(),
             SecurityOptions.NONE);
-    ServerLog log = ServerLog.open(folder.resolve("log"));
-    try (NodeProcess node = NodeProcess.start(options, List.of(), log)) {
+    try (RunningServer node = RunningServer.start(options)) {
       for (int number = 0; number < CONNECTIONS; number++) {
         int port = node.port();
         assertThatCode(() -> greet(port)).as("connection %d", number).doesNotThrowAnyException();

@@ -15,6 +15,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ReplySink;
+import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.config.ServerOptions;
@@ -55,7 +56,7 @@ class MemberLoginsTest {
   void stop() throws IOException {
     for (NodeProcess each : nodes.values()) {
       ok(each, "{setParameter: 1, shutdownTimeoutMillisForSignaledShutdown: 0}");
-      each.close();
+      RunningServer.close(each);
     }
   }
 

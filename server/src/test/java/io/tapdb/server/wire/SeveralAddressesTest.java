@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
+import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.ServerOptions;
-import io.tapdb.server.log.ServerLog;
-import io.tapdb.server.process.NodeProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SeveralAddressesTest {
   @TempDir private Path folder;
 
-  private NodeProcess start(String bindIp) throws IOException {
+  private RunningServer start(String bindIp) throws IOException {
     ServerOptions options =
         new ServerOptions(
             "rs0",
@@ -35,7 +34,7 @@ class SeveralAddressesTest {
             folder.resolve("log"),
             Map.of(),
             SecurityOptions.NONE);
-    return NodeProcess.start(options, List.of(), ServerLog.open(options.logFile()));
+    return RunningServer.start(options);
   }
 
   private static String run(RawClient client, String json) {
@@ -44,7 +43,7 @@ class SeveralAddressesTest {
 
   @Test
   void bothProtocolsAreServedOnEachAddress() throws IOException {
-    try (NodeProcess node = start("127.0.0.1, 127.0.0.2,127.0.0.1")) {
+    try (RunningServer node = start("127.0.0.1, 127.0.0.2,127.0.0.1")) {
       for (String host : List.of("127.0.0.1", "127.0.0.2")) {
         try (RawClient client = new RawClient(host, node.port())) {
           client.ok("{ping: 1}");
@@ -58,7 +57,7 @@ class SeveralAddressesTest {
 
   @Test
   void aSetThatBeginsWithoutAConfigurationListsAnAddressThatIsListenedOn() throws IOException {
-    try (NodeProcess node = start("127.0.0.2");
+    try (RunningServer node = start("127.0.0.2");
         RawClient client = new RawClient("127.0.0.2", node.port())) {
       String elsewhere = "127.0.0.3:" + node.port();
       assertThat(

@@ -2,10 +2,12 @@
 package io.tapdb.shell.demo;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.bson.Document;
 
 /** A node in its own process, with the classes of this build. */
 public final class TestNode {
@@ -54,9 +56,24 @@ public final class TestNode {
     node.kill();
   }
 
-  /** Stops it. */
+  private List<String> damage() {
+    try (TapClient client =
+        TapClient.connect(
+            "tapdb://" + host() + "/?directConnection=true&serverSelectionTimeoutMS=2000")) {
+      Document reply = client.database("admin").runCommand(new Document("validateAll", 1));
+      return reply.getList("errors", String.class);
+    } catch (TapException unreadable) {
+      return List.of();
+    }
+  }
+
+  /** Stops it; if it can be read without a login, its collections must be valid. */
   public void close() throws InterruptedException {
+    List<String> damage = damage();
     int code = node.stop();
+    if (!damage.isEmpty()) {
+      throw new AssertionError("the test leaves damaged collections: " + damage);
+    }
     if (code != 0) {
       throw new IllegalStateException("the node ended with " + code);
     }

@@ -1,22 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.check;
 
-import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.sim.member.SimNode;
 import io.tapdb.sim.model.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every index contains every document, and {@code validate} reports no error. */
+/** Every index contains every document, and all collections are valid. */
 public final class IndexesAgree implements NodeInvariant {
   @Override
   public List<String> afterRestart(SimNode node) {
     List<String> problems = new ArrayList<>();
-    Doc report =
-        node.run(new DocWriter().put("validate", Workload.COLLECTION).put("full", true).build());
-    if (report.get("ok").float64() != 1 || !report.get("valid").bool()) {
-      problems.add("validate says " + report);
+    if (problems.addAll(node.damage())) {
       return problems;
     }
     int documents = QueryResults.all(node, Workload.COLLECTION, "_id_").size();

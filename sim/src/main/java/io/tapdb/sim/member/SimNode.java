@@ -151,6 +151,11 @@ public final class SimNode {
     return host.flushed();
   }
 
+  /** What validating all collections finds. */
+  public List<String> damage() {
+    return host.isRunning() ? host.node().data().validateAll() : List.of();
+  }
+
   /** Fatal failures of this process. */
   public List<Throwable> faults() {
     return host.allFaults();

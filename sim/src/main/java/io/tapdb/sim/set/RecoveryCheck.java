@@ -68,6 +68,7 @@ final class RecoveryCheck {
     }
     SetConfig config = config();
     compare(config);
+    set.hosts.forEach(this::validate);
     simulation.requireNone("Snapshots", set.snapshots.check());
     simulation.requireNone("Linearizability", set.histories.check(documents(config, "strict")));
     simulation.requireNone(
@@ -250,23 +251,12 @@ final class RecoveryCheck {
         throw simulation.violation(
             "EqualData", host + " has " + text + " and another member " + first, null);
       }
-      validate(host);
     }
   }
 
   private void validate(SimMember host) {
-    for (String collection : List.of("strict", "loose", "other")) {
-      Doc report =
-          ask(
-              host,
-              "{validate: '"
-                  + collection
-                  + "', full: true, $readPreference: {mode: 'secondaryPreferred'}}");
-      boolean missing = !Operator.isOk(report) && report.get("code").int32() == 26;
-      if (!missing && (!Operator.isOk(report) || !report.get("valid").bool())) {
-        throw simulation.violation("Indexes", host + ": validate says " + report, null);
-      }
-    }
+    List<String> damage = host.isRunning() ? host.node().data().validateAll() : List.of();
+    simulation.requireNone("Indexes", damage.stream().map(each -> host + ": " + each).toList());
   }
 
   private List<Long> lastNumbers(SetConfig config) {

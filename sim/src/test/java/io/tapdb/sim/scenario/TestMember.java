@@ -15,6 +15,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.SimMember;
+import io.tapdb.testkit.FinalChecks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -37,6 +38,13 @@ public final class TestMember {
     this.host = new SimMember(world);
     for (String other : List.of("also-", "also_")) {
       host.alias(new HostPort(other + host().host(), host().port()));
+    }
+    FinalChecks.add(this::validate);
+  }
+
+  private void validate() {
+    if (isAlive()) {
+      assertThat(node().data().validateAll()).as("damage on %s", this).isEmpty();
     }
   }
 
