@@ -25,7 +25,7 @@ public final class Rehearsal {
   /** An empty node that connects to no other. */
   public interface Stage extends Endpoint, Closeable {}
 
-  /** Starts stages. */
+  /** Starts an empty node for each rehearsal. */
   @FunctionalInterface
   public interface Stages {
     Stage start() throws IOException;
