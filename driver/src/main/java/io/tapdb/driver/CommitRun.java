@@ -113,6 +113,14 @@ final class CommitRun extends CompletableFuture<Void> {
       return firstFailure;
     }
     Throwable open = transaction.unknownOutcome();
+    if (open != null && Refusals.isOwn(failure)) {
+      TapException unsent =
+          new TapException(
+              "An earlier attempt may have committed the transaction. " + failure.getMessage(),
+              open);
+      unsent.addErrorLabels(Set.of(TapException.UNKNOWN_TRANSACTION_COMMIT_RESULT));
+      return unsent;
+    }
     return open != null && Refusals.isOverload(failure) ? open : failure;
   }
 

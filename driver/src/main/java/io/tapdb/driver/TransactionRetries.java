@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.driver;
 
+import io.tapdb.driver.internal.wire.Refusals;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
@@ -57,7 +58,8 @@ final class TransactionRetries {
   Next afterCommit(Throwable failure, long nowNanos) {
     if (!(failure instanceof TapException known)
         || !known.hasErrorLabel(TapException.UNKNOWN_TRANSACTION_COMMIT_RESULT)
-        || CommitRules.hasExpired(known)) {
+        || CommitRules.hasExpired(known)
+        || Refusals.isOwn(known)) {
       return new Next(failure, 0);
     }
     return nowNanos - startNanos >= LIMIT_NANOS ? tooLate(known) : new Next(null, 0);

@@ -54,6 +54,18 @@ class RefusedRetriesTest {
   }
 
   @Test
+  void aCommitStaysUnknownWhenTheClientIsClosed() {
+    TapSession session = client.startSession(TapSession.Kind.CAUSAL);
+    session.startTransaction();
+    stock.withSession(session).insertOne(new Document());
+    answer("commitTransaction", STEPPED_DOWN);
+    assertThat(catchThrowableOfType(TapException.class, session::commitTransaction)).isNotNull();
+    client.close();
+    assertThat(catchThrowableOfType(TapException.class, session::commitTransaction).errorLabels())
+        .contains(TapException.UNKNOWN_TRANSACTION_COMMIT_RESULT);
+  }
+
+  @Test
   void aWriteReportsTheLastAttemptThatMayHaveWritten() {
     answer("insert", NOT_READY, STEPPED_DOWN, NOT_READY, BUSY);
     assertThat(

@@ -2,6 +2,7 @@
 package io.tapdb.driver.internal.command;
 
 import io.tapdb.driver.TapCommandException;
+import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapWriteResult;
 import io.tapdb.driver.internal.bson.BsonBuffer;
 import io.tapdb.driver.internal.bson.CommandWriter;
@@ -207,6 +208,11 @@ public final class BulkRun extends CompletableFuture<TapWriteResult> {
         && failure instanceof TapCommandException refusal
         && Refusals.hadNoEffect(refusal)) {
       fail(Refusals.ofRest(refusal));
+    } else if (hasExecuted && Refusals.isOwn(failure)) {
+      fail(
+          new TapException(
+              "The first statements were executed, but not the rest. " + failure.getMessage(),
+              failure));
     } else if (failure != null) {
       fail(failure);
     } else {

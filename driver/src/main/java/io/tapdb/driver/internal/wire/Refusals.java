@@ -49,4 +49,9 @@ public final class Refusals {
             .append("errorLabels", labels);
     return new TapCommandException(reply, reply);
   }
+
+  /** Whether the driver itself did not send a command, and will not: it is closed, for example. */
+  public static boolean isOwn(Throwable failure) {
+    return failure != null && failure.getClass() == TapException.class;
+  }
 }
