@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.config.AuditOptions;
 import io.tapdb.server.config.ConfigFile;
+import io.tapdb.server.config.EmptyFlags;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.Rotation;
 import io.tapdb.server.log.ServerLog;
@@ -29,7 +30,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -145,7 +145,7 @@ final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    refuseEmptyFlags();
+    EmptyFlags.refuse(spec.commandLine().getParseResult());
     RotationSignal signal = new RotationSignal();
     signal.install();
     ConfigFile file = ConfigFile.NONE;
@@ -180,18 +180,6 @@ final class StartCommand implements Callable<Integer> {
     }
     awaitEnd();
     return 0;
-  }
-
-  /** The library would take {@code --auth=$UNSET} for {@code --auth=false}. */
-  private void refuseEmptyFlags() {
-    List<String> given = spec.commandLine().getParseResult().expandedArgs();
-    for (OptionSpec option : spec.options()) {
-      if (option.typeInfo().isBoolean() && given.contains(option.longestName() + "=")) {
-        throw new ParameterException(
-            spec.commandLine(),
-            "Invalid value for option '" + option.longestName() + "': '' is not a boolean");
-      }
-    }
   }
 
   private void warnOf(ConfigFile file, ServerLog log) {

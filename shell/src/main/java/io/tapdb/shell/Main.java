@@ -16,6 +16,7 @@ import io.tapdb.shell.transfer.ExportCommand;
 import io.tapdb.shell.transfer.ImportCommand;
 import io.tapdb.shell.watch.StatCommand;
 import io.tapdb.shell.watch.TopCommand;
+import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -63,7 +64,10 @@ public final class Main implements Runnable {
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main()).setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionStrategy(
-        parsed -> Messages.around(() -> new CommandLine.RunLast().execute(parsed)));
+        parsed -> {
+          refuseEmptyFlags(parsed.asCommandLineList().getLast(), parsed.expandedArgs());
+          return Messages.around(() -> new CommandLine.RunLast().execute(parsed));
+        });
     line.setParameterExceptionHandler(
         (refused, given) -> {
           String tool = refused.getCommandLine().getCommandSpec().qualifiedName();
@@ -76,6 +80,19 @@ public final class Main implements Runnable {
           return 2;
         });
     return line;
+  }
+
+  /** The library would take {@code --auth=$UNSET} for {@code --auth=false}. */
+  private static void refuseEmptyFlags(CommandLine tool, List<String> given) {
+    tool.getCommandSpec()
+        .optionsMap()
+        .forEach(
+            (name, option) -> {
+              if (option.typeInfo().isBoolean() && given.contains(name + "=")) {
+                throw new ParameterException(
+                    tool, "Invalid value for option '" + name + "': '' is not a boolean");
+              }
+            });
   }
 
   /** Adds what probably was meant, or the values of an enum option as the help shows them. */

@@ -4,6 +4,7 @@ package io.tapdb.server.backup;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Printable;
 import io.tapdb.document.TapdbException;
+import io.tapdb.server.config.EmptyFlags;
 import io.tapdb.server.config.SimilarNames;
 import io.tapdb.server.log.ServerLog;
 import java.io.IOException;
@@ -43,6 +44,11 @@ public final class Main {
   /** The tools, with invalid options and failures reported in one line. */
   public static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main()).setExpandAtFiles(false);
+    line.setExecutionStrategy(
+        parsed -> {
+          EmptyFlags.refuse(parsed);
+          return new CommandLine.RunLast().execute(parsed);
+        });
     line.setParameterExceptionHandler(
         (refused, given) -> {
           String tool = refused.getCommandLine().getCommandSpec().qualifiedName();

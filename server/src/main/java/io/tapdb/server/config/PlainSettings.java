@@ -80,6 +80,19 @@ final class PlainSettings {
     return settings;
   }
 
+  /** Versions before 0.7.0 read the other spellings of "true" as "access control is on". */
+  private static boolean isOpen(ConfigSettings settings, String key, String value, int line)
+      throws IOException {
+    boolean isOpen = isOn(settings, key, value);
+    if (isOpen && !value.equals("true")) {
+      throw new IOException(
+          "noauth in line "
+              + line
+              + " turns access control off; write noauth = true if that is meant");
+    }
+    return isOpen;
+  }
+
   private static void add(ConfigSettings settings, String option, String value, int line)
       throws IOException {
     String key = key(option, value);
@@ -88,7 +101,7 @@ final class PlainSettings {
         key,
         switch (option) {
           case "auth" -> isOn(settings, key, value) ? "enabled" : "disabled";
-          case "noauth" -> isOn(settings, key, value) ? "disabled" : "enabled";
+          case "noauth" -> isOpen(settings, key, value, line) ? "disabled" : "enabled";
           case "nojournal" -> String.valueOf(!isOn(settings, key, value));
           case "setParameter" -> value.substring(value.indexOf('=') + 1);
           default ->

@@ -274,6 +274,7 @@ class ConfigFileTest {
           security.authorization: enabled~security:~  authorization: disabled | a second time in line 3
           port = 1~auth = ture | 'ture' for security.authorization in line 2
           auth = true~noauth = true | a second time in line 2
+          noauth = yes | noauth in line 1 turns access control off
           """)
   void whatMongodRefusesIsRefusedWithItsLine(String text, String message) {
     assertThatThrownBy(() -> read(text.replace('~', '\n'))).hasMessageContaining(message);
