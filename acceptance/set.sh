@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# To be sourced: start_set ROOT starts a set of three members, which is stopped when the script exits, and
-# sets set_uri to its URI.
+# To be sourced: start_set ROOT [OPTION]... starts a set of three members, which is stopped when the script exits, and
+# sets set_uri to its URI. TAPDB_TEST_PORT chooses the first port.
 
 start_set() {
   local root=$1 base
@@ -10,8 +10,8 @@ start_set() {
   set_folder=$(mktemp -d)
   trap stop_set EXIT
   # below the ephemeral port range
-  base=$((20000 + RANDOM % 12000))
-  "$root/tapdb" cluster start --dir "$set_folder/set" --base-port "$base" --setParameter enableTestCommands=1
+  base=${TAPDB_TEST_PORT:-$((20000 + RANDOM % 12000))}
+  "$root/tapdb" cluster start --dir "$set_folder/set" --base-port "$base" --setParameter enableTestCommands=1 "${@:2}"
   set_uri="mongodb://127.0.0.1:$base,127.0.0.1:$((base + 1)),127.0.0.1:$((base + 2))/?replicaSet=rs0"
 }
 

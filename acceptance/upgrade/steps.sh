@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+#
+# To be sourced by the upgrade from one release, which sets release to its commit and may set set_options to further
+# options of "cluster start". Builds the release, once, into target/, starts a set of it, and defines the steps of an
+# upgrade. Ends the script if the clone lacks that commit.
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+new=$(cd "$here/../.." && pwd)
+old=$new/target/release-$release
+if ! git -C "$new" cat-file -e "$release^{tree}" 2>/dev/null; then
+  echo "upgrade: the released commit $release is not in this clone, so no set is upgraded from it"
+  exit 0
+fi
+
+say() { echo "upgrade: $*"; }
+
+fail() {
+  say "$*" >&2
+  exit 1
+}
+
+if [[ ! -d $old ]]; then
+  rm -rf "$old.part"
+  mkdir -p "$old.part"
+  git -C "$new" archive "$release" | tar -x -C "$old.part"
+  mv "$old.part" "$old"
+fi
+# short-lived processes do not need the optimising compiler
+export TAPDB_JAVA_OPTS="-XX:TieredStopAtLevel=1 ${TAPDB_JAVA_OPTS:-}"
+"$old/tapdb" shell --help >/dev/null
+"$new/tapdb" shell --help >/dev/null
+
+# shellcheck source=../set.sh
+source "$new/acceptance/set.sh"
+# processes unknown to stop_set: the clients, and a member that has not locked its folder yet
+clients=()
+starting=()
+end_all() {
+  kill "${clients[@]}" "${starting[@]}" 2>/dev/null || true
+  stop_set
+}
+start_set "$old" ${set_options[@]+"${set_options[@]}"}
+trap end_all EXIT
+patience='serverSelectionTimeoutMS=60000'
+# user and password in URIs, once there are any
+login=
+set_uri+="&$patience"
+
+# Runs a file, or a script after --eval, on the set or on the member at a port.
+at_set() { timeout 120 "$new/tapdb" shell "$set_uri" --quiet "$@"; }
+at_member() { timeout 120 "$new/tapdb" shell "mongodb://${login}127.0.0.1:$1/?directConnection=true&$patience" --quiet "${@:2}"; }
+
+# Sets leader and followers to the ports of the members.
+look_who_leads() {
+  read -r leader followers < <(
+    at_set --eval 'rs.status().members.map((one) => one.stateStr + one.name.replace(/.*:/, " ")).sort().join(" ").replace(/[A-Z]+ /g, "")'
+  )
+  read -r -a followers <<<"$followers"
+}
+
+# Stops a member and waits until its process is gone.
+end_member() {
+  local pid
+  pid=$(<"$set_folder/set/$1/tapdb.lock")
+  kill "$pid"
+  timeout 60 tail --pid="$pid" -s 0.1 -f /dev/null || fail "the member on port $1 does not end"
+}
+
+# Stops a member, starts the given version on its folder, and waits until it is a secondary. Arguments: the version's
+# folder, the port, then further options.
+restart_with() {
+  local client log=$set_folder/$2.log
+  end_member "$2"
+  rm -f "$log"
+  "$1/tapdb" start --replSet rs0 --dbpath "$set_folder/set/$2" --port "$2" "${@:3}" >"$log" 2>&1 &
+  starting=($!)
+  until grep -qs 'Waiting for connections' "$log"; do
+    kill -0 $! 2>/dev/null || fail "the member on port $2 did not start: $(tail -n 3 "$log")"
+    sleep 0.1
+  done
+  starting=()
+  at_member "$2" --eval 'while (!/PRIMARY|SECONDARY/.test(rs.status().members.find((one) => one.self).stateStr)) sleep(100)'
+  at_set "$here/catalog.js"
+  for client in "${clients[@]}"; do
+    kill -0 "$client" 2>/dev/null || fail "a client has ended: $(tail -n 5 "$set_folder"/*.client)"
+  done
+  say "the member on port $2 runs $("$1/tapdb" --version) ${*:3}"
+}
+
+# Starts a client with its own database. Arguments: its name, then the command of its shell.
+start_client() {
+  local name=$1
+  shift
+  timeout 900 "$@" "${set_uri/\/\?//$name?}&w=majority" --quiet "$here/load.js" >"$set_folder/$name.client" 2>&1 &
+  clients+=($!)
+}
+
+# Lets the clients check what they have written, and end.
+end_clients() {
+  local client
+  at_set --eval 'db.getSiblingDB("end").now.insertOne({})' >/dev/null
+  for client in "${clients[@]}"; do
+    wait "$client" || fail "a client has failed: $(tail -n 5 "$set_folder"/*.client)"
+  done
+  clients=()
+  for client in "$set_folder"/*.client; do
+    say "$(basename "$client" .client): $(tail -n 1 "$client")"
+    rm "$client"
+  done
+  at_set --eval 'db.getSiblingDB("end").now.deleteMany({})' >/dev/null
+}
+
+# Fails unless all members have the same documents and indexes, and find them valid.
+compare_members() {
+  local port
+  # all members have applied this write, and so everything before it
+  at_set --eval 'db.getSiblingDB("end").now.insertOne({}, {writeConcern: {w: 3}})' >/dev/null
+  for port in "$leader" "${followers[@]}"; do
+    at_member "$port" "$here/content.js" >"$set_folder/$port.content"
+    diff "$set_folder/$leader.content" "$set_folder/$port.content" >&2 || fail "the members on $leader and $port differ"
+  done
+}
