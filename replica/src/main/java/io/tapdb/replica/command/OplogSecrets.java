@@ -18,14 +18,13 @@ public final class OplogSecrets {
   private static final Value OF_RESTORE = Value.of("admin.tempusers");
   private static final Value OF_SET = Value.of("admin.system.version");
 
+  /** The hidden collections in which damaged ones are rebuilt. */
+  private static final String OF_REPAIR = "admin.system.tmp.";
+
   /**
    * The keys in a user's document and in the difference between two of them, and the secret from
    * which the salts of unknown users are made up.
    */
-
-  /** The hidden collections in which damaged ones are rebuilt. */
-  private static final String OF_REPAIR = "admin.system.tmp.";
-
   private static final Set<String> HIDDEN = Set.of("credentials", "scredentials", "secret");
 
   private OplogSecrets() {}
