@@ -13,6 +13,8 @@ import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.Handover;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.cluster.LinkSteps;
+import io.tapdb.engine.link.CollectionLink;
+import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.write.ParsedLogEntry;
@@ -152,18 +154,27 @@ final class UnsentWrites {
   }
 
   private void take(ParsedLogEntry entry) throws IOException {
-    boolean isOfLink = entry.linkMark() != null;
+    boolean isOfLink = isRepeated(entry.linkMark());
     for (ParsedLogEntry operation : entry.operations()) {
       Value uuid = operation.entry().get("ui");
       CollectionEntry collection =
           "iud".indexOf(operation.kind()) < 0 || uuid.type() != BsonTypes.BINARY
               ? null
               : moment.catalog().find(CollectionEntry.uuidOf(uuid));
-      if (collection != null && databases.contains(collection.namespace().database())) {
-        // links and retention repeat their writes by themselves
+      if (collection != null
+          && databases.contains(collection.namespace().database())
+          && !collection.namespace().isUnfinishedClone()) {
+        // retention repeats its deletes by itself
         take(collection, operation, !isOfLink && !operation.isExpiry());
       }
     }
+  }
+
+  /** Whether a link writes the same at the other cluster. Nothing repeats a clone or a restore. */
+  private static boolean isRepeated(LinkMark mark) {
+    return mark != null
+        && (mark.link().equals(LinkSteps.LINK.name())
+            || CollectionLink.targetOf(mark.link()) != null);
   }
 
   private void take(CollectionEntry collection, ParsedLogEntry operation, boolean isOfUser)

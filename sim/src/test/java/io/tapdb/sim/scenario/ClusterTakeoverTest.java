@@ -98,8 +98,12 @@ class ClusterTakeoverTest {
 
   /** How many documents of {@code db.c} the report of a set shows as lost. */
   private static long lost(TestSet set) {
-    return number(
-        list(set.ok("admin", "{replicationReport: 'db.c'}"), "collections").getFirst(), "lost");
+    return lost(set, "db.c");
+  }
+
+  private static long lost(TestSet set, String namespace) {
+    Doc report = set.ok("admin", "{replicationReport: '" + namespace + "'}");
+    return number(list(report, "collections").getFirst(), "lost");
   }
 
   private static void delete(TestSet set, int id) {
@@ -129,6 +133,30 @@ class ClusterTakeoverTest {
 
     assertThat(lost(a)).as("the insert of 3000, the update of 7, the delete of 9").isEqualTo(3);
     assertThat(a.primary().rolledBack()).as("all replaced versions are kept").hasSize(2403);
+  }
+
+  @Test
+  void whatAClonePutInIsLostButNotWhatAMirrorRepeats() {
+    begin();
+    a.ok("db", "{create: 'm', mirror: 'c'}");
+    clusters.advance(5000);
+    clusters.awaitEqual("db");
+    b.ok("admin", "{stopClusterReplication: 1}");
+    fill(a, "saved.c", 3000, 3003);
+    a.ok("admin", "{cloneCollection: 'db.c', from: 'saved.c', upsert: true}");
+    a.ok("admin", "{cloneCollection: 'db.whole', from: 'saved.c'}");
+    clusters.advance(5000);
+    assertThat(count(a, "db", "m")).isEqualTo(2504);
+    b.ok("admin", TAKE_OVER);
+    b.ok("db", "{create: 'whole'}");
+    offer(b);
+
+    a.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.awaitEqual(b, a, "db", "two");
+
+    assertThat(lost(a)).isEqualTo(4);
+    assertThat(lost(a, "db.whole")).isEqualTo(4);
+    assertThat(lost(a, "db.m")).isZero();
   }
 
   @Test
