@@ -34,6 +34,7 @@ final class CollectionChanges {
       Map.of("size", "cappedSize", "max", "cappedMax");
   private static final Set<String> OFF_IF_MISSING = Set.of("capped", "unique", "sparse", "hidden");
   private static final String EXPIRY = "expireAfterSeconds";
+  private static final String VIEW_ON = "viewOn";
   private static final String PIPELINE = "pipeline";
   private static final String COLLATION = "collation";
 
@@ -85,7 +86,7 @@ final class CollectionChanges {
   }
 
   private void options(Doc present, Doc options) {
-    DocWriter command = command("collMod");
+    Map<String, Value> fields = new LinkedHashMap<>();
     List<String> texts = new ArrayList<>();
     for (String name : Docs.differences(present, options)) {
       Value value = options.has(name) ? options.get(name) : REMOVALS.get(name);
@@ -96,19 +97,27 @@ final class CollectionChanges {
       if (FIXED.contains(name) || value.isMissing()) {
         impossible("cannot change " + Docs.change(name, present, options) + " in place");
       } else {
-        command.put(IN_COLL_MOD.getOrDefault(name, name), value);
+        fields.put(IN_COLL_MOD.getOrDefault(name, name), value);
         texts.add(Docs.change(name, present, options));
       }
     }
     Value pipeline = options.get(PIPELINE);
     if (Docs.same(present.get(PIPELINE), pipeline)
         && Docs.retypes(present.get(PIPELINE), pipeline)) {
-      command.put(PIPELINE, pipeline);
+      fields.put(PIPELINE, pipeline);
       texts.add("the types of numbers in the pipeline");
     }
-    if (!texts.isEmpty()) {
-      add("change " + String.join(", ", texts), command);
+    if (texts.isEmpty()) {
+      return;
     }
+    if (wanted.listed().isView()) {
+      // with access control, collMod takes neither without the other
+      fields.putIfAbsent(VIEW_ON, present.get(VIEW_ON));
+      fields.putIfAbsent(PIPELINE, present.get(PIPELINE));
+    }
+    DocWriter command = command("collMod");
+    fields.forEach(command::put);
+    add("change " + String.join(", ", texts), command);
   }
 
   /** Drops last, so that an index stays until those that take over its work are built. */

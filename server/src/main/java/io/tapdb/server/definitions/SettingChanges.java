@@ -14,6 +14,8 @@ import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.job.Job;
 import io.tapdb.replica.parameter.ClusterParameters;
 import io.tapdb.replica.parameter.Parameters;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -208,7 +210,8 @@ final class SettingChanges {
           var unused = new Job(stored, ZoneOffset.UTC);
           if (!now.containsKey(name) || !Docs.differences(now.get(name), stored).isEmpty()) {
             DocWriter command = onJob("update", name).put("u", job).put("upsert", true);
-            changes.add(ofJob(now.containsKey(name) ? "change" : "schedule", name, command));
+            String verb = now.containsKey(name) ? "change" : "schedule";
+            changes.add(ofJob(verb, name + movedDays(job, stored), command));
           }
         });
     now.keySet().removeAll(jobs.keySet());
@@ -219,6 +222,28 @@ final class SettingChanges {
               : Change.left("jobs: " + name + " is not in the file; --drop deletes it"));
     }
     return changes;
+  }
+
+  /** Names the days that times stand for: a file of version 0.6.0 meant their days in UTC. */
+  private static String movedDays(Doc written, Doc stored) {
+    StringBuilder text = new StringBuilder();
+    for (String field : List.of("from", "until")) {
+      if (written.get(field).sameBytes(stored.get(field))) {
+        continue;
+      }
+      LocalDate inUtc = dayInUtc(written.get(field));
+      LocalDate day = dayInUtc(stored.get(field));
+      if (!written.has("timezone")) {
+        text.append("; %s is its day in the set's zone (%s in UTC)".formatted(field, inUtc));
+      } else if (!day.equals(inUtc)) {
+        text.append("; %s is %s in the job's zone (%s in UTC)".formatted(field, day, inUtc));
+      }
+    }
+    return text.toString();
+  }
+
+  private static LocalDate dayInUtc(Value date) {
+    return LocalDate.ofInstant(Instant.ofEpochMilli(date.int64()), ZoneOffset.UTC);
   }
 
   /** Begins a command with one statement. */

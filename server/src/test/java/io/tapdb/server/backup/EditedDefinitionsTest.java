@@ -159,7 +159,10 @@ class EditedDefinitionsTest {
         {jobs: [{_id: 'j', at: '09:30', timezone: 'Asia/Seoul', from: {$date: '2090-03-05T00:00:00+09:00'},
                  run: {cloneDatabase: 'x', from: 'y', drop: true}}]}""");
 
-    assertThat(apply()).containsExactly("jobs: schedule j", "Made 1 change");
+    assertThat(apply())
+        .containsExactly(
+            "jobs: schedule j; from is 2090-03-05 in the job's zone (2090-03-04 in UTC)",
+            "Made 1 change");
     assertThat(apply()).containsExactly(NOTHING);
   }
 }

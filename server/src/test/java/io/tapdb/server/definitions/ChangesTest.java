@@ -40,6 +40,8 @@ class ChangesTest {
           options: {allowDelete: false}           | options: {}               | true  | IMPOSSIBLE
           options: {collation: {locale: 'fr', strength: 3}} | options: {collation: {locale: 'fr'}} | false | ""
           options: {}                             | options: {viewOn: 'x'}    | true  | IMPOSSIBLE
+          options: {viewOn: 'x', pipeline: []}    | options: {viewOn: 'y', pipeline: []} | false | [{collMod: c, viewOn: y, pipeline: []}]
+          options: {viewOn: 'x', pipeline: []}    | options: {viewOn: 'x', pipeline: [{$limit: 1}]} | false | [{collMod: c, pipeline: [{$limit: 1}], viewOn: x}]
           indexes: [{name: 'i'}]                  | indexes: []               | false | LEFT
           indexes: [{name: 'i'}]                  | indexes: []               | true  | [{dropIndexes: c, index: i}]
           indexes: [{name: 'i', hidden: true}]    | indexes: [{name: 'i'}]    | false | [{collMod: c, index: {name: i, hidden: false}}]
