@@ -84,13 +84,15 @@ public final class NamedReaders {
   }
 
   /**
-   * Creates a reader at the next change, unless it exists; the listener learns which.
+   * Creates a reader, unless it exists; the listener learns which.
    *
+   * @param start where it begins; null for the next change
    * @param after the record id after which it first gets the documents that are there
    * @param user as in {@link #register}
    */
   public void create(
       NamedReader reader,
+      ResumeToken start,
       OptionalLong after,
       String user,
       Operation operation,
@@ -102,12 +104,16 @@ public final class NamedReaders {
             return false;
           }
           requireRoom(user);
+          ResumeToken now = ResumeToken.behind(edit.stored().timestamp());
+          if (start != null && Long.compareUnsigned(start.timestamp(), now.timestamp()) > 0) {
+            throw new TapdbException(ErrorCode.BAD_VALUE, "the start lies ahead of the oplog");
+          }
           long last = edit.stored().lastRecordId(reader.collection());
           NamedReader.Pending pending =
               after.isPresent()
                   ? new NamedReader.Pending(Math.min(after.getAsLong(), last), last)
                   : null;
-          put(edit, reader, ResumeToken.behind(edit.stored().timestamp()), pending, user);
+          put(edit, reader, start == null ? now : start, pending, user);
           return true;
         },
         then);

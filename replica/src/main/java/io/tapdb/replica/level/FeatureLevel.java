@@ -30,6 +30,9 @@ public final class FeatureLevel {
   /** Links that act with the privileges of their author. */
   public static final int AUTHORS = 5;
 
+  /** Sources that go on with a copy of their origin, and readers that begin with documents. */
+  public static final int RESTORED_ORIGINS = 5;
+
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
 

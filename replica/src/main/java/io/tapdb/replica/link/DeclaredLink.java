@@ -4,6 +4,7 @@ package io.tapdb.replica.link;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -27,11 +28,16 @@ import io.tapdb.replica.feed.Lineage;
 import io.tapdb.replica.feed.OriginAddress;
 import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.RunningOperation;
 import java.util.List;
 
 /** A mirror or a source, as the options of its target declare it. */
 final class DeclaredLink implements LinkDefinition {
   private static final String SUCCESSOR = "successor";
+  private static final long LEVEL_MILLIS = 2000;
   private static final String NO_AUTHOR =
       "has no author, so no revoked privilege stops it; a user who repeats its definition in"
           + " collMod becomes its author";
@@ -168,7 +174,11 @@ final class DeclaredLink implements LinkDefinition {
   /** A mirror would have to empty itself for a new origin, which only a user may decide. */
   private Next replaced(LinkRow row, Lineage successor, long floor) {
     if (!isMirror()) {
-      return new Next.Edit(stored -> new Succession(link).following(stored, successor, floor));
+      Succession succession = new Succession(link);
+      Next edit = new Next.Edit(stored -> succession.following(stored, successor, floor));
+      boolean keepsNumber =
+          succession.following(row, successor, floor).notes().has(SourceNotes.FIRST_ORIGIN);
+      return keepsNumber && !link.target().isLocal() ? atLevel(edit) : edit;
     }
     Value uuid = CollectionEntry.valueOf(successor.collection());
     if (!uuid.sameBytes(row.notes().get(SUCCESSOR))) {
@@ -188,6 +198,25 @@ final class DeclaredLink implements LinkDefinition {
                 + "; startReplication replaces the documents of "
                 + link.target()
                 + " with those of the new collection"));
+  }
+
+  /**
+   * A primary of an earlier version would not know the source's records by the first origin, and
+   * would undo a purge. So the source waits until the set has the level.
+   */
+  private Next atLevel(Next edit) {
+    NodeContext node = host.node();
+    Connection own = new Connection(Connection.UNNUMBERED, "source");
+    RunningOperation operation = new RunningOperation(0, own, "admin", Doc.EMPTY, node.clock());
+    return new Next.Await(
+        then ->
+            node.levels()
+                .require(
+                    FeatureLevel.RESTORED_ORIGINS,
+                    "sources whose origin is replaced by a restore or a clone",
+                    operation,
+                    () -> then.accept(edit),
+                    why -> then.accept(new Next.Wait(LEVEL_MILLIS, why.getMessage()))));
   }
 
   @Override

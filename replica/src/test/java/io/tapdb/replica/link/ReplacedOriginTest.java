@@ -100,6 +100,21 @@ class ReplacedOriginTest {
   }
 
   @Test
+  void whatMatchesOnlyInTheBackupCountsAsMissedUntilAUserCompares() {
+    insert(1, 3);
+    copy("o", "backup");
+    db.ok("{update: 'o', updates: [{q: {_id: 2}, u: {n: 0}}]}");
+    source("open", ", filter: {n: {$gt: 0}}");
+
+    copy("backup", "o");
+
+    assertThat(ids("open")).containsExactly(1, 3);
+    assertThat(db.link("open", "missed")).isEqualTo("1");
+    db.control("{startReplication: 'test.open', compare: true}");
+    assertThat(ids("open")).containsExactly(1, 2, 3);
+  }
+
+  @Test
   void recordIdsThatAnOlderBackupGivesAgainAreNew() {
     insert(1, 5);
     copy("o", "old");

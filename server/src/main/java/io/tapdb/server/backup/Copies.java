@@ -43,16 +43,20 @@ final class Copies {
     Doc result = clone.run(terminal);
     begun = clone.begun();
     if (from.equals(to) && !options.has("upsert")) {
-      clone.readers().forEach(reader -> create(reader, to));
+      clone.readers().forEach(reader -> create(reader, to, clone.finishedAt()));
     }
     return result;
   }
 
   /** The documents are in by now, so a refusal does not keep the other collections out. */
-  private void create(CopiedReader reader, Namespace of) {
+  private void create(CopiedReader reader, Namespace of, Value finishedAt) {
     String named = "named reader \"" + reader.name() + "\" of \"" + of + "\"";
     DocWriter command =
         new DocWriter().put("createReader", of.collection()).copyAll(reader.toDoc());
+    if (reader.after().isEmpty() && !finishedAt.isMissing()) {
+      // clients have been able to write to the copy since then
+      command.putTimestamp("startAtOperationTime", finishedAt.int64() + 1);
+    }
     try {
       Doc reply = target.run(of.database(), command.build());
       Endpoint.checkWritten(reply);

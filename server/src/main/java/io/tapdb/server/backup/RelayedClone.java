@@ -33,6 +33,7 @@ final class RelayedClone {
   private volatile boolean isCancelled;
   private Value begun;
   private List<CopiedReader> readers = List.of();
+  private Value finishedAt = Value.MISSING;
 
   /**
    * Prepares the clone.
@@ -62,6 +63,11 @@ final class RelayedClone {
   /** The time of {@code $$NOW}, once the clone has run. */
   Value begun() {
     return begun;
+  }
+
+  /** The timestamp of the entry that gave the copy its name; missing if the set has not said it. */
+  Value finishedAt() {
+    return finishedAt;
   }
 
   /** The named readers of the origin, once the clone has run. */
@@ -107,6 +113,7 @@ final class RelayedClone {
       }
       bar.finish();
     }
+    finishedAt = reply.get("finishedAt").detached();
     return reply.get("result").doc();
   }
 

@@ -3,10 +3,16 @@ package io.tapdb.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.server.definitions.Endpoint;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -71,6 +77,35 @@ class RestoredReadersTest {
       assertThat(acknowledgeNext(client, again, "NEW")).containsExactly("4");
       insert(client, "{_id: 5}");
       assertThat(acknowledgeNext(client, watch(client, "NEW"), "NEW")).containsExactly("5");
+    }
+  }
+
+  @Test
+  void aReaderGetsWhatIsWrittenBeforeTheToolHasCreatedIt() throws IOException {
+    try (RunningServer from = RunningServer.startSet(folder.resolve("from"));
+        RunningServer to = RunningServer.startSet(folder.resolve("to"));
+        RawClient source = from.client();
+        RawClient client = to.client()) {
+      insert(source, "{_id: 1}");
+      source.ok("{createReader: 'c', name: 'DONE'}");
+      Endpoint busy =
+          (database, command) -> {
+            if (command.has("createReader")) {
+              insert(client, "{_id: 2}");
+            }
+            return client.run(database, command);
+          };
+      PrintWriter unread = new PrintWriter(Writer.nullWriter());
+      Namespace c = new Namespace("test", "c");
+
+      new Copies(source::run, busy, new Terminal(unread, unread, false), Doc.EMPTY, Value.MISSING)
+          .collection(c, c);
+
+      insert(client, "{_id: 3}");
+      assertThat(acknowledgeNext(client, watch(client, "DONE"), "DONE")).containsExactly("2", "3");
+      String early =
+          "{createReader: 'c', name: 'X', startAtOperationTime: {$timestamp: {t: 4000000000, i: 1}}}";
+      assertThat(client.run("test", Json.parse(early)).toString()).contains("ahead of the oplog");
     }
   }
 

@@ -142,4 +142,49 @@ class LinkLevelTest {
       clusters.awaitEqual(clusters.origin, replica, "db");
     }
   }
+
+  @Test
+  void aSourceWaitsForAllMembersBeforeItGoesOnWithARestoredOrigin() {
+    try (TestSet set = TestSet.of(3).initiate()) {
+      TestMember old = downgrade(set);
+      upgrade(set, old);
+      fill(set, "test.a", 1, 3);
+      set.ok("test", "{create: 'all', sources: ['a']}");
+      set.advance(3000);
+      set.ok("test", "{delete: 'all', deletes: [{q: {_id: 1}, limit: 1}]}");
+      set.ok("admin", CLONE);
+      set.ok("admin", "{cloneCollection: 'test.a', from: 'copy.a', drop: true}");
+      fill(set, "test.a", 4, 4);
+      set.advance(60_000);
+
+      assertThat(set.ok("admin", "{replicationReport: 'test.all'}").toString())
+          .contains("need feature level 5");
+      assertThat(old.documents("config", "links").toString()).doesNotContain("firstOrigin");
+      assertThat(count(set, "test", "all")).isEqualTo(2);
+
+      old.restartKnowing(FeatureLevel.RESTORED_ORIGINS);
+      set.advance(10_000);
+
+      assertThat(old.documents("test", "all")).isEqualTo(old.documents("test", "a").subList(1, 4));
+      assertThat(old.markedLevel()).isEqualTo(FeatureLevel.RESTORED_ORIGINS);
+    }
+  }
+
+  @Test
+  void aReaderBeginsWithDocumentsOnlyWhenAllMembersKnowHow() {
+    try (TestSet set = TestSet.of(3).initiate()) {
+      TestMember old = downgrade(set);
+      upgrade(set, old);
+      fill(set, "test.a", 1, 3);
+      String behind = "{createReader: 'a', name: 'BEHIND', after: 1}";
+
+      set.ok("test", "{createReader: 'a', name: 'NEW'}");
+      assertThat(fails(set, "test", NOT_IMPLEMENTED, behind)).contains("need feature level 5");
+
+      old.restartKnowing(FeatureLevel.RESTORED_ORIGINS);
+      set.advance(5000);
+      set.ok("test", behind);
+      assertThat(set.primary().markedLevel()).isEqualTo(FeatureLevel.RESTORED_ORIGINS);
+    }
+  }
 }

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.clone.CloneNeeds;
 import io.tapdb.replica.clone.CloneRequest;
 import io.tapdb.replica.clone.Fields;
@@ -90,6 +91,9 @@ final class CloneRelayCommand extends Command {
             .put("totalBytes", state.progress().totalBytes());
     if (state.result() != null) {
       reply.put("result", CloneCommands.reply(state.result()).build());
+      if (!state.result().written().equals(OpTime.NULL)) {
+        reply.putTimestamp("finishedAt", state.result().written().timestamp());
+      }
       acknowledgement.after(
           invocation, concern, state.result().written(), () -> invocation.reply(reply));
     } else if (state.wanted() != null) {

@@ -4,7 +4,9 @@ package io.tapdb.replica.command.feed;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Acknowledgement;
@@ -17,6 +19,7 @@ import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.watch.ResumeToken;
 import io.tapdb.replica.watch.StreamScope;
 import java.util.List;
 import java.util.OptionalLong;
@@ -37,7 +40,8 @@ public final class CreateReaderCommand extends Command {
               Action.FORCE_UUID.onCluster())
           .writes()
           .build();
-  private static final Set<String> FIELDS = Set.of("name", "after");
+  private static final String START = "startAtOperationTime";
+  private static final Set<String> FIELDS = Set.of("name", "after", START);
 
   private final NodeContext node;
   private final Acknowledgement acknowledgement;
@@ -72,6 +76,7 @@ public final class CreateReaderCommand extends Command {
         arguments.has("after")
             ? OptionalLong.of(arguments.count("after", 0))
             : OptionalLong.empty();
+    ResumeToken start = start(arguments);
     // a restore brings back the readers of many users, so they do not count as its own
     String user =
         invocation.may(Action.FORCE_UUID, Resource.CLUSTER) ? "" : invocation.author().toString();
@@ -82,10 +87,28 @@ public final class CreateReaderCommand extends Command {
             created -> new DocWriter().put("created", created.booleanValue()));
     node.levels()
         .run(
-            FeatureLevel.LINKS,
-            "named change streams",
+            after.isPresent() ? FeatureLevel.RESTORED_ORIGINS : FeatureLevel.LINKS,
+            after.isPresent() ? "named readers that begin with documents" : "named change streams",
             invocation.operation(),
-            () -> node.feeds().readers().create(reader, after, user, invocation.operation(), reply),
+            () ->
+                node.feeds()
+                    .readers()
+                    .create(reader, start, after, user, invocation.operation(), reply),
             invocation::fail);
+  }
+
+  /** Null for the next change. */
+  private static ResumeToken start(Arguments arguments) {
+    Value time = arguments.value(START);
+    if (time.isMissing()) {
+      return null;
+    }
+    if (time.type() != BsonTypes.TIMESTAMP) {
+      throw arguments.wrongType(START, time, "timestamp");
+    }
+    if (arguments.has("after")) {
+      throw new TapdbException(ErrorCode.BAD_VALUE, "give 'after' or '" + START + "', not both");
+    }
+    return ResumeToken.before(time.int64());
   }
 }
