@@ -41,7 +41,7 @@ public final class CreateReaderCommand extends Command {
           .writes()
           .build();
   private static final String START = "startAtOperationTime";
-  private static final Set<String> FIELDS = Set.of("name", "after", START);
+  private static final Set<String> FIELDS = Set.of("name", "after", "startAtOperationTime");
 
   private final NodeContext node;
   private final Acknowledgement acknowledgement;
