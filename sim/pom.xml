@@ -22,6 +22,11 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -46,6 +51,7 @@
                     <exclude>io.micrometer:*</exclude>
                   </excludes>
                   <includes>
+                    <include>io.tapdb:tapdb-testkit:*:*:test</include>
                     <include>io.tapdb:tapdb-oplog</include>
                     <include>io.tapdb:tapdb-document</include>
                     <include>io.tapdb:tapdb-engine</include>
