@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -73,6 +74,21 @@ public final class CatalogChanges {
   /** Throws what {@link #create} would fail with now; changes nothing. */
   public void tryCreate(Namespace namespace, Doc options) {
     tryOut(namespace, creation(namespace, options));
+  }
+
+  /** Like {@link #create} for a collection that exists; it fails rather than write anything. */
+  public void confirm(
+      Namespace namespace, Doc options, Operation operation, WriteListener<Boolean> listener) {
+    WriteTask<Boolean> creation = creation(namespace, options);
+    WriteTask<Boolean> confirmation =
+        moment -> {
+          if (moment.catalog().find(namespace) == null) {
+            throw new TapdbException(
+                ErrorCode.NAMESPACE_NOT_FOUND, namespace + " has just been dropped; try again");
+          }
+          return creation.plan(moment);
+        };
+    submit(namespace, confirmation, operation, listener);
   }
 
   /** The options of a collection as {@link #create} would store them; throws if they are wrong. */

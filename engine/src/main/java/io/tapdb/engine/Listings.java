@@ -84,7 +84,7 @@ public final class Listings {
           new DocWriter()
               .put("name", each.namespace().collection())
               .put("type", "collection")
-              .put("options", LinkOptions.unsigned(each.options()))
+              .put("options", LinkOptions.shown(each.options()))
               .open("info")
               .put("readOnly", false)
               .put("uuid", each.uuidValue())

@@ -7,6 +7,7 @@ import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
@@ -15,6 +16,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.cluster.OriginCatalog.Defined;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -220,8 +222,9 @@ public final class Alignment {
       indexes.addToNew(plan);
       return;
     }
-    if (!present.options().sameBytes(wanted.options())) {
-      DefinitionSteps.modify(plan, present, wanted.options(), null);
+    Doc options = LinkOptions.keepingAuthors(present.options(), wanted.options());
+    if (!present.options().sameBytes(options)) {
+      DefinitionSteps.modify(plan, present, options, null);
     }
     boolean complete = isComplete(wanted);
     List<String> finished = indexes.names();

@@ -30,8 +30,10 @@ import io.tapdb.engine.cluster.OriginCommand.OfCollection;
 import io.tapdb.engine.cluster.OriginCommand.Rename;
 import io.tapdb.engine.cluster.OriginCommand.SetRoles;
 import io.tapdb.engine.define.StoredDefinitions;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -52,6 +54,11 @@ public final class CarriedDefinitions {
    */
   public CarriedDefinitions(Doc operation, StoredDefinitions stored) {
     this.command = OriginCommand.read(operation, stored);
+  }
+
+  /** The operation without the word that its links have an author. */
+  public static Doc unsigned(Doc operation) {
+    return WantedIndexes.without(operation, Set.of(LinkOptions.SIGNED));
   }
 
   /** Whether the changes of a collection's documents are applied here. */
@@ -235,7 +242,11 @@ public final class CarriedDefinitions {
     IndexEntry index = spec == null ? null : present.index(WantedIndexes.name(spec));
     boolean changesIndex = complete && index != null && !index.building();
     if (modify.options() != null || changesIndex) {
-      DefinitionSteps.modify(plan, present, modify.options(), changesIndex ? spec : null);
+      Doc options =
+          modify.options() == null
+              ? null
+              : LinkOptions.keepingAuthors(present.options(), modify.options());
+      DefinitionSteps.modify(plan, present, options, changesIndex ? spec : null);
     }
   }
 

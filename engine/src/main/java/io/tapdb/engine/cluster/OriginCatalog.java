@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -44,15 +45,21 @@ public record OriginCatalog(
       return new Defined(
           collection.namespace(),
           collection.uuid(),
-          LinkOptions.unsigned(collection.options()),
+          collection.options(),
           indexes.stream().filter(index -> !index.building()).map(IndexEntry::spec).toList(),
           indexes.stream().filter(IndexEntry::building).map(IndexEntry::name).toList(),
           moment.snapshot().totals(collection.recordTable()).records());
     }
 
+    private Defined unsigned() {
+      return new Defined(
+          namespace, uuid, LinkOptions.unsigned(options), indexes, building, documents);
+    }
+
     private Doc encode() {
       DocWriter fields =
-          named(namespace, options)
+          named(namespace, LinkOptions.unsigned(options))
+              .put(LinkOptions.SIGNED, LinkOptions.isSigned(options) ? Value.TRUE : Value.MISSING)
               .put("uuid", CollectionEntry.valueOf(uuid))
               .put("documents", documents)
               .openArray("indexes");
@@ -67,7 +74,7 @@ public record OriginCatalog(
       return new Defined(
           nameIn(fields),
           fields.uuid("uuid"),
-          fields.doc("options"),
+          LinkOptions.received(fields.doc("options"), fields.document()),
           fields.indexes(stored),
           fields.texts("building"),
           fields.count("documents"));
@@ -86,6 +93,17 @@ public record OriginCatalog(
       views.addAll(moment.catalog().viewsIn(role.database()));
     }
     return new OriginCatalog(databases, collections, views);
+  }
+
+  /** Whether any link has an author. */
+  public boolean isSigned() {
+    return collections.stream().anyMatch(each -> LinkOptions.isSigned(each.options()));
+  }
+
+  /** The same without authors. */
+  public OriginCatalog unsigned() {
+    return new OriginCatalog(
+        databases, collections.stream().map(Defined::unsigned).toList(), views);
   }
 
   /** The form in which it travels. */

@@ -9,6 +9,7 @@ import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.define.StoredDefinitions;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.MemoryApplier;
 import java.util.List;
 import java.util.Set;
@@ -74,12 +75,13 @@ sealed interface OriginCommand {
     return switch (name) {
       case "create" -> {
         stored.checkCollection(options(command));
-        yield new Create(command.name(database, name), uuid, options(command));
+        yield new Create(
+            command.name(database, name), uuid, LinkOptions.received(options(command), operation));
       }
       case "renameCollection" -> rename(uuid, command);
       case "drop" -> new Drop(uuid);
       case "collMod" ->
-          command.has(MemoryApplier.EMPTIED) ? new Empty(uuid) : modify(uuid, command, stored);
+          command.has(MemoryApplier.EMPTIED) ? new Empty(uuid) : modify(uuid, entry, stored);
       case "createIndexes" -> {
         stored.checkIndex(options(command));
         yield new AddIndex(uuid, options(command));
@@ -117,11 +119,13 @@ sealed interface OriginCommand {
         uuid, OriginFields.replicable(Namespace.parse(command.text("to")), "to"), replaced);
   }
 
-  private static Modify modify(UUID uuid, OriginFields command, StoredDefinitions stored) {
+  private static Modify modify(UUID uuid, OriginFields entry, StoredDefinitions stored) {
+    OriginFields command = new OriginFields(entry.doc("o"));
     Doc options = command.has("options") ? command.doc("options") : null;
     Doc index = command.has("index") ? command.doc("index") : null;
     if (options != null) {
       stored.checkCollection(options);
+      options = LinkOptions.received(options, entry.document());
     }
     if (index != null) {
       stored.checkIndex(index);

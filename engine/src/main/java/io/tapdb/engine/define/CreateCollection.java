@@ -40,7 +40,9 @@ public final class CreateCollection implements WriteTask<Boolean> {
    */
   public CreateCollection(Namespace namespace, Doc options, UUID uuid, DefinitionParser parser) {
     this.namespace = namespace;
-    this.options = CollectionOptions.check(LinkChecks.normalized(namespace, options, parser));
+    this.options =
+        CollectionOptions.check(
+            LinkChecks.normalized(namespace, LinkOptions.decoded(options), parser));
     this.uuid = uuid;
     StorageOption.checkPlace(namespace, this.options);
     ValidationOptions.checkValidator(namespace, this.options, parser);

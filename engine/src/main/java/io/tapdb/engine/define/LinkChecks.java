@@ -80,7 +80,7 @@ final class LinkChecks {
     FieldCursor each = given.doc().fields();
     while (each.next()) {
       Doc link = link(target, each.value(), LinkOptions.SOURCES, parser);
-      OriginName from = OriginName.parse(link.get("from").string(), target.database());
+      OriginName from = OriginName.stored(link.get("from").string(), target.database());
       if (origins.stream().anyMatch(from::isSame)) {
         throw invalid("'sources' names " + from.address() + " twice");
       }
@@ -135,7 +135,7 @@ final class LinkChecks {
       throw invalid("'" + option + "' needs 'from', the name or the URI of a collection");
     }
     checkTarget(target, option);
-    OriginName origin = OriginName.parse(from.string(), target.database());
+    OriginName origin = OriginName.stored(from.string(), target.database());
     Namespace named = origin.namespace();
     if (named.isLocal()) {
       throw invalid(

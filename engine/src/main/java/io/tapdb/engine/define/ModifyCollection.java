@@ -41,7 +41,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
   public ModifyCollection(
       Namespace namespace, Doc changes, DefinitionParser parser, Operation operation) {
     this.namespace = namespace;
-    this.changes = LinkChecks.normalized(namespace, changes, parser);
+    this.changes = LinkChecks.normalized(namespace, LinkOptions.decoded(changes), parser);
     this.parser = parser;
     this.scan = new UniqueConversion.Scan(operation);
   }

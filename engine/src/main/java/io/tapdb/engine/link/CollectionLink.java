@@ -48,6 +48,11 @@ public record CollectionLink(
     return new LinkId((kind == LinkKind.MIRROR ? OF_MIRROR : OF_SOURCE) + name, target.isLocal());
   }
 
+  /** Whether it was replicated from a cluster in which it has an author. */
+  public boolean hasForeignAuthor() {
+    return author.sameBytes(LinkOptions.FOREIGN_AUTHOR);
+  }
+
   /** Whether its start is a record id that a user has named, rather than a moment. */
   public boolean startsAtRecordId() {
     return start.isDocument() && !start.doc().has("now");

@@ -8,7 +8,9 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
@@ -20,6 +22,15 @@ public final class LinkOptions {
 
   /** The field of a link that names the user who defined it. It never leaves the set. */
   public static final String AUTHOR = "author";
+
+  /** Stands for an author who is a user of the cluster from which the link was replicated. */
+  public static final Value FOREIGN_AUTHOR = Value.FALSE;
+
+  /**
+   * Tells a replica that links have an author. It travels next to their options, where versions
+   * before 0.7.0 ignore it.
+   */
+  public static final String SIGNED = "signed";
 
   /** How many sources a collection can have. */
   public static final int MAX_SOURCES = 1000;
@@ -59,7 +70,7 @@ public final class LinkOptions {
         kind,
         target,
         uuid,
-        OriginName.parse(stored.get("from").string(), target.database()),
+        OriginName.stored(stored.get("from").string(), target.database()),
         filter.isMissing() ? Doc.EMPTY : filter.doc(),
         stored.get("start"),
         stored.has("replace"),
@@ -137,6 +148,60 @@ public final class LinkOptions {
   /** The options without the authors of their links, as clients and other sets get them. */
   public static Doc unsigned(Doc options) {
     return signed(options, Value.MISSING);
+  }
+
+  /** Whether a link in stored options has an author, here or in another cluster. */
+  public static boolean isSigned(Doc options) {
+    return asked(options).stream().anyMatch(link -> link.isDocument() && link.doc().has(AUTHOR));
+  }
+
+  /** The options from another cluster as a replica stores them, by the fields next to them. */
+  public static Doc received(Doc options, Doc around) {
+    return signed(options, around.has(SIGNED) ? FOREIGN_AUTHOR : Value.MISSING);
+  }
+
+  /** The received options, in which each link that is present unchanged keeps its author. */
+  public static Doc keepingAuthors(Doc present, Doc received) {
+    Map<String, Value> own = new HashMap<>();
+    for (Value link : asked(present)) {
+      if (link.isDocument() && link.doc().has(AUTHOR)) {
+        own.put(link.doc().get("from").string(), link);
+      }
+    }
+    return withEach(
+        received,
+        link -> {
+          Value known = own.getOrDefault(link.doc().get("from").string(), link);
+          return signed(known, Value.MISSING).sameBytes(signed(link, Value.MISSING)) ? known : link;
+        });
+  }
+
+  /** The options of a command with the URIs of origins in their stored spelling. */
+  public static Doc decoded(Doc given) {
+    return withEachOrigin(given, OriginName::toStored);
+  }
+
+  /** Stored options as a client sees them, and can give them again. */
+  public static Doc shown(Doc stored) {
+    return withEachOrigin(unsigned(stored), OriginName::toGiven);
+  }
+
+  private static Doc withEachOrigin(Doc options, UnaryOperator<String> change) {
+    return withEach(options, link -> withOrigin(link, change));
+  }
+
+  private static Value withOrigin(Value link, UnaryOperator<String> change) {
+    if (link.isString()) {
+      return Value.of(change.apply(link.string()));
+    }
+    if (!link.isDocument() || !link.doc().get("from").isString()) {
+      return link;
+    }
+    return Value.of(
+        new DocWriter()
+            .put("from", change.apply(link.doc().get("from").string()))
+            .copyAll(copyWithout(link.doc(), List.of("from")).build())
+            .build());
   }
 
   public static boolean isMirror(CollectionEntry collection) {

@@ -9,12 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The collection that a link reads: {@code COLL}, {@code db.COLL} or {@code
  * tapdb://h1,h2/db.COLL?options}.
+ *
+ * <p>The path of a URI is percent-encoded as users give it, and literal as it is stored, which is
+ * how version 0.6.0 reads it. Only a name that a URI cannot hold literally is stored encoded.
  *
  * @param hosts addresses of members of another set; empty for the target's own set
  * @param namespace the collection there
@@ -30,6 +34,7 @@ public record OriginName(List<String> hosts, Namespace namespace, String query, 
   private static final Pattern LOGIN = Pattern.compile("[^.:]*+:[^@]*+@");
   private static final Pattern SEPARATOR = Pattern.compile("[?&]");
   private static final Pattern NO_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
+  private static final Pattern STORED_ESCAPE = Pattern.compile("%(?:25)*+(?:40|3F)");
   private static final char UNDECODABLE = 0xFFFD;
   private static final int MAX_PORT = 65535;
 
@@ -45,13 +50,57 @@ public record OriginName(List<String> hosts, Namespace namespace, String query, 
    * @throws TapdbException if it is not valid; the message never repeats a password
    */
   public static OriginName parse(String from, String database) {
+    return read(from, database, OriginName::decode);
+  }
+
+  /** The same for the spelling that is stored. */
+  public static OriginName stored(String from, String database) {
+    return read(from, database, path -> isEncoded(path) ? decode(path) : Namespace.parse(path));
+  }
+
+  private static boolean isEncoded(String storedPath) {
+    return STORED_ESCAPE.matcher(storedPath).find();
+  }
+
+  /** The stored spelling of what a user has given; throws like {@link #parse}. */
+  public static String toStored(String given) {
+    if (!given.contains("://")) {
+      return given;
+    }
+    OriginName origin = parse(given, "");
+    String name = origin.namespace.toString();
+    boolean isLiteral = !name.contains("@") && !name.contains("?") && !isEncoded(name);
+    return origin.spelled(isLiteral ? name : escape(name));
+  }
+
+  /** What a user has to give for a stored origin. */
+  public static String toGiven(String stored) {
+    if (!stored.contains("://") || !stored.contains("%")) {
+      return stored;
+    }
+    OriginName origin = stored(stored, "");
+    return decode(origin.path).equals(origin.namespace)
+        ? stored
+        : origin.spelled(encode(origin.path));
+  }
+
+  /** The percent-encoding of a stored path, or of a part of it. */
+  public static String encode(String storedPath) {
+    return isEncoded(storedPath) ? storedPath : storedPath.replace("%", "%25");
+  }
+
+  private String spelled(String otherPath) {
+    return new OriginName(hosts, namespace, query, otherPath).toString();
+  }
+
+  private static OriginName read(String from, String database, Function<String, Namespace> named) {
     if (!from.contains("://")) {
       if (from.contains(".") && LOGIN.matcher(from).lookingAt()) {
         // no database has such a name, and the error that says so would repeat it
         throw hasLogin();
       }
-      Namespace named = from.contains(".") ? Namespace.parse(from) : Namespace.of(database, from);
-      return new OriginName(List.of(), named, "");
+      Namespace here = from.contains(".") ? Namespace.parse(from) : Namespace.of(database, from);
+      return new OriginName(List.of(), here, "");
     }
     int slash = from.indexOf('/', SCHEME.length());
     if (from.contains("@") || hasPassword(from)) {
@@ -67,7 +116,7 @@ public record OriginName(List<String> hosts, Namespace namespace, String query, 
     }
     return new OriginName(
         hosts(from.substring(SCHEME.length(), slash)),
-        decode(path),
+        named.apply(path),
         question < 0 ? "" : from.substring(question + 1),
         path);
   }

@@ -51,7 +51,8 @@ public final class Authors {
     if (account == null || !account.identity().userId().sameBytes(author.userId())) {
       throw refusal(
           author.name(),
-          "has been dropped; a user who defines the link or job again becomes its author");
+          "has been dropped; a user who repeats a link's definition in collMod, or writes a job"
+              + " again, becomes its author");
     }
     needs.accept(new OfAuthor(account.identity()));
   }

@@ -4,6 +4,10 @@ package io.tapdb.replica.account;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.modify.StoredDocuments;
 import io.tapdb.replica.identity.QualifiedName;
@@ -23,6 +27,8 @@ import java.util.random.RandomGenerator;
  * @param replaces whether the dump replaces those that exist; otherwise it only adds missing ones
  */
 public record AccountMerge(Map<Namespace, Namespace> sources, String database, boolean replaces) {
+  private static final String USER_ID = "userId";
+
   /**
    * Adds as much as the edit holds.
    *
@@ -77,14 +83,35 @@ public record AccountMerge(Map<Namespace, Namespace> sources, String database, b
             sources.get(target),
             document -> {
               String id = document.get("_id").string();
-              if (ids.contains(id)
-                  && !edit.isFull()
-                  && (replaces || edit.stored().find(target, id) == null)) {
+              if (!ids.contains(id) || edit.isFull()) {
+                return;
+              }
+              Doc present = edit.stored().find(target, id);
+              if (replaces || present == null) {
                 edit.createIfMissing(
                     target, UserEdits.uniqueIndex(target.equals(User.STORED) ? "user" : "role"));
-                edit.put(target, document);
+                edit.put(target, present == null ? document : succeeding(present, document));
               }
             });
+  }
+
+  /**
+   * A replaced user stays the same user, as after {@code updateUser}. So it remains the author of
+   * its links, among them those that it has just restored.
+   */
+  private static Doc succeeding(Doc present, Doc restored) {
+    Value userId = present.get(USER_ID);
+    if (userId.sameBytes(restored.get(USER_ID))) {
+      return restored;
+    }
+    DocWriter user = new DocWriter().put("_id", restored.get("_id")).put(USER_ID, userId);
+    FieldCursor field = restored.fields();
+    while (field.next()) {
+      if (!field.nameIs("_id") && !field.nameIs(USER_ID)) {
+        user.copy(field);
+      }
+    }
+    return user.build();
   }
 
   private void dropOthers(DocumentEdit edit, Namespace target, Set<String> kept) {

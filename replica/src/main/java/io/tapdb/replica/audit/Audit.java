@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
@@ -25,6 +26,7 @@ import io.tapdb.replica.slow.TruncatedCommand;
 import io.tapdb.replica.slow.UriPasswords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -37,6 +39,11 @@ public final class Audit implements LoginListener {
   private static final int LOG_REFUSED = 20436;
 
   private static final Pattern PORT = Pattern.compile("\\d{1,5}");
+
+  /** The details that name users, roles, collections and indexes. */
+  private static final Set<String> NAMES =
+      Set.of(
+          "user initialUsers role roles privileges db ns viewOn old new indexName".split(" ", -1));
 
   /** Null if there is no audit log. */
   private final AuditTrail trail;
@@ -194,7 +201,7 @@ public final class Audit implements LoginListener {
     endpoint("remote", connection.remote(), line);
     OperationRecord.users("users", identity, line).openArray("roles");
     identity.roles().forEach(role -> role.write(line.addOpen(), "role").close());
-    Doc details = UriPasswords.mask(event.details());
+    Doc details = withoutPasswords(event.details());
     Doc whole = line.close().put("param", details).put("result", result).build();
     try {
       if (isWanted(whole)) {
@@ -206,6 +213,22 @@ public final class Audit implements LoginListener {
           .accept(
               new IOException("the audit log cannot be written: " + failed.getMessage(), failed));
     }
+  }
+
+  /** A name can look like a part of a connection string, and must not escape a filter by that. */
+  private static Doc withoutPasswords(Doc details) {
+    Doc masked = UriPasswords.mask(details);
+    if (masked.sameBytes(details)) {
+      return details;
+    }
+    DocWriter shown = new DocWriter(details.length());
+    FieldCursor field = masked.fields();
+    while (field.next()) {
+      // "old" and "new" are the names of a rename, or configurations of the set
+      boolean isName = NAMES.contains(field.name()) && !field.value().isDocument();
+      shown.put(field, isName ? details.get(field.name()) : field.value());
+    }
+    return shown.build();
   }
 
   private boolean isWanted(Doc event) {

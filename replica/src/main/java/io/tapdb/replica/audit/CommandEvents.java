@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.slow.Secrets;
+import io.tapdb.replica.slow.UriPasswords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,9 @@ final class CommandEvents {
   /** The commands whose first value is a text, but not the name of a collection. */
   private static final Pattern NOT_ON_COLLECTIONS =
       Pattern.compile("[uU]ser|[rR]ole|^(rename|getLog|getParameter|log|replSet|set|configure)");
+
+  /** Begins an origin that is given in place of the target of a clone. */
+  private static final Pattern URI = Pattern.compile("[^.:]*+:");
 
   private final String name;
   private final String database;
@@ -168,9 +172,11 @@ final class CommandEvents {
   static String target(String database, Doc command) {
     String name = command.firstName();
     Value target = command.get(name.equals("getMore") ? "collection" : name);
-    return target.isString() && !NOT_ON_COLLECTIONS.matcher(name).find()
-        ? database + "." + target.string()
-        : database;
+    if (!target.isString() || NOT_ON_COLLECTIONS.matcher(name).find()) {
+      return database;
+    }
+    boolean isOrigin = name.startsWith("clone") && URI.matcher(target.string()).lookingAt();
+    return database + "." + (isOrigin ? UriPasswords.mask(target.string()) : target.string());
   }
 
   private List<Value> elements(String field) {

@@ -81,6 +81,19 @@ public record CloneRequest(
     return read(command, isOther, CloneRequest::origin, "").checked(command);
   }
 
+  /** The same for a command of a job, whose {@code from} is spelled as a stored origin. */
+  public static CloneRequest parseStored(Doc command) {
+    return read(command, field -> false, (from, target) -> origin(encode(from), target), "")
+        .checked(command);
+  }
+
+  private static String encode(String storedFrom) {
+    Matcher uri = URI.matcher(storedFrom);
+    return uri.matches()
+        ? uri.group(1) + "/" + OriginName.encode(uri.group(2)) + uri.group(3)
+        : storedFrom;
+  }
+
   /** The same for a restore, whose {@code from} is a collection of the tool's source. */
   public static CloneRequest parseRelayed(Doc command, Predicate<String> isOther, String relay) {
     return read(command, isOther, (from, target) -> exactly(List.of(), from, ""), relay)

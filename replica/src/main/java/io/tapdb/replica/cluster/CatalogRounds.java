@@ -35,6 +35,7 @@ final class CatalogRounds {
   private final NodeContext node;
   private final OwnBuilds builds;
   private final DisplacedDocuments displaced;
+  private final ForeignAuthors authors;
   private boolean wanted = true;
 
   /** Whether a request for it has been made since it became wanted. */
@@ -55,6 +56,17 @@ final class CatalogRounds {
     this.node = node;
     this.builds = builds;
     this.displaced = displaced;
+    this.authors = new ForeignAuthors(node, this::startOver);
+  }
+
+  ForeignAuthors authors() {
+    return authors;
+  }
+
+  /** An alignment that is under way does not count. */
+  private synchronized void startOver() {
+    run = null;
+    want();
   }
 
   /** The row with which the link looks at the origin's catalog again. */
@@ -88,11 +100,16 @@ final class CatalogRounds {
     if (current == null) {
       return Next.PROCEED;
     }
+    Next first = current.origin().isSigned() ? authors.prepare() : Next.PROCEED;
+    if (!(first instanceof Next.Proceed)) {
+      return first;
+    }
+    OriginCatalog origin = authors.canBeStored() ? current.origin() : current.origin().unsigned();
     try (ReadView moment = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
       Set<UUID> saved = current.saving().saved();
-      Alignment.Next next = LinkSteps.nextOfAlignment(moment, current.origin(), saved);
+      Alignment.Next next = LinkSteps.nextOfAlignment(moment, origin, saved);
       return switch (next) {
-        case Alignment.More more -> new Next.Write(LinkSteps.align(row, current.origin(), saved));
+        case Alignment.More more -> new Next.Write(LinkSteps.align(row, origin, saved));
         case Alignment.Build build -> builds.await(build.indexes(), Next.Fail::new);
         case Alignment.Save save -> current.saving().step(moment, save.collection());
         case Alignment.Done done -> end(row, moment.catalog());

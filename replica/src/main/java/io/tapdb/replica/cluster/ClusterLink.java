@@ -61,7 +61,7 @@ final class ClusterLink implements LinkDefinition {
     this.files = displaced.files();
     OwnBuilds builds = new OwnBuilds(node);
     this.catalogs = new CatalogRounds(node, builds, displaced);
-    this.definitions = new OriginDefinitions(node, builds, displaced, catalogs::want);
+    this.definitions = new OriginDefinitions(node, builds, displaced, catalogs);
     this.target = LinkTarget.cluster(LinkSteps.LINK, definitions);
   }
 
@@ -156,6 +156,7 @@ final class ClusterLink implements LinkDefinition {
   @Override
   public Next afterRound(LinkRow row, FeedMessage round) {
     definitions.resumeBuilds();
+    catalogs.authors().catchUp();
     progress.applied(row, round.position().after());
     boolean aligns = catalogs.afterRound(row, round);
     // the next entries of a collection whose copy has ended would not be taken yet

@@ -12,6 +12,7 @@ import io.tapdb.engine.follow.FollowHooks;
 import io.tapdb.engine.follow.OriginBatch;
 import io.tapdb.engine.follow.OriginChange;
 import io.tapdb.engine.follow.OriginEntry;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.write.PlanBuilder;
@@ -26,7 +27,7 @@ final class OriginDefinitions implements FollowHooks {
   private final NodeContext node;
   private final OwnBuilds builds;
   private final DisplacedDocuments displaced;
-  private final Runnable wantCatalog;
+  private final CatalogRounds catalogs;
   private volatile boolean hasBegunBuild;
 
   /** Why the indexes that the next task needs could not be built. */
@@ -39,11 +40,11 @@ final class OriginDefinitions implements FollowHooks {
   private record Removal(OpTime entry, long roles, Saving saving) {}
 
   OriginDefinitions(
-      NodeContext node, OwnBuilds builds, DisplacedDocuments displaced, Runnable wantCatalog) {
+      NodeContext node, OwnBuilds builds, DisplacedDocuments displaced, CatalogRounds catalogs) {
     this.node = node;
     this.builds = builds;
     this.displaced = displaced;
-    this.wantCatalog = wantCatalog;
+    this.catalogs = catalogs;
   }
 
   @Override
@@ -74,7 +75,7 @@ final class OriginDefinitions implements FollowHooks {
           "the documents of " + plan.catalog().find(endangered).namespace() + " are not saved yet");
     }
     if (definition.needsAlignment(plan.catalog())) {
-      wantCatalog.run();
+      catalogs.want();
     }
     definition.plan(plan, moment);
     if (definition.beginsBuild()) {
@@ -83,7 +84,9 @@ final class OriginDefinitions implements FollowHooks {
   }
 
   private CarriedDefinitions read(Doc operation) {
-    return new CarriedDefinitions(operation, node.engine().catalogChanges().stored());
+    return new CarriedDefinitions(
+        catalogs.authors().canBeStored() ? operation : CarriedDefinitions.unsigned(operation),
+        node.engine().catalogChanges().stored());
   }
 
   private boolean isSaved(UUID collection, Catalog catalog) {
@@ -115,6 +118,10 @@ final class OriginDefinitions implements FollowHooks {
   Next beforeTask(LinkRow row, OriginBatch batch) {
     resumeBuilds();
     buildFailure = null;
+    Next first = hasAuthors(batch) ? catalogs.authors().prepare() : Next.PROCEED;
+    if (!(first instanceof Next.Proceed)) {
+      return first;
+    }
     try (ReadView moment = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
       for (OriginEntry entry : batch.entries()) {
         if (!row.position().covers(entry.at()) && isTaken(entry, row, moment.catalog())) {
@@ -123,6 +130,17 @@ final class OriginDefinitions implements FollowHooks {
       }
       return Next.PROCEED;
     }
+  }
+
+  private static boolean hasAuthors(OriginBatch batch) {
+    for (OriginEntry entry : batch.entries()) {
+      for (OriginChange change : entry.changes()) {
+        if (change.op() == OriginChange.Op.DEFINE && change.body().has(LinkOptions.SIGNED)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private boolean isTaken(OriginEntry entry, LinkRow row, Catalog catalog) {

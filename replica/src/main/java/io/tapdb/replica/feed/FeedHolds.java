@@ -34,8 +34,8 @@ public final class FeedHolds {
   /** The command with which a secondary passes a row to the primary. */
   static final String COMMAND = "_feedHold";
 
-  /** How many links get a row, and how many named readers. */
-  private static final int MOST_READERS = 1000;
+  /** How many links get a row, and how many named readers; one user can have half. */
+  private static final int MOST_READERS = 2000;
 
   private static final int MOST_NAMESPACES = 1000;
   private static final long MOVE_MILLIS = 10_000;

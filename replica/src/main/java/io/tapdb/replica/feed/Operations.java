@@ -4,6 +4,7 @@ package io.tapdb.replica.feed;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.link.LinkOptions;
 import java.util.List;
@@ -22,22 +23,41 @@ final class Operations {
     return logged.has("ts") ? withObject(logged, null) : logged;
   }
 
-  /** A definition as it was logged, but for the authors of links: they are users of this set. */
+  /**
+   * A definition as it was logged, but for the authors of links: they are users of this set, so a
+   * reader only learns that there are some.
+   */
   static Doc definition(Doc logged) {
     Doc command = logged.get("o").doc();
-    if (!command.has("collMod")) {
-      return withObject(logged, LinkOptions.unsigned(command));
+    boolean modifies = command.has("collMod") && command.has("options");
+    Doc options = modifies ? command.get("options").doc() : command;
+    Doc sent = withObject(logged, modifies ? unsigned(command) : LinkOptions.unsigned(command));
+    if (sent.get("o2").isDocument()) {
+      sent = replacing(sent, "o2", unsigned(sent.get("o2").doc()));
     }
-    DocWriter sent = new DocWriter(command.length());
-    FieldCursor field = command.fields();
+    return LinkOptions.isSigned(options)
+        ? new DocWriter().copyAll(sent).put(LinkOptions.SIGNED, true).build()
+        : sent;
+  }
+
+  private static Doc unsigned(Doc about) {
+    Value options = about.get("options");
+    return options.isDocument()
+        ? replacing(about, "options", LinkOptions.unsigned(options.doc()))
+        : about;
+  }
+
+  private static Doc replacing(Doc document, String name, Doc value) {
+    DocWriter changed = new DocWriter(document.length());
+    FieldCursor field = document.fields();
     while (field.next()) {
-      if (field.nameIs("options")) {
-        sent.put("options", LinkOptions.unsigned(field.value().doc()));
+      if (field.nameIs(name)) {
+        changed.put(name, value);
       } else {
-        sent.copy(field);
+        changed.copy(field);
       }
     }
-    return withObject(logged, sent.build());
+    return changed.build();
   }
 
   /** The operation with another field {@code o}, unless that is null. */

@@ -140,7 +140,7 @@ public final class Job {
       throw fields.bad(
           "run", "takes cloneCollection and cloneDatabase, not '" + command.firstName() + "'");
     }
-    CloneRequest step = CloneRequest.parse(command, field -> false);
+    CloneRequest step = CloneRequest.parseStored(command);
     if (step.mode() == CloneRequest.Mode.CREATE) {
       throw fields.bad(
           "run", "needs drop: true or upsert: true in each command, or its second run would fail");

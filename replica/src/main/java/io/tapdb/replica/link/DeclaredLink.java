@@ -41,6 +41,10 @@ final class DeclaredLink implements LinkDefinition {
   private static final String NO_AUTHOR =
       "has no author, so no revoked privilege stops it; a user who repeats its definition in"
           + " collMod becomes its author";
+  private static final String FOREIGN =
+      "waits for an author, since it has come from another cluster without its user; a user who"
+          + " repeats its definition in collMod becomes its author";
+  private static final long FOREIGN_MILLIS = 2000;
 
   /** In the notes of a mirror that waits to be started: what else it knows of the successor. */
   private static final String ABOUT_SUCCESSOR = "aboutSuccessor";
@@ -115,7 +119,15 @@ final class DeclaredLink implements LinkDefinition {
     return start.isString() ? FeedStart.NOW : FeedStart.since(start.int64());
   }
 
-  private void checkAuthor() {
+  private boolean awaitsAuthor() {
+    return link.hasForeignAuthor() && host.node().access().isEnforced();
+  }
+
+  @Override
+  public void checkAuthor() {
+    if (awaitsAuthor()) {
+      throw new TapdbException(ErrorCode.UNAUTHORIZED, "the link " + FOREIGN);
+    }
     Resource written = Resource.of(link.target());
     Authors authors = host.node().access().authors();
     authors.check(author, user -> LinkNeeds.check(written, link.from(), link.replace(), user));
@@ -123,14 +135,18 @@ final class DeclaredLink implements LinkDefinition {
 
   @Override
   public void describe(DocWriter into) {
-    into.put("author", author.isNone() ? Value.NULL : Value.of(author.name().toString()));
-    if (author.isNone() && host.node().access().isEnforced()) {
-      into.put("warning", NO_AUTHOR);
+    boolean hasNone = author.isNone() || link.hasForeignAuthor();
+    into.put("author", hasNone ? Value.NULL : Value.of(author.name().toString()));
+    if (hasNone && host.node().access().isEnforced()) {
+      into.put("warning", author.isNone() ? NO_AUTHOR : FOREIGN);
     }
   }
 
   @Override
   public Next beforeAsking(LinkRow row) {
+    if (awaitsAuthor()) {
+      return new Next.Wait(FOREIGN_MILLIS, "the link " + FOREIGN);
+    }
     checkAuthor();
     return Next.PROCEED;
   }

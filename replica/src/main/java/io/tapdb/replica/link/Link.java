@@ -334,6 +334,7 @@ final class Link {
         answer -> {
           FeedMessage round = answer.round();
           if (skips && round != null && beginsWithSkipped(round)) {
+            definition.checkAuthor();
             follow(round, batch(round), true);
             return;
           }

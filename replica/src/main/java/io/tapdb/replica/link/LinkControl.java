@@ -95,6 +95,7 @@ public final class LinkControl {
   public void skip(
       List<LinkStatus> chosen, long task, Operation operation, WriteListener<Doc> listener) {
     LinkStatus failed = stoppedAt(chosen, task);
+    failed.definition().checkAuthor();
     FailedChange change = failed.failure().change();
     long deadline = node.clock().nanos() + SKIP_NANOS;
     List<LinkStatus> one = List.of(failed);

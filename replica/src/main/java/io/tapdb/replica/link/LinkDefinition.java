@@ -40,6 +40,9 @@ public interface LinkDefinition {
    */
   FeedRequest request(LinkRow row, FeedPosition position);
 
+  /** Throws unless the link may write now, in the name of its author. */
+  default void checkAuthor() {}
+
   /** Called each time an enabled link begins from its row, before it asks. */
   default Next beforeAsking(LinkRow row) {
     return Next.PROCEED;

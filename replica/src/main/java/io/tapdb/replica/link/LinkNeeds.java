@@ -16,11 +16,12 @@ public final class LinkNeeds {
   /**
    * Checks the writes to the target. Another set is read with the credentials of the node.
    *
-   * @param replaces whether the link overwrites documents that it has not inserted
+   * @param replaces whether the link overwrites documents that it has not inserted. One who may
+   *     drop the target may replace a part of it
    */
   public static void check(Resource target, OriginName origin, boolean replaces, Rights user) {
     user.need(Action.INSERT, target);
-    if (replaces) {
+    if (replaces && !user.has(Action.DROP_COLLECTION, target)) {
       user.need(Action.UPDATE, target);
     }
     if (origin.isRemote()) {

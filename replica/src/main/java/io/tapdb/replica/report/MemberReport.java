@@ -121,7 +121,7 @@ final class MemberReport {
           collection(each, view, into.addOpen());
           into.put(
                   "options",
-                  only == null ? Value.MISSING : Value.of(LinkOptions.unsigned(each.options())))
+                  only == null ? Value.MISSING : Value.of(LinkOptions.shown(each.options())))
               .close();
         }
       }

@@ -71,21 +71,21 @@ class ReaderSharesTest {
   @Test
   void aUserGetsNoMoreRowsForLinksThanItLeavesAndNoneOfThoseOfNamedReaders() {
     TestClient greedy = user("greedy", "read");
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < 1100; i++) {
       ask(greedy, link("g" + i, OpTime.NULL));
     }
-    assertThat(rows()).hasSize(500);
+    assertThat(rows()).hasSize(1000);
     // from here on only the stored rows count
     node.threads().advance(180_000);
 
     ask(greedy, link("more", OpTime.NULL));
     ask(user("other", "read"), link("other", OpTime.NULL));
-    for (int i = 0; i < 600; i++) {
+    for (int i = 0; i < 1100; i++) {
       ask(root, link("r" + i, OpTime.NULL));
     }
 
     assertThat(rows())
-        .hasSize(1000)
+        .hasSize(2000)
         .map(FeedHolds.Row::name)
         .contains("other")
         .doesNotContain("more");
@@ -95,11 +95,11 @@ class ReaderSharesTest {
   @Test
   void aUserGetsNoMoreNamedReadersThanItLeaves() {
     TestClient greedy = user("greedy", "readWrite");
-    for (int i = 0; i < 500; i++) {
+    for (int i = 0; i < 1000; i++) {
       assertThat(TestClient.code(watch(greedy, "g" + i))).isZero();
     }
 
-    assertThat(watch(greedy, "more").toString()).contains("greedy@shop has 500 readers already");
+    assertThat(watch(greedy, "more").toString()).contains("greedy@shop has 1000 readers already");
     assertThat(TestClient.code(watch(greedy, "g7"))).isZero();
     assertThat(TestClient.code(watch(user("other", "readWrite"), "more"))).isZero();
   }

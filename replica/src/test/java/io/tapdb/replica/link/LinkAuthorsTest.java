@@ -4,6 +4,7 @@ package io.tapdb.replica.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.replica.Pending;
 import io.tapdb.replica.TestNode;
@@ -193,6 +194,63 @@ class LinkAuthorsTest {
     assertThat(user.code("shop", "{create: 'm', sources: [{from: 'hr.pay', replace: true}]}"))
         .isEqualTo(13);
     user.ok("shop", "{create: 'm', sources: [{from: 'hr.pay', replace: false}]}");
+  }
+
+  @Test
+  void whoMayDropTheTargetMayReplaceItsDocuments() {
+    user("u", "{role: 'restore', db: 'admin'}, {role: 'read', db: 'hr'}")
+        .ok("shop", "{create: 'm', sources: [{from: 'hr.pay', replace: true}]}");
+    insert("pay");
+
+    assertThat(arrived()).isOne();
+  }
+
+  @Test
+  void aRepeatedCreateRaisesNoLevelAndMakesNoAuthor() {
+    root.ok("shop", MIRROR);
+    TestClient user = reader("u");
+
+    user.ok("shop", MIRROR);
+
+    assertThat(user.code("shop", "{create: 'm', mirror: 'hr.other'}")).isEqualTo(48);
+    assertThat(link("author")).isEqualTo("null");
+    assertThat(node.node().levels().current()).isEqualTo(FeatureLevel.LINKS);
+  }
+
+  @Test
+  void aUserThatARestoreReplacesStaysTheAuthor() {
+    reader("u");
+    Doc dumped =
+        TestNode.at(root.ok("admin", "{find: 'system.users'}"), "cursor.firstBatch.0").doc();
+    DocWriter insert = new DocWriter().put("insert", "tempusers").openArray("documents");
+    root.run("admin", insert.add(dumped).close().build());
+    root.ok("shop", "{dropUser: 'u'}");
+    reader("u").ok("shop", MIRROR);
+
+    root.ok(
+        "admin",
+        "{_mergeAuthzCollections: 1, tempUsersCollection: 'admin.tempusers', db: '', drop: true}");
+    insert("pay");
+
+    assertThat(arrived()).isOne();
+  }
+
+  @Test
+  void aTaskIsNotSkippedWhileItsAuthorMayNotWrite() {
+    reader("u").ok("shop", "{create: 'm', sources: ['hr.pay']}");
+    root.ok("shop", "{insert: 'm', documents: [{_id: 1, other: true}]}");
+    insert("pay");
+    node.threads().advance(70_000);
+    insert("pay");
+    root.ok("shop", "{revokeRolesFromUser: 'u', roles: ['dbOwner']}");
+
+    String skip = "{skipReplicationTask: 'shop.m', task: " + link("failedTask.task") + "}";
+    Pending skipped = root.begin("admin", Json.parse(skip));
+    node.threads().advance(70_000);
+
+    assertThat(TestClient.code(skipped.reply())).isEqualTo(13);
+    assertThat(link("skipped")).isEqualTo("[]");
+    assertThat(arrived()).isOne();
   }
 
   @Test

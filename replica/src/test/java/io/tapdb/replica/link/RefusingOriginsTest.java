@@ -124,9 +124,26 @@ class RefusingOriginsTest {
     db.control("{cloneCollection: 'test." + name + "', from: 'tapdb://far:1/shop'}");
 
     assertThat(List.of("TO", "copy", name)).allMatch(each -> db.documents(each).size() == 1);
-    assertThat(db.link("TO", "origin")).isEqualTo(uri);
-    // the row keeps the name that it had when paths were not decoded
-    assertThat(db.node.ok("config", "{find: 'links'}").toString()).contains("/shop." + spelled);
+    // version 0.6.0 reads what is stored literally
+    String stored = "/shop." + name.replace("@", "%40").replace("?", "%3F");
+    assertThat(db.link("TO", "origin")).endsWith(stored);
+    assertThat(db.node.ok("config", "{find: 'links'}").toString()).contains(stored);
+    Doc listed = db.node.ok("{listCollections: 1, filter: {name: 'TO'}}");
+    String shown = TestNode.at(listed, "cursor.firstBatch.0.options.mirror.from").string();
+    db.ok("{create: 'TO', mirror: '" + shown + "'}");
+    db.control("{stopReplication: 'test.TO', from: '" + uri + "'}");
+  }
+
+  @Test
+  void theUriOfAJobIsLiteral() {
+    admin.ok("shop", "{insert: 'a%20b', documents: [{_id: 1}]}");
+    way.client = admin;
+    String run = "{cloneCollection: 'test.copy', drop: true, from: 'tapdb://far:1/shop.a%20b'}";
+    db.node.ok("config", "{insert: 'jobs', documents: [{_id: 'j', at: '6:00', run: " + run + "}]}");
+
+    db.control("{runJob: 'j'}");
+
+    assertThat(db.documents("copy")).hasSize(1);
   }
 
   @Test

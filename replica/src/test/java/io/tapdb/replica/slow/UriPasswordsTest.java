@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,18 @@ class UriPasswordsTest {
           """)
   void masksThePasswordAndKeepsTheRest(String text, String shown) {
     assertThat(UriPasswords.mask(text)).isEqualTo(shown);
+  }
+
+  @Test
+  void theAuditLogKeepsNamesThatLookLikeALogin() {
+    String filter = "{$or: [{'param.user': 'x:y@z'}, {'param.ns': 'shop.x:y@z'}]}";
+    try (TestNode node = TestNode.with().audit(filter).start()) {
+      node.ok("shop", "{create: 'x:y@z'}");
+      node.ok("shop", "{createUser: 'x:y@z', pwd: 'pw', roles: [], customData: {a: 'u:pw@h'}}");
+
+      assertThat(node.process().audited()).hasSize(2);
+      assertThat(node.process().audited().toString()).contains("u:###@h");
+    }
   }
 
   @ParameterizedTest

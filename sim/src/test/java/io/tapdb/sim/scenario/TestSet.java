@@ -61,7 +61,12 @@ public final class TestSet implements AutoCloseable {
 
   /** Nodes with access control. They and the test's requests count as logged-in members. */
   static TestSet secured(int size) {
-    TestSet set = of(0);
+    return secured(new TestWorld(), "rs0", size);
+  }
+
+  /** The same next to the other sets of that world. */
+  static TestSet secured(TestWorld world, String name, int size) {
+    TestSet set = new TestSet(world, name, 0, Map.of());
     set.access = Logins.SETTINGS;
     set.world.network.logInBy(
         (caller, to, request, ready, refused) -> ready.accept(set.connection()));

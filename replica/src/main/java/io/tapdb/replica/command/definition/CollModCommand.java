@@ -34,6 +34,7 @@ public final class CollModCommand extends Command {
               Action.FIND.onCollection(),
               Action.INSERT.onCollection(),
               Action.UPDATE.onCollection(),
+              Action.DROP_COLLECTION.onCollection(),
               Action.REPL_SET_CONFIGURE.onCluster())
           .writes()
           .build();

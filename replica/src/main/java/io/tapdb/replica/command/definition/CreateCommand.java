@@ -10,6 +10,8 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.define.CreateView;
+import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -35,6 +37,7 @@ public final class CreateCommand extends Command {
               Action.CONVERT_TO_CAPPED.onCollection(),
               Action.FIND.onCollection(),
               Action.UPDATE.onCollection(),
+              Action.DROP_COLLECTION.onCollection(),
               Action.REPL_SET_CONFIGURE.onCluster())
           .writes()
           .transactional()
@@ -108,8 +111,7 @@ public final class CreateCommand extends Command {
           "Cannot create a view in a multi-document transaction");
     }
     Runnable trial = () -> data.engine().catalogChanges().tryCreate(namespace, options);
-    CollectionLinks.Definition create =
-        (signed, remarks) -> create(invocation, namespace, signed, remarks);
+    Creation create = new Creation(invocation, namespace, options);
     DefinitionGate.pass(
         levels,
         invocation,
@@ -119,22 +121,48 @@ public final class CreateCommand extends Command {
         () -> links.define(invocation, namespace, options, trial, create));
   }
 
-  private void create(Invocation invocation, Namespace namespace, Doc options, Doc remarks) {
-    WriteConcern concern = acknowledgement.concern(invocation);
-    data.engine()
-        .catalogChanges()
-        .create(
-            namespace,
-            options,
-            invocation.transaction(),
-            invocation.operation(),
-            acknowledgement.listener(
-                invocation,
-                concern,
-                made -> {
-                  links.defined(options);
-                  return new DocWriter(16).copyAll(remarks);
-                }));
+  /** The write of one request. */
+  private final class Creation implements CollectionLinks.Definition {
+    private final Invocation invocation;
+    private final Namespace namespace;
+    private final Doc given;
+
+    Creation(Invocation invocation, Namespace namespace, Doc given) {
+      this.invocation = invocation;
+      this.namespace = namespace;
+      this.given = given;
+    }
+
+    @Override
+    public void write(Doc options, Doc remarks) {
+      data.engine()
+          .catalogChanges()
+          .create(
+              namespace, options, invocation.transaction(), invocation.operation(), reply(remarks));
+    }
+
+    @Override
+    public boolean confirm(Doc remarks) {
+      if (invocation.transaction() != null || data.engine().listings().sizeOf(namespace) == null) {
+        return false;
+      }
+      Doc options = LinkOptions.unsigned(given);
+      data.engine()
+          .catalogChanges()
+          .confirm(namespace, options, invocation.operation(), reply(remarks));
+      return true;
+    }
+
+    private WriteListener<Boolean> reply(Doc remarks) {
+      WriteConcern concern = acknowledgement.concern(invocation);
+      return acknowledgement.listener(
+          invocation,
+          concern,
+          made -> {
+            links.defined(given);
+            return new DocWriter(16).copyAll(remarks);
+          });
+    }
   }
 
   /** The options of the collection, without those whose value is the default. */

@@ -27,6 +27,11 @@ public final class CollectionLinks {
      * @param remarks further fields for the reply
      */
     void write(Doc options, Doc remarks);
+
+    /** Answers a command that has nothing to write; returns false if it is not such a one. */
+    default boolean confirm(Doc remarks) {
+      return false;
+    }
   }
 
   public CollectionLinks(NodeContext node, Links links) {

@@ -85,10 +85,12 @@ final class LinkChoice {
     }
     String from = arguments.string("from", null);
     String origin = from == null ? null : OriginName.parse(from, target.database()).address();
-    List<LinkStatus> found =
-        links.into(target).stream()
-            .filter(link -> origin == null || link.label().origin().equals(origin))
-            .toList();
+    List<LinkStatus> all = links.into(target);
+    List<LinkStatus> found = origin == null ? all : from(all, origin);
+    if (found.isEmpty() && origin != null) {
+      // it is not spelled as in reports, but may be as in a definition
+      found = from(all, OriginName.toStored(origin));
+    }
     if (found.isEmpty()) {
       throw new TapdbException(
           ErrorCode.NO_SUCH_KEY,
@@ -97,6 +99,10 @@ final class LinkChoice {
               : target + " has no link from " + origin);
     }
     return found;
+  }
+
+  private static List<LinkStatus> from(List<LinkStatus> all, String origin) {
+    return all.stream().filter(link -> link.label().origin().equals(origin)).toList();
   }
 
   /** Replies when the write concern of the request is satisfied. */

@@ -101,6 +101,9 @@ final class LinkDefining {
       write(author, definition);
       return;
     }
+    if (definition.confirm(remarks())) {
+      return;
+    }
     trial.run();
     node.levels()
         .run(
@@ -119,13 +122,17 @@ final class LinkDefining {
   }
 
   private void write(Author author, CollectionLinks.Definition definition) {
+    definition.write(LinkOptions.signed(options, author.encode()), remarks());
+  }
+
+  private Doc remarks() {
     DocWriter reply = new DocWriter(16);
     if (!warnings.isEmpty()) {
       reply.openArray("warnings");
       warnings.forEach(reply::add);
       reply.close();
     }
-    definition.write(LinkOptions.signed(options, author.encode()), reply.build());
+    return reply.build();
   }
 
   /** Goes on after a wait; on a worker. */
