@@ -270,6 +270,9 @@ public final class ClusterCommand implements Runnable {
                 + " runs but does not answer: it is starting or frozen, or its TLS demands a client certificate");
       }
     }
+    if (!json && rows.stream().anyMatch(row -> row.containsKey("tls"))) {
+      System.err.println("tapdb: members require TLS; connect with --tls");
+    }
     boolean led = rows.stream().anyMatch(row -> "PRIMARY".equals(row.get("state")));
     return led ? 0 : Connection.FAILED;
   }
@@ -277,12 +280,11 @@ public final class ClusterCommand implements Runnable {
   private static String line(Document row) {
     return String.format(
         Locale.ROOT,
-        "%-8s %-6s %-10s %s%s",
+        "%-8s %-6s %-10s %s",
         row.get("pid") == null ? "-" : row.get("pid"),
         row.get("port"),
         row.containsKey("spare") ? "SPARE" : row.get("state"),
-        row.get("host"),
-        row.containsKey("tls") ? " TLS" : "");
+        row.get("host"));
   }
 
   private static String asJson(List<Document> rows) {

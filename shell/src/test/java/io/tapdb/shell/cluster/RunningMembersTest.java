@@ -84,6 +84,8 @@ class RunningMembersTest {
             "--tlsAllowConnectionsWithoutCertificates");
     new Layout(1, false, port, Map.of()).write(folder);
 
-    assertThat(status().out()).matches("\\d+ +\\d+ +STARTUP +\\S+ TLS");
+    var status = status();
+    assertThat(status.out()).matches("\\d+ +\\d+ +STARTUP +\\S+");
+    assertThat(status.err()).contains("require TLS");
   }
 }
