@@ -83,7 +83,16 @@ class PackagesTest {
 
     assertThat(image)
         .contains("\nARG VERSION=" + version + "\nADD tapdb-${VERSION}-linux-*.tar.gz ")
+        .contains("LANG=C.UTF-8")
         .containsPattern("\nUSER \\d+\n");
+  }
+
+  @Test
+  void theServiceGivesUpOnANodeThatKeepsFailing(Packages packages) {
+    assertThat(packages.unpacked().resolve("service/tapdb.service"))
+        .content()
+        .contains("\nType=exec\n", "\nRestartPreventExitStatus=2\n", "\nRestartSec=5\n")
+        .contains("\nStartLimitIntervalSec=600\nStartLimitBurst=10\n");
   }
 
   @Test
