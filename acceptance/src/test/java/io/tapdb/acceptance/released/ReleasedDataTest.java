@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * are kept, with an inventory made by that release. This version opens them, has to find the same,
  * continues to write, and finds everything again after a restart.
  */
+@Tag("full")
 class ReleasedDataTest {
   private static final Path KEPT = Released.KEPT.resolve("data");
 
