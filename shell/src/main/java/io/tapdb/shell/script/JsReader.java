@@ -48,6 +48,7 @@ final class JsReader {
   }
 
   private final Value kindOf;
+  private final Value textOf;
   private final Value fromMap;
   private final Value rememberedDoubles;
   private final JsWriter writer;
@@ -55,6 +56,7 @@ final class JsReader {
   /** A reader for the engine of this writer. */
   JsReader(Value tap, JsWriter writer) {
     this.kindOf = tap.getMember("kindOf");
+    this.textOf = tap.getMember("textOf");
     this.fromMap = tap.getMember("fromMap");
     this.rememberedDoubles = tap.getMember("rememberedDoubles");
     this.writer = writer;
@@ -63,6 +65,11 @@ final class JsReader {
   /** The kind of a special object, as named by {@code types.js}. */
   String kind(Value object) {
     return kindOf.execute(object).asString();
+  }
+
+  /** The text of an object of the kind "shown". */
+  String text(Value shown) {
+    return textOf.execute(shown).asString();
   }
 
   /** Whether it is a function and nothing else; collections can be called too, but only to fail. */
@@ -149,14 +156,14 @@ final class JsReader {
     };
   }
 
-  private static Verbatim ofJavaScriptAlone(Value value, String kind, Purpose purpose) {
+  private Verbatim ofJavaScriptAlone(Value value, String kind, Purpose purpose) {
     if (purpose == Purpose.DOCUMENT) {
       throw new IllegalArgumentException(
           "A document cannot hold " + value.getMetaObject().getMetaSimpleName() + " objects");
     }
     return new Verbatim(
         switch (kind) {
-          case "shown" -> value.invokeMember("_shown").asString();
+          case "shown" -> text(value);
           case "cursor", "deferred" -> "[Cursor]";
           case "promise" -> "[Promise]";
           case "error" -> "[" + value + "]";

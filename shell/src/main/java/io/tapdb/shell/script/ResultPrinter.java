@@ -52,11 +52,11 @@ public final class ResultPrinter {
 
   /** A table or report has its fields for JSON; a name or a help text is only text. */
   private void shown(Value value) {
-    Value fields = form == Form.JSON ? value.getMember("_fields") : null;
+    Value fields = form == Form.JSON ? engine.fields(value) : null;
     if (fields != null && engine.kind(fields).equals("object")) {
       plain(fields);
     } else {
-      text(value.invokeMember("_shown").asString());
+      text(engine.text(value));
     }
   }
 

@@ -221,6 +221,16 @@ public final class ScriptEngine implements AutoCloseable {
     }
   }
 
+  /** The text of a value of the kind "shown". */
+  String text(Value shown) {
+    return reader.text(shown);
+  }
+
+  /** The fields of such a value; undefined if it is only text. */
+  Value fields(Value shown) {
+    return tap.invokeMember("fieldsOf", shown);
+  }
+
   /** The kind of a value, for kinds that are displayed in a special way. */
   public String kind(Value value) {
     return value.isNull()

@@ -295,6 +295,9 @@
     const kind = kinds.get(prototype);
     return kind ?? (prototype === Object.prototype ? 'object' : value instanceof Error ? 'error' : (value._kind ?? 'object'));
   };
+  // Databases and collections are proxies, whose inherited methods Java may not invoke itself.
+  tap.textOf = (shown) => shown._shown();
+  tap.fieldsOf = (shown) => Object.getPrototypeOf(shown)._fields;
   tap.fromMap = (map) => Object.fromEntries(map);
 
   // Whole doubles would be written back as integers, so documents remember which fields were doubles.
