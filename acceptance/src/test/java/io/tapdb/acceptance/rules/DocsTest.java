@@ -47,6 +47,7 @@ class DocsTest {
           "RetryableWriteError",
           "TransientTransactionError",
           "MongoNetworkError",
+          "NaN",
           "SystemOverloadedError",
           "RetryableError",
           "UnknownTransactionCommitResult",
