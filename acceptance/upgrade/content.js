@@ -4,8 +4,10 @@
 for (const {name} of db.adminCommand({listDatabases: 1}).databases) {
   if (name !== 'local') {
     const each = db.getSiblingDB(name);
-    print(name, each.runCommand({dbHash: 1}).md5);
-    for (const collection of each.getCollectionNames().sort()) {
+    // the positions of links and readers in config move on between two members' answers
+    print(name, name === 'config' ? '' : each.runCommand({dbHash: 1}).md5);
+    const stored = each.getCollectionInfos().filter((one) => !one.info?.readOnly);
+    for (const collection of stored.map((one) => one.name).sort()) {
       print(collection, JSON.stringify(each[collection].getIndexes()), each[collection].validate().valid);
     }
   }
