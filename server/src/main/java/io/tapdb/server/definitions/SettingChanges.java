@@ -234,9 +234,9 @@ final class SettingChanges {
       LocalDate inUtc = dayInUtc(written.get(field));
       LocalDate day = dayInUtc(stored.get(field));
       if (!written.has("timezone")) {
-        text.append("; %s is its day in the set's zone (%s in UTC)".formatted(field, inUtc));
+        text.append("; " + field + " is its day in the set's zone (" + inUtc + " in UTC)");
       } else if (!day.equals(inUtc)) {
-        text.append("; %s is %s in the job's zone (%s in UTC)".formatted(field, day, inUtc));
+        text.append("; " + field + " is " + day + " in the job's zone (" + inUtc + " in UTC)");
       }
     }
     return text.toString();

@@ -86,8 +86,8 @@ final class LinkDefining {
     boolean mayBeMeant =
         invocation.may(Action.FIND, Resource.of(dotted)) && listings.sizeOf(dotted) != null;
     String hint =
-        ". That name means a collection of the database %s; write \"%s\" for the one in %s"
-            .formatted(named.database(), dotted, dotted.database());
+        (". That name means a collection of the database " + named.database())
+            + ("; write \"" + dotted + "\" for the one in " + dotted.database());
     warnings.add(OriginCheck.doesNotExist(origin) + (mayBeMeant ? hint : ""));
   }
 
