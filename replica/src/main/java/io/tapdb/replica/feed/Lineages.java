@@ -45,6 +45,12 @@ public final class Lineages {
     }
   }
 
+  /** Whether a collection is a copy that may have got only some records of its origin. */
+  public boolean isPartial(UUID collection) {
+    return of(collection, Operation.UNSTOPPABLE).ancestors().stream()
+        .anyMatch(each -> !each.whole());
+  }
+
   /** Stores that of a copy. Once a minute it also removes the rows of collections that are gone. */
   public void store(Lineage copy, WriteListener<Boolean> then) {
     long now = parts.ports().clock().nanos();

@@ -151,7 +151,10 @@ final class MemberReport {
         .putCount("lastRecordId", totals.lastRecordId());
     long gaps = first == 0 ? 0 : totals.lastRecordId() - first + 1 - totals.records();
     CollectionLink mirror = isMirror ? LinkOptions.of(collection).getFirst() : null;
-    if (gaps == 0 || mirror == null || mirror.filter().isEmpty()) {
+    if (gaps > 0 && node.feeds().lineages().isPartial(collection.uuid())) {
+      // the gaps that the query of a copy has left look like those of deletes
+      into.put("deleted", Value.NULL);
+    } else if (gaps == 0 || mirror == null || mirror.filter().isEmpty()) {
       into.putCount("deleted", gaps);
     } else {
       // a filter leaves gaps too; nothing was deleted if all that the link has written is there

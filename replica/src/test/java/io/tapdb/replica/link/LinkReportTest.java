@@ -3,6 +3,7 @@ package io.tapdb.replica.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.replica.Pending;
 import io.tapdb.replica.TestNode;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +33,18 @@ class LinkReportTest {
 
     db.ok("{delete: 'ALL', deletes: [{q: {_id: 53}, limit: 1}]}");
     assertThat(db.report("ALL", "collections.0.deleted")).isEqualTo("1");
+    assertThat(db.report("SOME", "collections.0.deleted")).isEqualTo("null");
+  }
+
+  @Test
+  void whatTheQueryOfACloneLeavesOutIsNotDeleted() {
+    node.fill("ALL", 1, 200, "m: 'n#'");
+    Pending clone =
+        node.begin("admin", "{cloneCollection: 'test.SOME', from: 'test.ALL', query: {m: /3$/}}");
+    node.threads().advance(5000);
+    assertThat(clone.reply().get("ok").float64()).as("%s", clone.reply()).isEqualTo(1);
+
+    assertThat(db.report("SOME", "collections.0.documents")).isEqualTo("20");
     assertThat(db.report("SOME", "collections.0.deleted")).isEqualTo("null");
   }
 
