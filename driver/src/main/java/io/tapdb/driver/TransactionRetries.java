@@ -59,10 +59,15 @@ final class TransactionRetries {
     if (!(failure instanceof TapException known)
         || !known.hasErrorLabel(TapException.UNKNOWN_TRANSACTION_COMMIT_RESULT)
         || CommitRules.hasExpired(known)
-        || Refusals.isOwn(known)) {
+        || cannotBeSent(known)) {
       return new Next(failure, 0);
     }
     return nowNanos - startNanos >= LIMIT_NANOS ? tooLate(known) : new Next(null, 0);
+  }
+
+  /** Whether the driver has refused to repeat a commit whose outcome is its cause. */
+  private static boolean cannotBeSent(TapException failure) {
+    return Refusals.isOwn(failure) && failure.getCause() instanceof TapException;
   }
 
   private static Next tooLate(TapException last) {
