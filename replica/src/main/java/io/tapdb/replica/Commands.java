@@ -2,7 +2,6 @@
 package io.tapdb.replica;
 
 import io.tapdb.replica.backup.BackupSource;
-import io.tapdb.replica.cluster.ClusterReplication;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
@@ -125,12 +124,13 @@ import io.tapdb.replica.command.user.UserCommands;
 import io.tapdb.replica.concern.ConcernDefaults;
 import io.tapdb.replica.concern.ConcernWaiters;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.link.cluster.ClusterReplication;
+import io.tapdb.replica.link.report.LinkServices;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.ShutdownSequence;
 import io.tapdb.replica.node.WriteLock;
 import io.tapdb.replica.parameter.ClusterParameters;
-import io.tapdb.replica.report.LinkServices;
 import io.tapdb.replica.slow.SlowOperations;
 import io.tapdb.replica.sync.Checkpoints;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ package io.tapdb.replica;
 import io.tapdb.election.core.VotingRule;
 import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.write.TransactionRules;
-import io.tapdb.replica.feed.FeedRules;
+import io.tapdb.replica.changestream.StreamRules;
+import io.tapdb.replica.link.feed.FeedRules;
 import io.tapdb.replica.sync.CommitRule;
-import io.tapdb.replica.watch.StreamRules;
 
 /**
  * The rules on which the safety of a set depends. There is only one correct choice; they can be

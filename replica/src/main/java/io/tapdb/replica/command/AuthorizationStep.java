@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
-import io.tapdb.replica.access.AccessControl;
-import io.tapdb.replica.audit.Audit;
+import io.tapdb.replica.auth.access.AccessControl;
+import io.tapdb.replica.auth.audit.Audit;
 import io.tapdb.replica.identity.Identity;
 
 /**

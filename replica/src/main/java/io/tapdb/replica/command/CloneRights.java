@@ -4,13 +4,13 @@ package io.tapdb.replica.command;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.clone.CloneNeeds;
-import io.tapdb.replica.clone.CloneRequest;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Privilege;
 import io.tapdb.replica.identity.Resource;
-import io.tapdb.replica.job.Job;
+import io.tapdb.replica.link.clone.CloneNeeds;
+import io.tapdb.replica.link.clone.CloneRequest;
+import io.tapdb.replica.link.job.Job;
 import java.time.ZoneOffset;
 import java.util.stream.Stream;
 

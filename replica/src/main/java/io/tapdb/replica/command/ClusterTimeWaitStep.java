@@ -9,13 +9,13 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.changestream.TimeSignals;
+import io.tapdb.replica.changestream.WaitingRequests;
+import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.ReadConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.session.ClusterClock;
-import io.tapdb.replica.watch.TimeSignals;
-import io.tapdb.replica.watch.WaitingRequests;
-import io.tapdb.replica.watch.Watching;
 
 /**
  * Delays a read until this member has applied the oplog up to the cluster time in its read concern.

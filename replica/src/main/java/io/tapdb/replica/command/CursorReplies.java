@@ -6,11 +6,11 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OpenCursor;
 import io.tapdb.replica.port.Limits;
-import io.tapdb.replica.watch.Signal;
 import java.util.List;
 import java.util.Set;
 

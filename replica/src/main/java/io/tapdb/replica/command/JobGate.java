@@ -7,9 +7,9 @@ import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.job.Job;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
+import io.tapdb.replica.link.job.Job;
 import io.tapdb.replica.node.FeatureLevels;
 import java.util.List;
 

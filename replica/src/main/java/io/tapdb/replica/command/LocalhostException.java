@@ -4,7 +4,7 @@ package io.tapdb.replica.command;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.message.MemberState;
-import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Grants;
 import io.tapdb.replica.identity.Identity;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
-import io.tapdb.replica.mirror.ReadMirror;
+import io.tapdb.replica.mirroredread.ReadMirror;
 
 /** Passes reads to the mirror, which sends a sample of them to other members. */
 public final class MirrorStep implements Step {

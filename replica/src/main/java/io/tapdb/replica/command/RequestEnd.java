@@ -6,7 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.audit.Audit;
+import io.tapdb.replica.auth.audit.Audit;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OperationRegistry;
 import io.tapdb.replica.port.NodeLog;

@@ -9,10 +9,10 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.session.SessionTable;
-import io.tapdb.replica.account.Role;
-import io.tapdb.replica.account.User;
+import io.tapdb.replica.auth.account.Role;
+import io.tapdb.replica.auth.account.User;
 import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.job.Job;
+import io.tapdb.replica.link.job.Job;
 
 /** Parses the collections and hints that commands name. */
 public final class Targets {

@@ -6,7 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.ValidationRequest;
-import io.tapdb.replica.job.Job;
+import io.tapdb.replica.link.job.Job;
 import io.tapdb.replica.port.NodeLog;
 
 /** Reads what a request says about validators, and logs what they warn of. */

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Runs the links whose target is in this set. {@link io.tapdb.replica.link.Links} keeps one {@link
- * io.tapdb.replica.link.Link} running for each {@link io.tapdb.replica.link.LinkDefinition}; a link
- * asks the origin's feed for round after round and has the engine apply them as tasks.
- *
- * <p>A running link holds nothing that has to survive it. Whenever anything is in doubt it begins
- * again from its row, which is written with the data.
+ * Replication beyond the members of one set. An origin serves a {@code feed}; {@code run} follows
+ * it for mirrors and sources, {@code cluster} for whole databases, and {@code clone} until one copy
+ * is complete. A {@code job} schedules clones, and {@code report} describes them all. Start at
+ * {@link io.tapdb.replica.link.run.Link}.
  */
 package io.tapdb.replica.link;

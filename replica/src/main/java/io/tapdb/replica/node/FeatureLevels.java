@@ -13,6 +13,7 @@ import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.changestream.StreamErrors;
 import io.tapdb.replica.concern.ConcernWaiters;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
@@ -23,7 +24,6 @@ import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.Workers;
-import io.tapdb.replica.watch.StreamErrors;
 import java.util.Optional;
 import java.util.function.Consumer;
 

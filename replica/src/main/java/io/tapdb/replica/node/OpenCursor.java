@@ -7,8 +7,8 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.session.SessionId;
+import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.identity.Identity;
-import io.tapdb.replica.watch.Signal;
 import java.util.Objects;
 import java.util.function.Consumer;
 

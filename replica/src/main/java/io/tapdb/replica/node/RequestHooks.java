@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.node;
 
-import io.tapdb.replica.audit.Audit;
+import io.tapdb.replica.auth.audit.Audit;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.flow.FlowControl;
 import io.tapdb.replica.member.Membership;
-import io.tapdb.replica.mirror.ReadMirror;
+import io.tapdb.replica.mirroredread.ReadMirror;
 import io.tapdb.replica.parameter.Compatibility;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.NodePorts;

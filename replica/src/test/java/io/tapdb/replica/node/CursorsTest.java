@@ -12,7 +12,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.replica.ManualClock;
-import io.tapdb.replica.watch.Signal;
+import io.tapdb.replica.changestream.Signal;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;

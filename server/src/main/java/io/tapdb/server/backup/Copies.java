@@ -7,7 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.feed.CopiedReader;
+import io.tapdb.replica.link.feed.CopiedReader;
 import io.tapdb.server.definitions.Endpoint;
 import io.tapdb.server.definitions.Listed;
 import java.util.Map;

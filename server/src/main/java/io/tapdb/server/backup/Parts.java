@@ -8,7 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.MalformedJson;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.clone.CloneRequest;
+import io.tapdb.replica.link.clone.CloneRequest;
 import io.tapdb.server.definitions.Selection;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.MalformedJson;
-import io.tapdb.replica.audit.Audit;
+import io.tapdb.replica.auth.audit.Audit;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

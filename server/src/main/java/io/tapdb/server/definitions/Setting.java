@@ -9,7 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.identity.Author;
-import io.tapdb.replica.job.Job;
+import io.tapdb.replica.link.job.Job;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -11,7 +11,7 @@ import io.tapdb.election.config.ConfigRefusedException;
 import io.tapdb.election.config.ConfigRules;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.concern.WriteConcern;
-import io.tapdb.replica.job.Job;
+import io.tapdb.replica.link.job.Job;
 import io.tapdb.replica.parameter.ClusterParameters;
 import io.tapdb.replica.parameter.Parameters;
 import java.time.Instant;

@@ -10,7 +10,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.tapdb.document.TapdbException;
-import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.port.Caller;

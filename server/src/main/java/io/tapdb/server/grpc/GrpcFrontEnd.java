@@ -11,7 +11,7 @@ import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.netty.channel.local.LocalAddress;
 import io.tapdb.proto.v1.TapDbGrpc;
-import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;

@@ -10,8 +10,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.scram.Scram;
-import io.tapdb.replica.scram.ScramProof;
+import io.tapdb.replica.auth.scram.Scram;
+import io.tapdb.replica.auth.scram.ScramProof;
 import java.security.SecureRandom;
 
 /**

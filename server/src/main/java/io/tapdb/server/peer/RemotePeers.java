@@ -7,7 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
-import io.tapdb.replica.feed.FeedRequest;
+import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.port.RepeatedWarnings;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
-import io.tapdb.replica.scram.MemberLogin;
+import io.tapdb.replica.auth.scram.MemberLogin;
 import io.tapdb.server.peer.MemberSecurity;
 import java.security.cert.X509Certificate;
 import java.util.function.Predicate;

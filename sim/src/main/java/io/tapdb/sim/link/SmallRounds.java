@@ -2,7 +2,7 @@
 package io.tapdb.sim.link;
 
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.feed.FeedRules;
+import io.tapdb.replica.link.feed.FeedRules;
 
 /** The same rules with rounds so small that the simulator's collections need several. */
 public record SmallRounds(FeedRules rules) implements FeedRules {

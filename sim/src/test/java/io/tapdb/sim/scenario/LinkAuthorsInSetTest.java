@@ -4,7 +4,7 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.replica.account.Directory;
+import io.tapdb.replica.auth.account.Directory;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.port.Connection;

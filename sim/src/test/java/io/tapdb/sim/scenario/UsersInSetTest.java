@@ -3,14 +3,14 @@ package io.tapdb.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.replica.account.Account;
-import io.tapdb.replica.account.Directory;
+import io.tapdb.replica.auth.account.Account;
+import io.tapdb.replica.auth.account.Directory;
+import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.port.Connection;
-import io.tapdb.replica.scram.Scram;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

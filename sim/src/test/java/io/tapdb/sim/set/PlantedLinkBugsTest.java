@@ -4,8 +4,8 @@ package io.tapdb.sim.set;
 import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.SafetyRules;
-import io.tapdb.replica.feed.FeedRules;
-import io.tapdb.replica.watch.StreamRules;
+import io.tapdb.replica.changestream.StreamRules;
+import io.tapdb.replica.link.feed.FeedRules;
 import io.tapdb.sim.member.Strategies;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.SafetyRules;
-import io.tapdb.replica.watch.StreamRules;
+import io.tapdb.replica.changestream.StreamRules;
 import io.tapdb.sim.member.Strategies;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

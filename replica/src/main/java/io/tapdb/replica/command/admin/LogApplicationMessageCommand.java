@@ -3,7 +3,7 @@ package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.replica.audit.Audit;
+import io.tapdb.replica.auth.audit.Audit;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;

@@ -2,12 +2,6 @@
 package io.tapdb.replica.command.clone;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.clone.CloneRequest;
-import io.tapdb.replica.clone.Cloned;
-import io.tapdb.replica.clone.Cloner;
-import io.tapdb.replica.clone.Clones;
-import io.tapdb.replica.clone.Relays;
-import io.tapdb.replica.clone.RunTimes;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CloneRights;
@@ -15,7 +9,13 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.concern.WriteConcern;
-import io.tapdb.replica.job.Jobs;
+import io.tapdb.replica.link.clone.CloneRequest;
+import io.tapdb.replica.link.clone.Cloned;
+import io.tapdb.replica.link.clone.Cloner;
+import io.tapdb.replica.link.clone.Clones;
+import io.tapdb.replica.link.clone.Relays;
+import io.tapdb.replica.link.clone.RunTimes;
+import io.tapdb.replica.link.job.Jobs;
 import io.tapdb.replica.node.NodeContext;
 import java.util.List;
 import java.util.Set;

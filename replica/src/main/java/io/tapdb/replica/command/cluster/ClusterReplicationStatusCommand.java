@@ -4,14 +4,14 @@ package io.tapdb.replica.command.cluster;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.cluster.ClusterReplication;
-import io.tapdb.replica.cluster.ClusterStatus;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.link.cluster.ClusterReplication;
+import io.tapdb.replica.link.cluster.ClusterStatus;
 import java.util.Set;
 
 /** Shows the databases, tasks, replicas and metrics of the replication between clusters. */

@@ -8,13 +8,13 @@ import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.cluster.RoleSwitch;
-import io.tapdb.replica.cluster.ClusterReplication;
+import io.tapdb.replica.changestream.StreamScope;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.watch.StreamScope;
+import io.tapdb.replica.link.cluster.ClusterReplication;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 

@@ -11,7 +11,7 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.PipelineRights;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
-import io.tapdb.replica.link.LinkNeeds;
+import io.tapdb.replica.link.run.LinkNeeds;
 
 /** The rules of the commands that define and list collections, for what depends on the request. */
 final class DefinitionRights {

@@ -12,6 +12,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
+import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -23,7 +24,6 @@ import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.OpenCursor;
-import io.tapdb.replica.watch.Signal;
 import java.util.Set;
 
 /** Runs an aggregation pipeline. */

@@ -5,17 +5,17 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.QueryCursor;
+import io.tapdb.replica.changestream.ChangeStream;
+import io.tapdb.replica.changestream.ChangeStreams;
+import io.tapdb.replica.changestream.Signal;
+import io.tapdb.replica.changestream.StreamErrors;
+import io.tapdb.replica.changestream.StreamRequest;
 import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.OpenCursor;
-import io.tapdb.replica.watch.ChangeStream;
-import io.tapdb.replica.watch.ChangeStreams;
-import io.tapdb.replica.watch.Signal;
-import io.tapdb.replica.watch.StreamErrors;
-import io.tapdb.replica.watch.StreamRequest;
 import java.util.function.BiConsumer;
 
 /** Opens change streams, once the oplog says what clients do. */

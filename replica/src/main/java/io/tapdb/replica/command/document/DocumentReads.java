@@ -10,12 +10,12 @@ import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.request.Verbosity;
+import io.tapdb.replica.changestream.CursorSignals;
+import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.RunningOperation;
-import io.tapdb.replica.watch.CursorSignals;
-import io.tapdb.replica.watch.Signal;
 
 /** Runs queries over collections, and over the oplog and the like, which are stored elsewhere. */
 public final class DocumentReads {

@@ -11,6 +11,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.KeyRequest;
 import io.tapdb.engine.request.QueryCursor;
+import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -22,7 +23,6 @@ import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OpenCursor;
-import io.tapdb.replica.watch.Signal;
 import java.util.Set;
 
 /** Queries a collection. */

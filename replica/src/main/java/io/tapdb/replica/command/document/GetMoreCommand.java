@@ -8,7 +8,9 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.Transaction;
-import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.auth.access.AccessControl;
+import io.tapdb.replica.changestream.StreamErrors;
+import io.tapdb.replica.changestream.WaitingRequests;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -23,8 +25,6 @@ import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OpenCursor;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.port.NodeClock;
-import io.tapdb.replica.watch.StreamErrors;
-import io.tapdb.replica.watch.WaitingRequests;
 import java.util.Set;
 
 /** Returns the next batch of a cursor. */

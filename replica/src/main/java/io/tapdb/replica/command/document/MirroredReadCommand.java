@@ -11,7 +11,7 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.mirror.ReadMirror;
+import io.tapdb.replica.mirroredread.ReadMirror;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.Set;

@@ -6,20 +6,20 @@ import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.changestream.ResumeToken;
+import io.tapdb.replica.changestream.Signal;
+import io.tapdb.replica.changestream.StreamErrors;
+import io.tapdb.replica.changestream.StreamRequest;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.feed.NamedReader;
-import io.tapdb.replica.feed.NamedReaders;
-import io.tapdb.replica.feed.NamedStream;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.link.feed.NamedReader;
+import io.tapdb.replica.link.feed.NamedReaders;
+import io.tapdb.replica.link.feed.NamedStream;
 import io.tapdb.replica.node.NodeContext;
-import io.tapdb.replica.watch.ResumeToken;
-import io.tapdb.replica.watch.Signal;
-import io.tapdb.replica.watch.StreamErrors;
-import io.tapdb.replica.watch.StreamRequest;
 import java.util.function.BiConsumer;
 
 /**

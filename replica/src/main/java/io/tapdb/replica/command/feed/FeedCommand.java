@@ -11,14 +11,14 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.concern.LeadershipProof;
-import io.tapdb.replica.feed.Feed;
-import io.tapdb.replica.feed.FeedOrigin;
-import io.tapdb.replica.feed.FeedRequest;
-import io.tapdb.replica.feed.FeedSubject;
-import io.tapdb.replica.feed.Feeds;
-import io.tapdb.replica.feed.OriginSet;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.link.feed.Feed;
+import io.tapdb.replica.link.feed.FeedOrigin;
+import io.tapdb.replica.link.feed.FeedRequest;
+import io.tapdb.replica.link.feed.FeedSubject;
+import io.tapdb.replica.link.feed.Feeds;
+import io.tapdb.replica.link.feed.OriginSet;
 import io.tapdb.replica.node.NodeContext;
 
 /** Answers a link, a clone or a tool with the next round of its feed. */

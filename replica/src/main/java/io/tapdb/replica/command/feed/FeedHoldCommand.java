@@ -7,8 +7,8 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.feed.FeedHolds;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.link.feed.FeedHolds;
 import java.util.Set;
 
 /** Takes the row of a reader from the secondary that serves it. */

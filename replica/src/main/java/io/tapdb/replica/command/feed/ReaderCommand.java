@@ -5,15 +5,15 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.WriteListener;
+import io.tapdb.replica.changestream.ResumeToken;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.feed.NamedReader;
-import io.tapdb.replica.feed.NamedReaders;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.watch.ResumeToken;
+import io.tapdb.replica.link.feed.NamedReader;
+import io.tapdb.replica.link.feed.NamedReaders;
 import java.util.List;
 import java.util.Set;
 

@@ -17,8 +17,8 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
-import io.tapdb.replica.link.LinkStatus;
-import io.tapdb.replica.link.Links;
+import io.tapdb.replica.link.run.LinkStatus;
+import io.tapdb.replica.link.run.Links;
 import java.util.List;
 
 /** Finds the links that a command names in its first field, and answers when they are changed. */

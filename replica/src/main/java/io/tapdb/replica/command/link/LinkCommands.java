@@ -4,7 +4,7 @@ package io.tapdb.replica.command.link;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.cluster.ClusterControl;
-import io.tapdb.replica.report.LinkServices;
+import io.tapdb.replica.link.report.LinkServices;
 import java.util.List;
 
 /** Makes the commands about links. */

@@ -11,7 +11,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.report.Reports;
+import io.tapdb.replica.link.report.Reports;
 import java.util.Set;
 
 /** Shows the collections of the set and the links into them. */

@@ -6,7 +6,7 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.cluster.ClusterControl;
-import io.tapdb.replica.link.LinkControl;
+import io.tapdb.replica.link.run.LinkControl;
 import java.util.Set;
 
 /** Leaves out the change at which a link has stopped. */

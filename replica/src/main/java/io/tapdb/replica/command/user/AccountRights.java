@@ -3,7 +3,7 @@ package io.tapdb.replica.command.user;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.account.AccountFields;
+import io.tapdb.replica.auth.account.AccountFields;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.QualifiedName;

@@ -2,8 +2,8 @@
 package io.tapdb.replica.command.user;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.access.AccessControl;
-import io.tapdb.replica.account.AccountFields;
+import io.tapdb.replica.auth.access.AccessControl;
+import io.tapdb.replica.auth.account.AccountFields;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;

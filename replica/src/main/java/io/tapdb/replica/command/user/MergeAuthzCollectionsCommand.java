@@ -3,10 +3,10 @@ package io.tapdb.replica.command.user;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.replica.access.AccessControl;
-import io.tapdb.replica.account.AccountMerge;
-import io.tapdb.replica.account.Role;
-import io.tapdb.replica.account.User;
+import io.tapdb.replica.auth.access.AccessControl;
+import io.tapdb.replica.auth.account.AccountMerge;
+import io.tapdb.replica.auth.account.Role;
+import io.tapdb.replica.auth.account.User;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;

@@ -6,7 +6,7 @@ import static io.tapdb.replica.command.user.UserChangeCommands.someRoles;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.account.AccountFields;
+import io.tapdb.replica.auth.account.AccountFields;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;

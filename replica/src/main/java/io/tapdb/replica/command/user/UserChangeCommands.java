@@ -5,10 +5,11 @@ import static io.tapdb.replica.command.user.AccountWrites.command;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.access.AccessControl;
-import io.tapdb.replica.account.AccountFields;
-import io.tapdb.replica.account.Subjects;
-import io.tapdb.replica.account.UserEdits;
+import io.tapdb.replica.auth.access.AccessControl;
+import io.tapdb.replica.auth.account.AccountFields;
+import io.tapdb.replica.auth.account.Subjects;
+import io.tapdb.replica.auth.account.UserEdits;
+import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -16,7 +17,6 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.port.NodeLog;
-import io.tapdb.replica.scram.Scram;
 import java.util.List;
 import java.util.Set;
 

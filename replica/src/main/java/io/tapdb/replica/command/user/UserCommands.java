@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.user;
 
-import io.tapdb.replica.access.AccessControl;
+import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.node.NodeContext;

@@ -8,7 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.TestNode;
-import io.tapdb.replica.account.User;
+import io.tapdb.replica.auth.account.User;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.Pending;
 import io.tapdb.replica.ScriptedMembership;
 import io.tapdb.replica.TestNode;
-import io.tapdb.replica.access.TestClient;
+import io.tapdb.replica.auth.access.TestClient;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.AccessSettings;
 import java.util.List;

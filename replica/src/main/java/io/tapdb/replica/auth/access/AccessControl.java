@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.auth.access;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.election.message.MemberState;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.auth.account.Account;
+import io.tapdb.replica.auth.scram.Credential;
+import io.tapdb.replica.auth.scram.Scram;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
+import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.port.AccessSettings;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.NodePorts;
+import io.tapdb.replica.port.SetView;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** Tells who a connection is. Thread-safe; no method blocks. */
+public final class AccessControl {
+  private static final String TOKEN = "token";
+
+  private final AccessSettings settings;
+  private final Parameters parameters;
+  private final NodeData data;
+  private final Membership member;
+  private final RandomGenerator random;
+  private final DirectoryCache cache;
+  private final LoginReports reports;
+  private final Proofs proofs;
+  private final Tokens tokens;
+  private final Logins logins;
+  private final AccountChanges changes;
+  private final Authors authors;
+
+  /** Reads the users and roles from data that are open. */
+  public AccessControl(
+      AccessSettings settings,
+      Parameters parameters,
+      NodeData data,
+      Membership member,
+      NodePorts ports) {
+    this.settings = settings;
+    this.parameters = parameters;
+    this.data = data;
+    this.member = member;
+    this.random = settings.secureRandom().orElse(ports.random());
+    this.cache = new DirectoryCache(data, ports.log());
+    this.reports = new LoginReports(ports.log());
+    this.proofs = new Proofs(settings, parameters, cache, random);
+    this.tokens = new Tokens(cache, proofs, ports.clock(), random);
+    this.changes = new AccountChanges(data, cache, ports.workers());
+    this.authors = new Authors(settings, cache);
+    this.logins = new Logins(this, proofs, reports);
+  }
+
+  public AccessSettings settings() {
+    return settings;
+  }
+
+  /** Whether requests without the privileges are refused. */
+  public boolean isEnforced() {
+    return settings.isEnforced();
+  }
+
+  /**
+   * Who the connection is now. It is logged out if its user was dropped, or may no longer connect
+   * from there. While no user or role changes, this only compares two numbers.
+   */
+  public Identity identity(Connection connection) {
+    Identity known = connection.identity();
+    long generation = known.generation();
+    return generation == Identity.LASTING || generation == cache.current().generation()
+        ? known
+        : resolve(connection, known);
+  }
+
+  private Identity resolve(Connection connection, Identity outdated) {
+    Account account = cache.current().account(outdated.name());
+    boolean exists = account != null && account.identity().isSameUser(outdated);
+    Identity now = exists && account.mayUse(connection) ? account.identity() : Identity.NOBODY;
+    if (!connection.replaceIdentity(outdated, now)) {
+      return identity(connection);
+    }
+    if (!now.isLoggedIn()) {
+      reports.ended(
+          connection,
+          outdated,
+          exists ? "its authenticationRestrictions are no longer met" : "the user was dropped");
+    }
+    return now;
+  }
+
+  /** Whether the connection may set the node up without a login. */
+  public boolean isLocalhostExceptionOpen(Connection connection) {
+    return whyNoLocalhostException(connection).isEmpty();
+  }
+
+  /** Why the localhost exception does not apply to the connection; empty if it does. */
+  public String whyNoLocalhostException(Connection connection) {
+    if (cache.hadAccounts()) {
+      return "a user or role has been created already";
+    }
+    if (!parameters.enableLocalhostAuthBypass.get()) {
+      return "the localhost exception is switched off (enableLocalhostAuthBypass)";
+    }
+    if (!connection.isLoopback()) {
+      return "the client is not connected over loopback";
+    }
+    return knowsUsers()
+        ? ""
+        : "this member has no data, so it cannot tell whether its set has users";
+  }
+
+  private boolean knowsUsers() {
+    SetView view = member.view();
+    return view.config().isEmpty()
+        || (view.state() != MemberState.ARBITER
+            && data.isComplete()
+            && !data.engine().published().equals(OpTime.NULL));
+  }
+
+  /**
+   * A token for the user of a connection.
+   *
+   * @return the fields of the reply
+   * @throws TapdbException unless the connection has proved a password, key or certificate
+   */
+  public DocWriter issueToken(Connection connection) {
+    Identity identity = identity(connection);
+    if (!identity.isLoggedIn() || connection.isByToken()) {
+      throw new TapdbException(
+          ErrorCode.UNAUTHORIZED,
+          "a token is given only to a connection that has logged in by password or certificate");
+    }
+    long seconds = parameters.accessTokenLifetimeSecs.get();
+    return new DocWriter()
+        .put(TOKEN, tokens.issue(identity.name(), seconds))
+        .put("expiresInSeconds", (int) seconds);
+  }
+
+  /**
+   * Logs a connection in by a token.
+   *
+   * @throws TapdbException {@link ErrorCode#AUTHENTICATION_FAILED} if the token is not valid
+   */
+  public Identity identityByToken(String token, Connection connection) {
+    try {
+      Identity identity = tokens.verify(token, connection);
+      connection.identityByToken(identity);
+      return identity;
+    } catch (TapdbException reason) {
+      if (!settings.authorization()) {
+        // it may be meant for a proxy, and come with every call
+        throw Proofs.refused("Authentication failed.");
+      }
+      throw reports.failed(
+          new LoginReports.Attempt(connection, new QualifiedName("", ""), TOKEN, false), reason);
+    }
+  }
+
+  /** Logs a connection in by its certificate, if that is a user's or a member's. */
+  public Identity identityByCertificate(Connection connection) {
+    try {
+      if (connection.certificate() != null) {
+        connection.identity(proofs.byCertificate(connection));
+      }
+      return connection.identity();
+    } catch (TapdbException forTlsOnly) {
+      return connection.identity();
+    }
+  }
+
+  /** Adds a listener for logins and logouts. */
+  public void onLogin(LoginListener listener) {
+    reports.add(listener);
+  }
+
+  public Logins logins() {
+    return logins;
+  }
+
+  public DirectoryCache directory() {
+    return cache;
+  }
+
+  public Authors authors() {
+    return authors;
+  }
+
+  public AccountChanges changes() {
+    return changes;
+  }
+
+  /** Draws salts, nonces and secrets. */
+  public RandomGenerator random() {
+    return random;
+  }
+
+  /** The variants of SCRAM for which a new password is stored unless others are named. */
+  public Set<Scram> usualScrams() {
+    Set<Scram> enabled = EnumSet.allOf(Scram.class);
+    enabled.removeIf(each -> !parameters.authenticationMechanisms.get().contains(each.mechanism()));
+    return enabled;
+  }
+
+  /** What is stored for a new {@link Scram#secret}; takes milliseconds of processor time. */
+  public Credential credential(Scram scram, String secret) {
+    return scram.credential(secret, parameters.iterations(scram.mechanism()), random);
+  }
+}

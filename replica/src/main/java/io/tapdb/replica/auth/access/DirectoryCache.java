@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.auth.access;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.SystemCollections;
+import io.tapdb.replica.auth.account.Directory;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.port.NodeLog;
+import java.util.Map;
+
+/**
+ * Keeps the users and roles in memory, so that logins and checks never read the data and go on
+ * while those are closed. Thread-safe.
+ *
+ * <p>The engine notes each write to the system collections, whether a command, a direct write or
+ * another member's entry made it. A rollback and an initial sync replace the engine. Either makes
+ * the cache stale, and the next {@link #refresh} reads everything again.
+ */
+public final class DirectoryCache {
+  private static final int LOG_MALFORMED = 7310601;
+
+  private final NodeData data;
+  private final NodeLog log;
+  private volatile Loaded loaded;
+  private volatile boolean hadAccounts;
+
+  /** A directory, and from which state of which engine it was read. */
+  private record Loaded(Directory directory, SystemCollections source, long timestamp) {}
+
+  /** Reads the users and roles of data that are open. */
+  DirectoryCache(NodeData data, NodeLog log) {
+    this.data = data;
+    this.log = log;
+    load(0, Map.of());
+  }
+
+  /** The users and roles as they were last read. */
+  public Directory current() {
+    return loaded.directory();
+  }
+
+  /** Whether there has been a user or a role since the process started. */
+  public boolean hadAccounts() {
+    return hadAccounts;
+  }
+
+  /** Whether the data may have other users or roles than {@link #current}. Cheap. */
+  public boolean isStale() {
+    Loaded last = loaded;
+    SystemCollections source = data.engine().system();
+    return source != last.source() || source.changedAfter(last.timestamp());
+  }
+
+  /** Reads the users and roles again if they are stale; may wait for the disk. */
+  public void refresh() {
+    if (isStale()) {
+      reload(false);
+    }
+  }
+
+  /** Reads them again in any case, unless the data are closed. */
+  public void invalidate() {
+    reload(true);
+  }
+
+  private synchronized void reload(boolean always) {
+    if (always || isStale()) {
+      Directory before = current();
+      var unused = data.use(() -> load(before.generation() + 1, before.malformed()));
+    }
+  }
+
+  private void load(long generation, Map<String, String> reported) {
+    SystemCollections source = data.engine().system();
+    Loaded now =
+        source.read(
+            Operation.UNSTOPPABLE,
+            stored -> new Loaded(new Directory(stored, generation), source, stored.timestamp()));
+    if (!now.directory().isEmpty()) {
+      hadAccounts = true;
+    }
+    loaded = now;
+    now.directory()
+        .malformed()
+        .forEach(
+            (document, error) -> {
+              if (!reported.containsKey(document)) {
+                log.warn(
+                    NodeLog.Component.ACCESS,
+                    LOG_MALFORMED,
+                    "A stored user or role is malformed and counts as missing",
+                    new DocWriter().put("document", document).put("error", error));
+              }
+            });
+  }
+}

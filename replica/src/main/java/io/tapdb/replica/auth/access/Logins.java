@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.auth.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.auth.access.LoginReports.Attempt;
+import io.tapdb.replica.auth.account.AccountFields;
+import io.tapdb.replica.auth.account.Subjects;
+import io.tapdb.replica.auth.account.User;
+import io.tapdb.replica.auth.scram.Scram;
+import io.tapdb.replica.auth.scram.ScramExchange;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.Mechanism;
+import io.tapdb.replica.identity.QualifiedName;
+import io.tapdb.replica.port.Connection;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Set;
+
+/**
+ * The conversations in which clients log in. Each method takes a command and returns the fields of
+ * its reply. Thread-safe; none blocks.
+ *
+ * <p>A client cannot learn whether a user exists: an unknown one is challenged with a made-up salt,
+ * and every failure comes at the same step with the same error.
+ */
+public final class Logins {
+  private static final int CONVERSATION_ID = 1;
+  private static final int MOST_PAYLOAD_BYTES = 64_000;
+  private static final String MECHANISM = "mechanism";
+
+  private final AccessControl access;
+  private final Proofs proofs;
+  private final LoginReports reports;
+
+  /** The client has its challenge. */
+  private record Challenged(Attempt attempt, ScramExchange exchange, boolean skipsEmptyExchange)
+      implements Connection.Conversation {}
+
+  /** The client is logged in, and is going to send one more empty message. */
+  private record Closing() implements Connection.Conversation {}
+
+  Logins(AccessControl access, Proofs proofs, LoginReports reports) {
+    this.access = access;
+    this.proofs = proofs;
+    this.reports = reports;
+  }
+
+  /** Answers {@code saslStart}; it replaces a conversation that is under way. */
+  public DocWriter start(Connection connection, String database, Doc command) {
+    return start(attempt(connection, database, command, false), command);
+  }
+
+  private static Attempt attempt(
+      Connection connection, String database, Doc command, boolean speculative) {
+    Value mechanism = command.get(MECHANISM);
+    return new Attempt(
+        connection,
+        new QualifiedName("", database),
+        mechanism.isString() ? mechanism.string() : "",
+        speculative);
+  }
+
+  /** Returns null only for a speculative attempt with a mechanism that is not offered. */
+  private DocWriter start(Attempt begun, Doc command) {
+    abandon(begun.connection());
+    Attempt attempt = begun;
+    try {
+      Scram scram = Scram.of(Mechanism.named(attempt.mechanism()));
+      if (scram == null) {
+        throw proofs.unavailable(attempt.mechanism());
+      }
+      ScramExchange exchange = ScramExchange.begin(scram, payload(command));
+      attempt = attempt.as(claimed(exchange.user(), attempt.user().database()));
+      if (!Proofs.isMember(attempt.user())) {
+        proofs.checkEnabled(scram.mechanism());
+      }
+      if (attempt.speculative() && !offered(attempt.user()).contains(scram)) {
+        // the driver has guessed, and would go on with any challenge instead of guessing again
+        return null;
+      }
+      String challenge =
+          exchange.challenge(proofs.challenged(attempt.user(), scram), access.random());
+      Value options = command.get("options");
+      boolean skips =
+          options.isDocument() && options.doc().get("skipEmptyExchange").sameBytes(Value.TRUE);
+      var unused = attempt.connection().swapConversation(new Challenged(attempt, exchange, skips));
+      return step(false, challenge);
+    } catch (TapdbException reason) {
+      throw reports.failed(attempt, reason);
+    }
+  }
+
+  private static QualifiedName claimed(String user, String database) {
+    QualifiedName member = Identity.MEMBER.name();
+    return user.equals(member.name()) && database.equals(AccountFields.ADMIN)
+        ? member
+        : new QualifiedName(user, database);
+  }
+
+  private void abandon(Connection connection) {
+    if (connection.swapConversation(null) instanceof Challenged unfinished) {
+      var unused =
+          reports.failed(
+              unfinished.attempt(),
+              new TapdbException(
+                  ErrorCode.AUTHENTICATION_ABANDONED, "the client did not finish this login"));
+    }
+  }
+
+  /** Whether the login under way is that of a member, which tries its keys one after the other. */
+  public static boolean isOfMember(Connection connection) {
+    return connection.conversation() instanceof Challenged challenged
+        && Proofs.isMember(challenged.attempt().user());
+  }
+
+  /** Answers {@code saslContinue}. A conversation ends with its first failure. */
+  public DocWriter proceed(Connection connection, Doc command) {
+    Connection.Conversation conversation = connection.swapConversation(null);
+    Value id = command.get("conversationId");
+    if (conversation == null || !id.isNumber() || Numbers.toLong(id) != CONVERSATION_ID) {
+      throw new TapdbException(
+          ErrorCode.PROTOCOL_ERROR,
+          "this connection has no login under way with that conversationId; send saslStart first");
+    }
+    if (!(conversation instanceof Challenged challenged)) {
+      return step(true, "");
+    }
+    Attempt attempt = challenged.attempt();
+    try {
+      Proofs.Proved proved =
+          proofs.byPassword(connection, attempt.user(), challenged.exchange(), payload(command));
+      admit(attempt, proved.identity());
+      if (!challenged.skipsEmptyExchange()) {
+        var unused = connection.swapConversation(new Closing());
+      }
+      return step(challenged.skipsEmptyExchange(), proved.signature());
+    } catch (TapdbException reason) {
+      throw reports.failed(attempt, reason);
+    }
+  }
+
+  /** Answers {@code authenticate}, the login by certificate. */
+  public DocWriter authenticate(Connection connection, String database, Doc command) {
+    return authenticate(attempt(connection, database, command, false), command);
+  }
+
+  private DocWriter authenticate(Attempt begun, Doc command) {
+    Connection connection = begun.connection();
+    abandon(connection);
+    X509Certificate certificate = connection.certificate();
+    String subject = certificate == null ? "" : Subjects.of(certificate.getSubjectX500Principal());
+    Attempt attempt = begun.as(new QualifiedName(subject, begun.user().database()));
+    try {
+      if (Mechanism.named(attempt.mechanism()) != Mechanism.X509) {
+        throw proofs.unavailable(attempt.mechanism());
+      }
+      if (!attempt.user().database().equals(AccountFields.EXTERNAL)) {
+        throw Proofs.refused("a login by certificate must be sent to the database $external");
+      }
+      Identity identity = proofs.byCertificate(connection);
+      Value named = command.get("user");
+      if (named.isString()
+          && !named.string().isEmpty()
+          && !subject.equals(Subjects.of(named.string()))) {
+        throw Proofs.refused("the client has named another user than its certificate does");
+      }
+      admit(attempt.as(identity.name()), identity);
+      return new DocWriter()
+          .put("dbname", AccountFields.EXTERNAL)
+          .put("user", identity.isMember() ? subject : identity.name().name());
+    } catch (TapdbException reason) {
+      throw reports.failed(attempt, reason);
+    }
+  }
+
+  private void admit(Attempt attempt, Identity identity) {
+    Connection connection = attempt.connection();
+    Identity present = access.identity(connection);
+    if (present.isLoggedIn() && !present.isSameUser(identity)) {
+      throw Proofs.refused("the connection is logged in as " + present + " and must log out first");
+    }
+    connection.identity(identity);
+    reports.succeeded(attempt);
+  }
+
+  /** Answers {@code logout}. */
+  public void logout(Connection connection) {
+    abandon(connection);
+    Identity present = access.identity(connection);
+    connection.identity(Identity.NOBODY);
+    if (present.isLoggedIn()) {
+      reports.loggedOut(connection, present);
+    }
+  }
+
+  /** Whether a {@code hello} asks about a user or begins a login. */
+  public static boolean isAskedIn(Doc hello) {
+    return hello.has("saslSupportedMechs") || hello.has("speculativeAuthenticate");
+  }
+
+  /** Adds what a {@code hello} asks about logins. It never fails: the client then starts over. */
+  public void greet(Connection connection, Doc hello, DocWriter reply) {
+    Value asked = hello.get("saslSupportedMechs");
+    if (asked.isString()) {
+      reply.put("saslSupportedMechs", mechanismsOf(asked.string()));
+    }
+    Value speculative = hello.get("speculativeAuthenticate");
+    Doc fields = speculative.isDocument() ? speculate(connection, speculative.doc()) : null;
+    if (fields != null) {
+      reply.put("speculativeAuthenticate", fields);
+    }
+  }
+
+  private Doc speculate(Connection connection, Doc command) {
+    Value database = command.get("db");
+    boolean isSasl = "saslStart".equals(command.firstName());
+    if (isSasl ? !database.isString() : !"authenticate".equals(command.firstName())) {
+      return null;
+    }
+    String named = database.isString() ? database.string() : AccountFields.EXTERNAL;
+    if (named.contains(".")) {
+      // c in a.b would get the made-up salt of b.c in a, and so tell whether that user exists
+      return null;
+    }
+    Attempt attempt = attempt(connection, named, command, true);
+    try {
+      DocWriter fields = isSasl ? start(attempt, command) : authenticate(attempt, command);
+      return fields == null ? null : fields.build();
+    } catch (TapdbException reported) {
+      return null;
+    }
+  }
+
+  /** The names of the mechanisms of the user {@code DATABASE.NAME}. */
+  private Value mechanismsOf(String id) {
+    int dot = id.indexOf('.');
+    DocWriter names = DocWriter.array();
+    offered(claimed(id.substring(dot + 1), id.substring(0, Math.max(dot, 0))))
+        .forEach(scram -> names.add(scram.mechanism().toString()));
+    return names.buildArray();
+  }
+
+  /** What a user can log in with; an unknown one has the mechanisms of a new user. */
+  private Set<Scram> offered(QualifiedName name) {
+    if (Proofs.isMember(name)) {
+      return Set.of(Scram.SHA_256);
+    }
+    Set<Scram> scrams = access.usualScrams();
+    User user = access.directory().current().user(name);
+    if (user != null && !user.credentials().isEmpty()) {
+      scrams.retainAll(user.credentials().keySet());
+    }
+    return scrams;
+  }
+
+  /** The payload as text; old clients send it as a string in base64. */
+  private static String payload(Doc command) {
+    Value payload = command.get("payload");
+    boolean isBinary = payload.type() == BsonTypes.BINARY;
+    if ((!isBinary && !payload.isString()) || payload.length() > MOST_PAYLOAD_BYTES) {
+      throw Proofs.refused("the payload is missing, too long, or neither binary nor a string");
+    }
+    try {
+      return new String(
+          isBinary ? payload.binaryData() : Base64.getDecoder().decode(payload.string()), UTF_8);
+    } catch (IllegalArgumentException malformed) {
+      throw Proofs.refused("the payload is a string, but not in base64");
+    }
+  }
+
+  private static DocWriter step(boolean done, String message) {
+    return new DocWriter()
+        .put("conversationId", CONVERSATION_ID)
+        .put("done", done)
+        .put("payload", Value.binary(0, message.getBytes(UTF_8)));
+  }
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.auth.account;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.modify.StoredDocuments;
+import io.tapdb.replica.auth.scram.Credential;
+import io.tapdb.replica.auth.scram.Scram;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** All users and roles at one moment, in memory. Thread-safe; what it shows never changes. */
+public final class Directory {
+  private final long generation;
+  private final Map<QualifiedName, User> users = new HashMap<>();
+  private final Map<QualifiedName, Role> roles = new HashMap<>();
+  private final Map<String, List<String>> databasesByName = new HashMap<>();
+  private final Map<String, QualifiedName> bySubject = new HashMap<>();
+  private final Map<String, String> malformed = new TreeMap<>();
+  private final Map<QualifiedName, Account> accounts = new ConcurrentHashMap<>();
+  private final byte[] secret;
+
+  /**
+   * Reads all users and roles.
+   *
+   * @param generation differs from that of every earlier directory of the node
+   */
+  public Directory(StoredDocuments stored, long generation) {
+    this.generation = generation;
+    List<Doc> first = new ArrayList<>();
+    stored.forEach(
+        User.STORED,
+        document -> {
+          if (first.isEmpty()) {
+            first.add(document);
+          }
+          read(User.STORED, document, () -> add(User.parse(document)));
+        });
+    stored.forEach(Role.STORED, document -> read(Role.STORED, document, () -> add(document)));
+    byte[] shared = AuthSchema.secret(stored);
+    // users that were inserted directly came without a secret; their keys are as hard to guess
+    this.secret =
+        shared != null ? shared : (first.isEmpty() ? Doc.EMPTY : first.getFirst()).toByteArray();
+  }
+
+  private void read(Namespace collection, Doc document, Runnable parse) {
+    try {
+      parse.run();
+    } catch (TapdbException refused) {
+      malformed.put(collection + " " + document.get("_id"), refused.getMessage());
+    }
+  }
+
+  private void add(User user) {
+    QualifiedName name = user.name();
+    users.put(name, user);
+    databasesByName.computeIfAbsent(name.name(), first -> new ArrayList<>(1)).add(name.database());
+    String subject =
+        name.database().equals(AccountFields.EXTERNAL) ? Subjects.of(name.name()) : null;
+    if (subject != null) {
+      bySubject.putIfAbsent(subject, name);
+    }
+  }
+
+  private void add(Doc stored) {
+    Role role = Role.parse(stored);
+    roles.put(role.name(), role);
+  }
+
+  public long generation() {
+    return generation;
+  }
+
+  /** Whether there is no user and no role, not even a malformed one. */
+  public boolean isEmpty() {
+    return users.isEmpty() && roles.isEmpty() && malformed.isEmpty();
+  }
+
+  /** The documents that were left out, each with what is wrong with it. */
+  public Map<String, String> malformed() {
+    return Collections.unmodifiableMap(malformed);
+  }
+
+  /** The user of that name, or null. */
+  public User user(QualifiedName name) {
+    return users.get(name);
+  }
+
+  /** The role of that name if it is not built in, or null. */
+  public Role role(QualifiedName name) {
+    return roles.get(name);
+  }
+
+  /** The user of that name with what its roles bring, or null. */
+  public Account account(QualifiedName name) {
+    User user = users.get(name);
+    return user == null ? null : accounts.computeIfAbsent(name, first -> resolve(user));
+  }
+
+  /** The same for the user of a certificate, by its {@link Subjects subject}. */
+  public Account accountOfSubject(String subject) {
+    QualifiedName name = bySubject.get(subject);
+    return name == null ? null : account(name);
+  }
+
+  private Account resolve(User user) {
+    Inheritance all = Inheritance.of(user.roles(), roles::get);
+    return new Account(
+        user,
+        Identity.user(user.name(), user.userId(), all.roles(), all.grants(), generation),
+        all.restrictionsWith(user.restrictions()));
+  }
+
+  /** The databases that have a user of that name. */
+  public List<String> databasesOf(String user) {
+    return Collections.unmodifiableList(databasesByName.getOrDefault(user, List.of()));
+  }
+
+  /**
+   * The credential with which a login goes on: the user's, or one that is made up. Both cases take
+   * the same work, so that time does not tell them apart.
+   *
+   * @param iterations what a new password would get
+   */
+  public Credential credential(QualifiedName name, Scram scram, int iterations) {
+    Credential madeUp = Credential.madeUp(scram, secret, name.id(), iterations);
+    User user = users.get(name);
+    return user == null ? madeUp : user.credentials().getOrDefault(scram, madeUp);
+  }
+}

@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Authentication and authorization, bottom up: {@code scram} is the password protocol, {@code
+ * account} stores users and roles, {@code access} logs clients in and checks their privileges, and
+ * {@code audit} records the outcome. Start at {@link io.tapdb.replica.auth.access.AccessCheck}.
+ */
+package io.tapdb.replica.auth;

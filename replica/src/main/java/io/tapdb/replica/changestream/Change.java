@@ -1,0 +1,288 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.changestream;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import java.lang.ref.WeakReference;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * One change in an oplog entry, with the event that it is to clients. The event is made when the
+ * first stream asks for it.
+ */
+final class Change {
+  /** Types that only streams with {@code showExpandedEvents} show. */
+  private static final Set<String> EXPANDED =
+      Set.of("create", "createIndexes", "dropIndexes", "modify");
+
+  /** Room for the fields that events have and operations do not. */
+  private static final int FRAME_BYTES = 1024;
+
+  private final StableEntry entry;
+  private final int number;
+  private final Doc operation;
+  private final String type;
+  private final Namespace namespace;
+  private final Doc[] events = new Doc[2];
+
+  /** Whether the event is too large to be kept: the tail counts the size of the entry only. */
+  private boolean isInflated;
+
+  private volatile Lookup lookup;
+
+  /** Held weakly, as a document can be much larger than its change. */
+  private record Lookup(long at, WeakReference<Value> document) {}
+
+  Change(StableEntry entry, int number, Doc operation, String type, Namespace namespace) {
+    this.entry = entry;
+    this.number = number;
+    this.operation = operation;
+    this.type = type;
+    this.namespace = namespace;
+  }
+
+  /** The type of the event; null if the operation is none to clients. */
+  static String type(String op, Doc operation) {
+    return switch (op) {
+      case "i" -> "insert";
+      case "u" -> "$v".equals(operation.get("o").doc().firstName()) ? "update" : "replace";
+      // without a collection it removes the records of a session
+      case "d" -> operation.has("ui") ? "delete" : null;
+      case "c" ->
+          switch (operation.get("o").doc().firstName()) {
+            case "create" -> "create";
+            case "createIndexes", "commitIndexBuild" -> "createIndexes";
+            case "dropIndexes" -> "dropIndexes";
+            case "collMod" -> "modify";
+            case "drop" -> "drop";
+            case "renameCollection" -> "rename";
+            case "dropDatabase" -> "dropDatabase";
+            default -> null;
+          };
+      default -> null;
+    };
+  }
+
+  /** The collection that an operation is about; without a name for {@code dropDatabase}. */
+  static Namespace namespace(Namespace logged, Doc operation) {
+    if (!logged.collection().equals("$cmd")) {
+      return logged;
+    }
+    Doc command = operation.get("o").doc();
+    Value name = command.get(command.firstName());
+    if (command.has("renameCollection")) {
+      return StableEntry.split(name.string());
+    }
+    return new Namespace(logged.database(), name.isString() ? name.string() : "");
+  }
+
+  String type() {
+    return type;
+  }
+
+  Namespace namespace() {
+    return namespace;
+  }
+
+  /** The new name in a rename, otherwise null. */
+  Namespace target() {
+    return type.equals("rename") ? StableEntry.split(object().get("to").string()) : null;
+  }
+
+  boolean isExpanded() {
+    return EXPANDED.contains(type) || isOfView();
+  }
+
+  /** Whether it creates, changes or drops a view, which has no UUID. */
+  boolean isOfView() {
+    return switch (type) {
+      case "create", "modify", "drop" -> !operation.has("ui");
+      default -> false;
+    };
+  }
+
+  /** The place behind it. */
+  ResumeToken token() {
+    return new ResumeToken(entry.opTime().timestamp(), number, ResumeToken.Kind.CHANGE);
+  }
+
+  /** The place behind the event that ends a stream after it. */
+  ResumeToken invalidation() {
+    return new ResumeToken(entry.opTime().timestamp(), number, ResumeToken.Kind.INVALIDATE);
+  }
+
+  int number() {
+    return number;
+  }
+
+  long timestamp() {
+    return entry.opTime().timestamp();
+  }
+
+  /** Its size in the oplog. */
+  int bytes() {
+    return operation.length();
+  }
+
+  /** The identity of the collection of the changed document. */
+  UUID collection() {
+    return CollectionEntry.uuidOf(operation.get("ui"));
+  }
+
+  /** The changed document as it is at a timestamp; streams that ask for the same one share it. */
+  Value lookedUp(long at, Supplier<Value> read) {
+    Lookup known = lookup;
+    Value document = known == null || known.at() != at ? null : known.document().get();
+    if (document == null) {
+      document = read.get();
+      lookup = new Lookup(at, new WeakReference<>(document));
+    }
+    return document;
+  }
+
+  Doc object() {
+    return operation.get("o").doc();
+  }
+
+  /** The {@code _id} of the changed document. */
+  Value id() {
+    return (type.equals("delete") ? object() : operation.get("o2").doc()).get("_id");
+  }
+
+  boolean isOfDocument() {
+    return switch (type) {
+      case "insert", "update", "replace", "delete" -> true;
+      default -> false;
+    };
+  }
+
+  /**
+   * The event, without documents that have to be looked up.
+   *
+   * @param expanded whether it has the fields of {@code showExpandedEvents}
+   */
+  Doc event(boolean expanded) {
+    Doc event = sharedEvent(expanded);
+    if (event == null) {
+      event = make(expanded, 2 * LargeEvent.MOST_BYTES);
+    }
+    if (event == null) {
+      throw LargeEvent.pathsTooLarge();
+    }
+    return event;
+  }
+
+  /** The same, made once for all streams; null if its paths make it much larger than the change. */
+  synchronized Doc sharedEvent(boolean expanded) {
+    int kind = expanded ? 1 : 0;
+    if (events[kind] == null && !isInflated) {
+      events[kind] = make(expanded, 2 * bytes() + FRAME_BYTES);
+      isInflated = events[kind] == null;
+    }
+    return events[kind];
+  }
+
+  /** Makes the event; null if it describes an update in more than that many bytes. */
+  private Doc make(boolean expanded, int mostBytes) {
+    DocWriter event = begin(token(), type);
+    if (expanded) {
+      event.put("collectionUUID", operation.get("ui"));
+    }
+    event.put("wallTime", entry.entry().get("wall"));
+    if (operation != entry.entry()) {
+      event.put("lsid", entry.entry().get("lsid")).put("txnNumber", entry.entry().get("txnNumber"));
+    }
+    if (type.equals("insert") || type.equals("replace")) {
+      event.put("fullDocument", operation.get("o"));
+    }
+    writeNamespace("ns", namespace, event);
+    if (type.equals("rename")) {
+      writeNamespace("to", target(), event);
+    }
+    if (isOfDocument()) {
+      event.open("documentKey").put("_id", id()).close();
+    }
+    if (type.equals("update")) {
+      Doc description = UpdateDescription.of(object().get("diff").doc(), expanded, mostBytes);
+      if (description == null) {
+        return null;
+      }
+      event.put("updateDescription", description);
+    }
+    if (expanded && !isOfDocument()) {
+      describe(event);
+    }
+    return event.build();
+  }
+
+  private DocWriter begin(ResumeToken token, String name) {
+    return new DocWriter(256)
+        .put("_id", token.toDoc())
+        .put("operationType", name)
+        .putTimestamp("clusterTime", timestamp());
+  }
+
+  /** The event that ends a stream after this change. */
+  Doc invalidate() {
+    return begin(invalidation(), "invalidate").put("wallTime", entry.entry().get("wall")).build();
+  }
+
+  private static void writeNamespace(String field, Namespace namespace, DocWriter event) {
+    event.open(field).put("db", namespace.database());
+    if (!namespace.collection().isEmpty()) {
+      event.put("coll", namespace.collection());
+    }
+    event.close();
+  }
+
+  private void describe(DocWriter event) {
+    Doc command = object();
+    Value about = operation.get("o2");
+    switch (type) {
+      case "create" ->
+          event
+              .put("operationDescription", without(command, command.firstName()))
+              .put("nsType", isOfView() ? "view" : "collection");
+      case "createIndexes", "dropIndexes" -> {
+        event.open("operationDescription");
+        if (about.isDocument()) {
+          event.copyAll(about.doc());
+        } else {
+          event.openArray("indexes").add(without(command, command.firstName())).close();
+        }
+        event.close();
+      }
+      case "modify" -> {
+        event.put("operationDescription", without(command, command.firstName()));
+        if (!isOfView()) {
+          event.open("stateBeforeChange");
+          event.put("collectionOptions", about.doc().get("options"));
+          event.put("indexOptions", about.doc().get("index")).close();
+        }
+      }
+      case "rename" -> {
+        event.open("operationDescription").put("dropTarget", command.get("dropTarget"));
+        writeNamespace("to", target(), event);
+        event.close();
+      }
+      default -> {}
+    }
+  }
+
+  private static Doc without(Doc document, String name) {
+    DocWriter rest = new DocWriter();
+    FieldCursor field = document.fields();
+    while (field.next()) {
+      if (!field.nameIs(name)) {
+        rest.copy(field);
+      }
+    }
+    return rest.build();
+  }
+}

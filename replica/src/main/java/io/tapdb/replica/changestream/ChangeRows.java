@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.changestream;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.Rows;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.oplog.EntriesDroppedException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** The events of one stream, before the stages of its client: finds them in the oplog in order. */
+final class ChangeRows implements Rows {
+  /** After so many entries a request replies with the place that it has reached. */
+  private static final int MOST_ENTRIES = 20_000;
+
+  private static final int CHECK_EVERY = 128;
+
+  private final StreamRequest request;
+  private final Tail.Reader reader;
+  private final DocumentLookup lookup;
+  private final Operation operation;
+  private final UnaryOperator<ResumeToken> behindSilence;
+  private ResumeToken place;
+
+  /** Whether the entry of the place that was resumed has been found, if there has to be one. */
+  private boolean checked;
+
+  /** Whether an entry has been read, so that the reader's position is one that lasts. */
+  private boolean begun;
+
+  private Iterator<Change> changes = List.<Change>of().iterator();
+  private int entryBytes;
+  private Change ending;
+  private boolean ended;
+  private int entries;
+  private boolean atEnd;
+
+  /**
+   * Creates the rows.
+   *
+   * @param operation the request that reads, which changes from batch to batch
+   * @param behindSilence the present place if nothing in the scope has changed after the given one,
+   *     otherwise null
+   */
+  ChangeRows(
+      StreamRequest request,
+      Tail.Reader reader,
+      DocumentLookup lookup,
+      Operation operation,
+      UnaryOperator<ResumeToken> behindSilence,
+      StreamRules rules) {
+    this.behindSilence = behindSilence;
+    this.request = request;
+    this.reader = reader;
+    this.lookup = lookup;
+    this.operation = operation;
+    this.place = request.from();
+    this.checked = !request.needsEntry() || !rules.refusesGap();
+  }
+
+  /** A new request begins to read. */
+  void begin() {
+    entries = 0;
+  }
+
+  /** Everything up to there has been seen. */
+  ResumeToken place() {
+    return place;
+  }
+
+  /** Whether the last row was the last stable one in the scope. */
+  boolean isAtEnd() {
+    return atEnd;
+  }
+
+  /** Whether the stream ended, because what it watched is gone. */
+  boolean hasEnded() {
+    return ended;
+  }
+
+  /** Goes on at the present if nothing in the scope has changed; returns whether it does. */
+  boolean skipSilence() {
+    ResumeToken now = behindSilence.apply(place);
+    if (now == null || Long.compareUnsigned(now.timestamp(), place.timestamp()) <= 0) {
+      return false;
+    }
+    checked = true;
+    skipTo(now.timestamp());
+    return true;
+  }
+
+  /** There is nothing for the client up to that entry. */
+  void skipTo(long timestamp) {
+    if (checked && Long.compareUnsigned(timestamp, place.timestamp()) > 0) {
+      reader.skipTo(timestamp);
+      place = ResumeToken.behind(timestamp);
+    }
+  }
+
+  @Override
+  public Doc next() {
+    while (!ended) {
+      if (ending != null) {
+        return end();
+      }
+      if (changes.hasNext()) {
+        Change change = changes.next();
+        if (isShown(change)) {
+          return event(change);
+        }
+      } else if (!hasNextEntry()) {
+        return null;
+      }
+    }
+    return null;
+  }
+
+  private Doc end() {
+    Change last = ending;
+    ending = null;
+    ended = true;
+    place = last.invalidation();
+    return last.invalidate();
+  }
+
+  private boolean isShown(Change change) {
+    if (!request.scope().has(change)) {
+      return false;
+    }
+    if (request.scope().endsWith(change) && place.isBefore(change.invalidation())) {
+      ending = change;
+    }
+    return place.isBefore(change.token()) && (request.expanded() || !change.isExpanded());
+  }
+
+  private Doc event(Change change) {
+    Doc event = lookup.complete(change, operation);
+    place = change.token();
+    return event;
+  }
+
+  private boolean hasNextEntry() {
+    if (++entries % CHECK_EVERY == 0) {
+      operation.checkForInterrupt();
+    }
+    if (entries > MOST_ENTRIES) {
+      return false;
+    }
+    StableEntry entry = read();
+    atEnd = entry == null;
+    if (entry == null) {
+      return false;
+    }
+    long timestamp = entry.opTime().timestamp();
+    if (!checked && timestamp != request.from().timestamp()) {
+      throw StreamErrors.historyLost(request.from());
+    }
+    checked = true;
+    changes = entry.changes().iterator();
+    entryBytes = entry.entry().length();
+    return true;
+  }
+
+  private StableEntry read() {
+    try {
+      if (begun) {
+        passed(reader.at());
+      }
+      StableEntry next = reader.next();
+      begun |= next != null;
+      return next;
+    } catch (EntriesDroppedException dropped) {
+      if (skipSilence()) {
+        return read();
+      }
+      throw StreamErrors.historyLost(place);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /** All changes of an entry have been seen. */
+  private void passed(long timestamp) {
+    ResumeToken behind = ResumeToken.behind(timestamp);
+    if (place.isBefore(behind)) {
+      place = behind;
+    }
+  }
+
+  /** Frees what the next request can find again. */
+  void detach() {
+    if (!changes.hasNext() || reader.unread()) {
+      changes = Collections.emptyIterator();
+      entryBytes = 0;
+    }
+    reader.detach();
+  }
+
+  @Override
+  public long heldBytes() {
+    return entryBytes;
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.changestream;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.request.QueryCursor;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The change stream of one client: the events in its scope after its own stages, and the place up
+ * to which it has seen everything. At the end it waits for the next change in its scope.
+ */
+public final class ChangeStream implements QueryCursor, Signal {
+  /** The overhead of an array element. */
+  private static final int ELEMENT_BYTES = 12;
+
+  private static final int MOST_BYTES = LargeEvent.MOST_BYTES;
+
+  private final Tail tail;
+  private final StreamRequest request;
+  private final ChangeRows rows;
+  private final QueryCursor results;
+  private final Deque<Doc> waiting = new ArrayDeque<>();
+  private final StreamRules rules;
+  private final LeadingFilter filter;
+  private Doc place;
+  private boolean registered;
+  private boolean endsAlone;
+  private boolean isEndDue;
+
+  /**
+   * Creates the stream.
+   *
+   * @param request what the client asked for
+   * @param rows the events in its scope
+   * @param results the rows after the client's stages
+   */
+  ChangeStream(
+      Tail tail,
+      StreamRequest request,
+      ChangeRows rows,
+      QueryCursor results,
+      LeadingFilter filter,
+      StreamRules rules) {
+    this.filter = filter;
+    this.rules = rules;
+    this.tail = tail;
+    this.request = request;
+    this.rows = rows;
+    this.results = results;
+    this.place = rows.place().toDoc();
+  }
+
+  /** Gives the end of the stream a batch of its own, so that a request follows every change. */
+  public void endAlone() {
+    endsAlone = true;
+  }
+
+  @Override
+  public int fill(DocWriter array, Batch batch, Operation operation) {
+    if (!rules.looks(registered)) {
+      return 0;
+    }
+    rows.begin();
+    isEndDue = false;
+    int start = array.size();
+    int count = 0;
+    while (count < batch.documents()) {
+      if (waiting.isEmpty() && !rows.hasEnded()) {
+        find(operation);
+        isEndDue = endsAlone && count > 0 && rows.hasEnded();
+        if (isEndDue) {
+          break;
+        }
+      }
+      Doc event = waiting.peek();
+      if (event == null) {
+        // nothing was found up to there, which lies behind the last event
+        place = rows.place().toDoc();
+        break;
+      }
+      if (count > 0 && array.size() - start + event.length() + ELEMENT_BYTES > batch.bytes()) {
+        place = rules.reached(place, rows.place().toDoc());
+        break;
+      }
+      waiting.remove();
+      array.add(event);
+      place = event.get("_id").doc().detached();
+      count++;
+    }
+    return count;
+  }
+
+  /** Finds the next event, if there is one. */
+  private void find(Operation operation) {
+    DocWriter one = DocWriter.array();
+    if (results.fill(one, new Batch(1, Integer.MAX_VALUE), operation) == 0) {
+      return;
+    }
+    FieldCursor found = one.buildArray().doc().fields();
+    found.next();
+    Doc event = found.value().doc();
+    Doc token = rows.place().toDoc();
+    if (!event.get("_id").sameBytes(Value.of(token))) {
+      throw StreamErrors.idModified(token, event);
+    }
+    if (event.length() <= MOST_BYTES) {
+      waiting.add(event);
+    } else if (request.splits()) {
+      List<Doc> fragments = LargeEvent.split(event, rows.place(), MOST_BYTES);
+      waiting.addAll(fragments.subList(seen(fragments.size()), fragments.size()));
+    } else {
+      throw LargeEvent.tooLarge(event.length(), MOST_BYTES);
+    }
+  }
+
+  /** How many fragments of this event the client has from an earlier stream. */
+  private int seen(int fragments) {
+    ResumeToken from = request.from();
+    boolean resumed =
+        from.kind() == ResumeToken.Kind.FRAGMENT
+            && from.timestamp() == rows.place().timestamp()
+            && from.number() == rows.place().number();
+    return resumed ? Math.min(from.fragment(), fragments) : 0;
+  }
+
+  /** The place up to which the client has seen everything. */
+  @Override
+  public Doc resumeToken() {
+    return place;
+  }
+
+  @Override
+  public Runnable await(Runnable callback) {
+    ScopeWaiters.Waiter waiter = tail.await(request.scope(), filter::wakes, callback);
+    registered = true;
+    if (!rows.isAtEnd()) {
+      callback.run();
+    }
+    return () -> {
+      registered = false;
+      long quiet = tail.forget(waiter);
+      if (rows.isAtEnd() && waiting.isEmpty()) {
+        rows.skipTo(quiet);
+      }
+    };
+  }
+
+  @Override
+  public boolean isExhausted() {
+    return rows.hasEnded() && waiting.isEmpty() && !isEndDue;
+  }
+
+  @Override
+  public boolean isTailable() {
+    return true;
+  }
+
+  @Override
+  public long heldBytes() {
+    return rows.heldBytes() + waiting.stream().mapToLong(Doc::length).sum();
+  }
+
+  @Override
+  public void detach() {
+    rows.detach();
+    results.detach();
+  }
+
+  @Override
+  public void close() {
+    results.close();
+  }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.changestream;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.request.QueryCursor;
+import io.tapdb.engine.request.ReadAt;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.level.StoredLevel;
+import java.util.function.LongSupplier;
+
+/** Opens change streams. */
+public final class ChangeStreams {
+  /** What {@link #since} returns while the data do not have the feature level. */
+  private static final long NOT_YET = -1;
+
+  private final NodeData data;
+  private final Tail tail;
+  private final LongSupplier committed;
+  private final StreamRules rules;
+
+  /**
+   * The streams of a node.
+   *
+   * @param committed the timestamp of the commit point
+   */
+  ChangeStreams(NodeData data, Tail tail, LongSupplier committed, StreamRules rules) {
+    this.data = data;
+    this.tail = tail;
+    this.committed = committed;
+    this.rules = rules;
+  }
+
+  /**
+   * The place from which a stream that begins now can be resumed. Readers may see later entries,
+   * but those could still be rolled back.
+   */
+  public ResumeToken now() {
+    long since = since();
+    long stable = tail.stable();
+    return ResumeToken.behind(Long.compareUnsigned(stable, since) < 0 ? since : stable);
+  }
+
+  /** The entry after which streams can begin, or {@link #NOT_YET}. */
+  private long since() {
+    return StoredLevel.since(data.engine(), FeatureLevel.CHANGE_STREAMS);
+  }
+
+  /** The timestamp after which a stream reads. */
+  private long begin(StreamRequest request) {
+    if (request.start() == StreamRequest.Start.NOW) {
+      // what readers see already is not new, even if it is not committed yet
+      return data.engine().published().timestamp();
+    }
+    long place = request.from().timestamp();
+    return request.needsEntry() ? place - 1 : place;
+  }
+
+  private static FindRequest.Options tailable(FindRequest.Options given) {
+    return new FindRequest.Options(
+        false,
+        true,
+        given.allowScan(),
+        given.sortBytes(),
+        ReadAt.NEWEST,
+        given.keys(),
+        given.collation());
+  }
+
+  /**
+   * The present place if nothing has happened in a scope after another one, otherwise null. Without
+   * the oplog that is known of collections only: one that was dropped leaves no trace in its
+   * database.
+   */
+  private ResumeToken behindSilence(StreamScope scope, ResumeToken place) {
+    if (scope.collection() == null) {
+      return null;
+    }
+    // first, so that a change in between counts as one
+    ResumeToken now = now();
+    Namespace collection = new Namespace(scope.database(), scope.collection());
+    return data.engine().reads().isUnchangedSince(collection, place.timestamp(), place.lastSeen())
+        ? now
+        : null;
+  }
+
+  private ChangeRows rows(
+      StreamRequest request, Tail.Reader reader, LeadingFilter filter, Operation operation) {
+    DocumentLookup lookup = new DocumentLookup(data, committed, request, filter);
+    ChangeRows rows =
+        new ChangeRows(
+            request,
+            reader,
+            lookup,
+            operation,
+            place -> behindSilence(request.scope(), place),
+            rules);
+    if (Long.compareUnsigned(request.from().timestamp(), data.oplog().first().timestamp()) < 0) {
+      // at once: the collection may change before the client asks for its first event
+      var unused = rows.skipSilence();
+    }
+    return rows;
+  }
+
+  /**
+   * Opens a stream.
+   *
+   * @param asked the aggregation, for its options
+   */
+  public ChangeStream open(StreamRequest request, AggregateRequest asked, Operation operation) {
+    long since = since();
+    if (since == NOT_YET) {
+      throw new TapdbException(
+          ErrorCode.NOT_PRIMARY_OR_SECONDARY,
+          "this member has not applied the entry yet after which change streams begin; try again,"
+              + " or another member");
+    }
+    if (Long.compareUnsigned(request.from().timestamp(), since) < 0) {
+      throw StreamErrors.historyLost(request.from());
+    }
+    Tail.Reader reader = tail.open(begin(request));
+    ChangeRows[] rows = new ChangeRows[1];
+    LeadingFilter[] filter = new LeadingFilter[1];
+    try {
+      QueryCursor results =
+          data.engine()
+              .reads()
+              .aggregateOver(
+                  current -> {
+                    filter[0] =
+                        new LeadingFilter(
+                            request,
+                            data.engine().reads(),
+                            asked.options().effectiveCollation(),
+                            current);
+                    rows[0] = rows(request, reader, filter[0], current);
+                    return rows[0];
+                  },
+                  new AggregateRequest(
+                      new Namespace(asked.namespace().database(), "changes"),
+                      request.stages(),
+                      asked.hint(),
+                      asked.let(),
+                      tailable(asked.options())),
+                  operation);
+      return new ChangeStream(tail, request, rows[0], results, filter[0], rules);
+    } catch (RuntimeException failed) {
+      reader.close();
+      throw failed;
+    }
+  }
+}

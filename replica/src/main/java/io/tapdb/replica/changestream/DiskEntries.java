@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.changestream;
+
+import io.tapdb.oplog.EntriesDroppedException;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.OplogCursor;
+import java.io.IOException;
+
+/**
+ * Reads the entries after a timestamp from the files of the oplog, without gaps. Used by one thread
+ * at a time.
+ */
+final class DiskEntries {
+  private final Oplog oplog;
+  private final StreamRules rules;
+  private long at;
+  private OplogCursor cursor;
+
+  DiskEntries(Oplog oplog, long after, StreamRules rules) {
+    this.oplog = oplog;
+    this.at = after;
+    this.rules = rules;
+  }
+
+  /** Whether it reads that oplog; a node has another one after a rollback or an initial sync. */
+  boolean isOf(Oplog present) {
+    return oplog == present;
+  }
+
+  /**
+   * The next entry, null if there is none up to the newest stable one.
+   *
+   * @throws EntriesDroppedException if it is no longer in the oplog
+   */
+  StableEntry next(long stable) throws IOException {
+    try {
+      return Long.compareUnsigned(at, stable) < 0 ? read(stable) : null;
+    } catch (IOException failed) {
+      // files of dropped segments are closed even while they are read
+      requireKept(at);
+      throw failed;
+    }
+  }
+
+  private StableEntry read(long stable) throws IOException {
+    if (cursor == null) {
+      OpTime near = oplog.indexedBefore(at + 1);
+      OplogCursor opened = near == null ? oplog.afterTimestamp(at) : oplog.after(near);
+      // a cursor skips a gap before the first kept entry without an error
+      if (rules.refusesGap()) {
+        requireKept(at + 1);
+      }
+      cursor = opened;
+    }
+    while (cursor.next() && Long.compareUnsigned(cursor.opTime().timestamp(), stable) <= 0) {
+      if (Long.compareUnsigned(cursor.opTime().timestamp(), at) > 0) {
+        at = cursor.opTime().timestamp();
+        return new StableEntry(cursor.opTime(), cursor.entry());
+      }
+    }
+    cursor = null;
+    return null;
+  }
+
+  private void requireKept(long timestamp) throws EntriesDroppedException {
+    if (!oplog.hasFullHistory() && Long.compareUnsigned(oplog.first().timestamp(), timestamp) > 0) {
+      throw new EntriesDroppedException("the oplog now begins with entry " + oplog.first());
+    }
+  }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.changestream;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.update.DocDiff;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.request.QueryCursor;
+import io.tapdb.engine.request.ReadAt;
+import io.tapdb.replica.data.NodeData;
+import java.util.function.LongSupplier;
+
+/** Adds to events the documents that the oplog does not have. */
+final class DocumentLookup {
+  private static final int MOST_BYTES = 1 << 16;
+
+  private final NodeData data;
+  private final LongSupplier committed;
+  private final StreamRequest request;
+  private final LeadingFilter filter;
+
+  /**
+   * The lookup of a stream.
+   *
+   * @param committed the timestamp of the commit point
+   */
+  DocumentLookup(
+      NodeData data, LongSupplier committed, StreamRequest request, LeadingFilter filter) {
+    this.filter = filter;
+    this.data = data;
+    this.committed = committed;
+    this.request = request;
+  }
+
+  /**
+   * The event of a change with all documents that the client asked for; as it is if the client's
+   * first stage refuses it.
+   */
+  Doc complete(Change change, Operation operation) {
+    Doc event = change.event(request.expanded());
+    boolean before = request.needsBefore(change);
+    boolean after = request.needsAfter(change);
+    if ((!before && !after) || !filter.mayPass(event)) {
+      return event;
+    }
+    DocWriter complete = new DocWriter(2 * event.length()).copyAll(event);
+    boolean stored = before || request.fullDocument() != StreamRequest.FullDocument.NEWEST;
+    Doc image = stored ? before(change) : null;
+    if (after) {
+      complete.put("fullDocument", after(change, image, operation));
+    }
+    if (before) {
+      if (image == null && request.before() == StreamRequest.Image.REQUIRED) {
+        throw StreamErrors.noImage("pre", change);
+      }
+      complete.put("fullDocumentBeforeChange", image == null ? Value.NULL : Value.of(image));
+    }
+    return complete.build();
+  }
+
+  private Doc before(Change change) {
+    return data.engine().images().read(change.timestamp(), change.number(), change.collection());
+  }
+
+  /** The document after an update: the newest, or exactly that of the update. */
+  private Value after(Change change, Doc image, Operation operation) {
+    if (request.fullDocument() == StreamRequest.FullDocument.NEWEST) {
+      long visible = Math.min(committed.getAsLong(), data.engine().published().timestamp());
+      return change.lookedUp(visible, () -> newest(change, operation));
+    }
+    if (image != null) {
+      return Value.of(DocDiff.apply(image, change.object().get("diff").doc()));
+    }
+    if (request.fullDocument() == StreamRequest.FullDocument.AFTER) {
+      throw StreamErrors.noImage("post", change);
+    }
+    return Value.NULL;
+  }
+
+  /** The document as a majority has it now; null if it is gone. */
+  private Value newest(Change change, Operation operation) {
+    FindRequest.Options options =
+        new FindRequest.Options(false, false, true, MOST_BYTES).withAt(ReadAt.majority(committed));
+    FindRequest byId =
+        FindRequest.of(change.namespace(), new DocWriter().put("_id", change.id()).build(), options)
+            .withWindow(0, 1);
+    try (QueryCursor cursor = data.engine().reads().find(byId, false, operation)) {
+      DocWriter found = DocWriter.array();
+      cursor.fill(found, new QueryCursor.Batch(1, Integer.MAX_VALUE), operation);
+      FieldCursor first = found.buildArray().doc().fields();
+      return first.next() ? first.value() : Value.NULL;
+    }
+  }
+}

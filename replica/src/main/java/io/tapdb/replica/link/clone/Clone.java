@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.link.clone;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.Uuids;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.CatalogChanges;
+import io.tapdb.engine.Engine;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.follow.OriginBatch;
+import io.tapdb.engine.follow.TaskOutcome;
+import io.tapdb.engine.link.LinkId;
+import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.link.LinkRows;
+import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.engine.write.WriteTask;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.concern.WriteConcern;
+import io.tapdb.replica.data.IndexBuildReports;
+import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.link.feed.FeedCollection;
+import io.tapdb.replica.link.feed.FeedMessage;
+import io.tapdb.replica.link.feed.FeedPosition;
+import io.tapdb.replica.link.feed.FeedRequest;
+import io.tapdb.replica.link.feed.FeedSource;
+import io.tapdb.replica.link.feed.FeedSubject;
+import io.tapdb.replica.link.feed.Lineage;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.RunningOperation;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The clone of one collection on this primary: begins it or takes it up from its row, copies,
+ * builds the indexes and gives it its name. Not thread-safe: everything runs on one serial
+ * executor, and nothing runs after the end.
+ */
+final class Clone implements CopyRounds.Owner {
+  private final NodeContext node;
+  private final OwnWrites writes;
+  private final Executor serial;
+  private final CloneRequest request;
+  private final OriginReader origin;
+  private final Listener listener;
+  private final CopyRounds rounds;
+  private final RunningOperation operation;
+  private RunTimes times;
+  private CloneRecord record;
+  private volatile CloneProgress progress;
+  private boolean hasEnded;
+
+  /** The options that the hidden collection is known to have, or null. */
+  private Doc shape;
+
+  /** The owner of a clone. */
+  interface Listener extends Cloner.Outcome {
+    /** Whether a client gets the result from this node. */
+    boolean isAwaited();
+  }
+
+  /** What a clone works with. */
+  record Parts(NodeContext node, Executor serial, FeedSource source, Listener listener) {}
+
+  Clone(Parts parts, CloneRequest request, RunTimes times) {
+    this.node = parts.node();
+    this.writes = new OwnWrites(node);
+    this.serial = parts.serial();
+    this.listener = parts.listener();
+    this.request = request;
+    this.times = times.in(request.zone());
+    String address = request.origin().address();
+    this.origin = new OriginReader(parts.source(), node.clock(), address);
+    this.rounds = new CopyRounds(this, request.target());
+    this.progress = new CloneProgress(request.target(), address, 0, 0, 0);
+    Connection own = new Connection(Connection.UNNUMBERED, "clone");
+    this.operation = new RunningOperation(0, own, "admin", Doc.EMPTY, node.clock());
+  }
+
+  CloneRequest request() {
+    return request;
+  }
+
+  /** May be called on any thread. */
+  CloneProgress progress() {
+    return progress;
+  }
+
+  /** Runs a step, unless the clone has ended; an error of the step ends it. */
+  private void step(Runnable step) {
+    serial.execute(
+        () -> {
+          try {
+            if (!hasEnded) {
+              step.run();
+            }
+          } catch (TapdbException refused) {
+            failed(refused);
+          }
+        });
+  }
+
+  private <R> void submit(WriteTask<R> task, BiConsumer<R, OpTime> then) {
+    write((engine, ended) -> engine.links().submit(id(), task, ended), then);
+  }
+
+  private void checkAuthor() {
+    node.access().authors().check(request.author(), author -> CloneNeeds.check(request, author));
+  }
+
+  private <R> void write(BiConsumer<Engine, WriteListener<R>> write, BiConsumer<R, OpTime> then) {
+    checkAuthor();
+    writes.write(
+        write, (answer, at) -> step(() -> then.accept(answer, at)), why -> step(() -> failed(why)));
+  }
+
+  private LinkId id() {
+    return CloneRecord.idOf(request.target());
+  }
+
+  void start() {
+    step(() -> writes.view(id(), this::takeUp));
+  }
+
+  /** Decides by the row that an earlier request or primary may have left. */
+  private void takeUp(ReadView moment) {
+    LinkRow row = LinkRows.read(moment.snapshot(), id());
+    CloneRecord stored = CloneRecord.in(row).orElse(null);
+    boolean isSame = stored != null && stored.request().isSame(request);
+    if (isSame && stored.isFinished()) {
+      deliver(stored, CloneTasks.result(stored, row, moment));
+    } else if (isSame) {
+      record = stored;
+      times = stored.times();
+      resume(row, moment.catalog().find(stored.collection()));
+    } else if (stored == null || stored.isFinished()) {
+      CloneTasks.checkTarget(request, moment);
+      origin.ask(
+          FeedRequest.of(subject(), FeedPosition.BEGINNING),
+          first -> step(() -> checkOrigin(first)),
+          why -> step(() -> failed(why)));
+    } else if (stored.request().relay().isEmpty()) {
+      throw Clones.conflict(stored.request());
+    } else {
+      submit(CloneTasks.discard(stored), (discarded, at) -> start());
+    }
+  }
+
+  /** A collection in memory may have lost documents that its row covers. */
+  private void resume(LinkRow row, CollectionEntry collection) {
+    if (collection != null && collection.options().has("storage")) {
+      restart();
+    } else {
+      rounds.start(row);
+    }
+  }
+
+  /** A restore may have to ask again; other clients get a stored result once. */
+  private void deliver(CloneRecord stored, Cloned result) {
+    WriteTask<Boolean> task =
+        request.relay().isEmpty()
+            ? CloneTasks.discard(stored)
+            : moment -> new WriteTask.Planned<>(PlanBuilder.nothing(moment), false);
+    submit(task, (discarded, at) -> succeed(result, at));
+  }
+
+  private void checkOrigin(FeedMessage first) {
+    // only the answer shows whose address a URI is
+    if (first.origin().hasDataOf(node.feeds().origin())) {
+      request.checkNotItself();
+    }
+    if (first.collection() == null) {
+      throw new TapdbException(
+          ErrorCode.NAMESPACE_NOT_FOUND, "there is no collection " + request.origin().address());
+    }
+    raiseLevel(first);
+  }
+
+  private void raiseLevel(FeedMessage first) {
+    node.levels()
+        .require(
+            FeatureLevel.LINKS,
+            "clones",
+            operation,
+            () -> step(() -> begin(first)),
+            why ->
+                step(
+                    () -> {
+                      throw why;
+                    }));
+  }
+
+  private void begin(FeedMessage first) {
+    CloneRecord staged = new CloneRecord(request, times, Uuids.random(node.random()), true, false);
+    Doc options = CloneShape.options(request, first.collection());
+    this.<CloneRecord>write(
+        (engine, ended) -> {
+          Doc checked = engine.catalogChanges().checkedOptions(request.target(), options);
+          engine.links().submit(id(), CloneTasks.begin(staged, checked), ended);
+        },
+        (begun, at) -> {
+          record = begun;
+          shape = options;
+          rounds.start(first);
+        });
+  }
+
+  private FeedSubject subject() {
+    return FeedSubject.OneCollection.copy(
+        request.origin().namespace(), times.resolve(request.query()), request.fields(), true);
+  }
+
+  @Override
+  public void fetch(FeedPosition position) {
+    checkAuthor();
+    origin.ask(
+        FeedRequest.of(subject(), position),
+        message -> step(() -> rounds.received(message)),
+        why -> step(() -> rounds.refused(why)));
+  }
+
+  @Override
+  public void reshape(FeedCollection collection, Runnable then) {
+    Doc options = CloneShape.options(request, collection);
+    if (!record.isStaged() || (shape != null && shape.sameBytes(options))) {
+      then.run();
+      return;
+    }
+    this.<Boolean>write(
+        (engine, ended) -> {
+          Doc checked = engine.catalogChanges().checkedOptions(request.target(), options);
+          engine.links().submit(id(), CloneTasks.reshape(record, checked), ended);
+        },
+        (changed, at) -> {
+          shape = options;
+          then.run();
+        });
+  }
+
+  @Override
+  public void write(OriginBatch batch, BiConsumer<TaskOutcome, OpTime> then) {
+    write((engine, ended) -> engine.links().follow(record.linkTarget(), batch, ended), then);
+  }
+
+  @Override
+  public void awaitCommit(OpTime entry, long millis, Consumer<Boolean> then) {
+    if (!node.member().isInSet()) {
+      node.data().waiters().await(entry, () -> step(() -> then.accept(true)));
+      return;
+    }
+    WriteConcern concern = WriteConcern.MAJORITY.withTimeout(millis);
+    node.concerns()
+        .waiters()
+        .await(concern, entry, operation, error -> step(() -> then.accept(error == null)));
+  }
+
+  @Override
+  public void restart() {
+    this.<LinkRow>write(
+        (engine, ended) -> engine.links().edit(id(), LinkRow::comparingAgain, ended),
+        (row, at) -> rounds.start(row));
+  }
+
+  @Override
+  public void moved(LinkRow row, FeedCollection collection) {
+    progress = progress.at(row, collection);
+  }
+
+  @Override
+  public void copied(LinkRow row, FeedMessage last) {
+    if (!record.isStaged()) {
+      finish(row);
+      return;
+    }
+    // a mirror can get documents below its last record id
+    boolean whole =
+        request.query().isEmpty() && !last.collection().options().has(LinkOptions.MIRROR);
+    Lineage lineage =
+        Lineage.in(last).copiedTo(record.collection(), row.counts().lastRecordId(), whole);
+    this.<Boolean>write(
+        (engine, ended) -> node.feeds().lineages().store(lineage, ended),
+        (stored, at) -> buildIndexes(row, last.collection()));
+  }
+
+  private void buildIndexes(LinkRow row, FeedCollection collection) {
+    List<Doc> indexes = CloneShape.indexes(request, collection);
+    if (indexes.isEmpty()) {
+      finish(row);
+      return;
+    }
+    IndexBuildReports reports = new IndexBuildReports(node.log(), node.clock(), null);
+    this.<CatalogChanges.Created>write(
+        (engine, ended) ->
+            engine
+                .catalogChanges()
+                .createIndexes(record.hidden(), indexes, operation, reports, ended),
+        (created, at) -> finish(row));
+  }
+
+  private void finish(LinkRow row) {
+    boolean keepsRow = !request.relay().isEmpty() || !listener.isAwaited();
+    submit(CloneTasks.finish(record, row, keepsRow), this::succeed);
+  }
+
+  private void succeed(Cloned result, OpTime at) {
+    end();
+    listener.done(result.writtenAt(at));
+  }
+
+  /** Ends the clone if its origin has been silent for too long. */
+  void checkPatience() {
+    step(origin::checkPatience);
+  }
+
+  /** Ends the clone after its present step. */
+  void cancel(TapdbException why) {
+    step(() -> failed(why));
+  }
+
+  /** Removes what there is, unless the next primary is to go on with it. */
+  @Override
+  public void failed(TapdbException why) {
+    end();
+    if (record == null || OwnWrites.isLostLead(why)) {
+      listener.failed(why);
+      return;
+    }
+    String message = why.getMessage().replace(record.hidden() + "", request.target() + "");
+    Runnable report = () -> listener.failed(new TapdbException(why.code(), message, why.details()));
+    writes.<Boolean>write(
+        (engine, ended) -> engine.links().submit(id(), CloneTasks.discard(record), ended),
+        (discarded, at) -> report.run(),
+        stays -> report.run());
+  }
+
+  private void end() {
+    hasEnded = true;
+    operation.stop(ErrorCode.INTERRUPTED);
+    origin.close();
+  }
+}

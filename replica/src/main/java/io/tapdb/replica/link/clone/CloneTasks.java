@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.link.clone;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.define.CreateCollection;
+import io.tapdb.engine.link.LinkMark;
+import io.tapdb.engine.link.LinkRow;
+import io.tapdb.engine.link.LinkRows;
+import io.tapdb.engine.store.CollectionTotals;
+import io.tapdb.engine.write.Author;
+import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.WriteTask;
+import io.tapdb.oplog.OpTime;
+import java.util.Optional;
+
+/** The writes that begin and end a clone. Each is one oplog entry, together with the row. */
+final class CloneTasks {
+  private CloneTasks() {}
+
+  /** Refuses a request that the name of its target does not allow. */
+  static void checkTarget(CloneRequest request, ReadView moment) {
+    Namespace target = request.target();
+    if (moment.catalog().view(target) != null) {
+      throw new TapdbException(
+          ErrorCode.NAMESPACE_EXISTS, "View \"" + target + "\" already exists; drop it first");
+    }
+    CollectionEntry present = moment.find(target);
+    if (present != null && request.mode() == CloneRequest.Mode.CREATE) {
+      throw new TapdbException(
+          ErrorCode.NAMESPACE_EXISTS,
+          "Collection \"" + target + "\" already exists; give drop or upsert");
+    }
+    if (request.mode() == CloneRequest.Mode.DROP) {
+      Retention.checkPurge(present);
+    }
+  }
+
+  /**
+   * Stores the clone, and creates its hidden collection unless it writes to one that exists.
+   *
+   * @param staged the clone as it is with a hidden collection
+   * @param options of that collection, checked
+   */
+  static WriteTask<CloneRecord> begin(CloneRecord staged, Doc options) {
+    return moment -> {
+      CloneRequest request = staged.request();
+      checkTarget(request, moment);
+      CollectionEntry present = moment.find(request.target());
+      PlanBuilder plan = new PlanBuilder(moment);
+      CloneRecord record = staged;
+      if (present != null && request.mode() == CloneRequest.Mode.UPSERT) {
+        plan.checkWritable(present);
+        record = new CloneRecord(request, staged.times(), present.uuid(), false, false);
+      } else {
+        CreateCollection.createInternal(plan, staged.hidden(), options, staged.collection());
+      }
+      LinkRow before = LinkRows.read(moment.snapshot(), record.id());
+      plan.advance(LinkMark.between(before, LinkRow.fresh(record.id()).withNotes(record.encode())));
+      return new WriteTask.Planned<>(plan.build(), record);
+    };
+  }
+
+  /**
+   * Gives a staged collection other options, as after a {@code collMod} at its origin.
+   *
+   * @param options all of them, checked
+   */
+  static WriteTask<Boolean> reshape(CloneRecord record, Doc options) {
+    return moment -> {
+      CollectionEntry staged = moment.find(record.hidden());
+      if (staged == null || staged.options().sameBytes(options)) {
+        return new WriteTask.Planned<>(PlanBuilder.nothing(moment), false);
+      }
+      CloneShape.checkChange(staged.options(), options);
+      PlanBuilder plan = new PlanBuilder(moment);
+      Namespace hidden = record.hidden();
+      plan.define(
+          hidden.database(),
+          staged.uuid(),
+          new DocWriter().put("collMod", hidden.collection()).put("options", options).build(),
+          new DocWriter().put("options", staged.options()).build());
+      return new WriteTask.Planned<>(plan.build(), true);
+    };
+  }
+
+  /**
+   * Gives a staged collection its name.
+   *
+   * @param end the row after the last round; a rollback may have taken that back
+   * @param keepsRow whether a client may still ask for the result
+   */
+  static WriteTask<Cloned> finish(CloneRecord record, LinkRow end, boolean keepsRow) {
+    return moment -> {
+      LinkRow row = LinkRows.read(moment.snapshot(), record.id());
+      if (row == null || !row.position().equals(end.position())) {
+        throw CopyRounds.rolledBack();
+      }
+      PlanBuilder plan = new PlanBuilder(moment);
+      if (record.isStaged()) {
+        rename(record, moment, plan);
+      }
+      plan.advance(
+          keepsRow
+              ? LinkMark.between(row, row.withNotes(record.finished().encode()))
+              : LinkMark.removing(record.id()));
+      return new WriteTask.Planned<>(plan.build(), result(record, row, moment));
+    };
+  }
+
+  private static void rename(CloneRecord record, ReadView moment, PlanBuilder plan) {
+    Namespace target = record.request().target();
+    if (moment.find(record.hidden()) == null) {
+      throw CopyRounds.targetDropped(target);
+    }
+    checkTarget(record.request(), moment);
+    CollectionEntry present = moment.find(target);
+    if (present != null && record.request().mode() != CloneRequest.Mode.DROP) {
+      throw new TapdbException(
+          ErrorCode.NAMESPACE_EXISTS,
+          "Collection \"" + target + "\" was created during the clone; run it again");
+    }
+    DocWriter command =
+        new DocWriter()
+            .put("renameCollection", record.hidden().toString())
+            .put("to", target.toString())
+            .put("dropTarget", present == null ? Value.MISSING : present.uuidValue());
+    plan.define(target.database(), record.collection(), command.build());
+  }
+
+  /** What a complete clone has copied. */
+  static Cloned result(CloneRecord record, LinkRow row, ReadView moment) {
+    CollectionEntry collection = moment.catalog().find(record.collection());
+    int indexes = collection == null ? 0 : collection.indexes().size();
+    OpTime origin = row.position().at();
+    if (collection == null || !record.isStaged()) {
+      return new Cloned(
+          1, row.counts().documents(), row.counts().bytes(), indexes, origin, OpTime.NULL);
+    }
+    CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
+    return new Cloned(1, totals.records(), totals.bytes(), indexes, origin, OpTime.NULL);
+  }
+
+  /** Removes the row of a clone and its hidden collection, as far as they exist. */
+  static WriteTask<Boolean> discard(CloneRecord record) {
+    return moment -> {
+      Optional<CloneRecord> stored = CloneRecord.in(LinkRows.read(moment.snapshot(), record.id()));
+      if (stored.isEmpty() || !stored.get().encode().sameBytes(record.encode())) {
+        return new WriteTask.Planned<>(PlanBuilder.nothing(moment), false);
+      }
+      PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+      Namespace hidden = record.hidden();
+      if (moment.find(hidden) != null) {
+        Doc drop = new DocWriter().put("drop", hidden.collection()).build();
+        plan.define(hidden.database(), record.collection(), drop);
+      }
+      plan.advance(LinkMark.removing(record.id()));
+      return new WriteTask.Planned<>(plan.build(), true);
+    };
+  }
+}

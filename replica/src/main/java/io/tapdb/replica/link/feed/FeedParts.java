@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.link.feed;
+
+import io.tapdb.election.config.SetConfig;
+import io.tapdb.replica.changestream.Tail;
+import io.tapdb.replica.changestream.WaitingRequests;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.port.NodePorts;
+import io.tapdb.replica.port.SetView;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the feeds of a node use.
+ *
+ * @param tail the stable entries of the oplog, which are all that a feed may send
+ * @param waiting requests that wait for entries
+ */
+public record FeedParts(
+    NodeData data,
+    Membership member,
+    Tail tail,
+    WaitingRequests waiting,
+    FeedRules rules,
+    NodePorts ports) {
+
+  /** This member and its set, with the newest entry that it may send. */
+  FeedOrigin origin() {
+    SetView view = member.view();
+    Optional<SetConfig> config = view.config();
+    return new FeedOrigin(
+        config.map(SetConfig::name).orElse(""),
+        config.flatMap(set -> set.settings().replicaSetId()).map(Object::toString).orElse(""),
+        view.processId().toString(),
+        view.self().map(self -> self.host().toString()).orElse(""),
+        view.primary().map(primary -> primary.host().toString()).orElse(""),
+        config.map(SetConfig::members).orElse(List.of()).stream()
+            .filter(each -> !each.isArbiter())
+            .map(each -> each.host().toString())
+            .toList(),
+        tail.stableEntry());
+  }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.link.feed;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.level.FeatureLevel;
+import java.util.Set;
+
+/** What the errors of an origin mean to its reader. */
+final class OriginErrors {
+  private static final Set<ErrorCode> PASSING =
+      Set.of(
+          ErrorCode.NOT_PRIMARY_OR_SECONDARY,
+          ErrorCode.NOT_YET_INITIALIZED,
+          ErrorCode.INTERRUPTED,
+          ErrorCode.INTERRUPTED_AT_SHUTDOWN,
+          ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
+          ErrorCode.SHUTDOWN_IN_PROGRESS,
+          ErrorCode.ADMISSION_QUEUE_OVERFLOW);
+
+  private OriginErrors() {}
+
+  /** Whether the error says no more than that this member cannot answer now. */
+  static boolean passes(int code) {
+    ErrorCode known = ErrorCode.of(code);
+    return known != null && PASSING.contains(known);
+  }
+
+  /** Whether another member may have a longer oplog, or a newer version. */
+  static boolean isOfOneMember(TapdbException error) {
+    return error.code() == ErrorCode.CHANGE_STREAM_HISTORY_LOST
+        || error.code() == ErrorCode.COMMAND_NOT_SUPPORTED;
+  }
+
+  /** The error in a reply; null if there is none. */
+  static TapdbException in(Doc reply, HostPort host) {
+    Value ok = reply.get("ok");
+    if (ok.isNumber() && Numbers.toDouble(ok) == 1) {
+      return null;
+    }
+    Value number = reply.get("code");
+    ErrorCode code = number.isNumber() ? ErrorCode.of((int) Numbers.toLong(number)) : null;
+    if (code == ErrorCode.COMMAND_NOT_FOUND) {
+      return new TapdbException(
+          ErrorCode.COMMAND_NOT_SUPPORTED,
+          host
+              + " is too old to be the origin of a link, which needs "
+              + FeatureLevel.versions(FeatureLevel.LINKS)
+              + "; upgrade its set");
+    }
+    Value message = reply.get("errmsg");
+    return new TapdbException(
+        code == null ? ErrorCode.OPERATION_FAILED : code,
+        host + ": " + (message.isString() ? message.string() : "the reply is not understood"));
+  }
+}

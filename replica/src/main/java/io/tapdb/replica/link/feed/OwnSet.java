@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.link.feed;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.NodePorts;
+import io.tapdb.replica.port.RunningOperation;
+import java.util.function.Consumer;
+
+/** Reads feeds from the member that it runs on, without the network. */
+final class OwnSet implements FeedSource {
+  private static final long PAUSE_MILLIS = 100;
+
+  private final Feeds feeds;
+  private final NodePorts ports;
+  private final Consumer<Namespace> rights;
+  private volatile RunningOperation running;
+  private volatile boolean closed;
+
+  OwnSet(Feeds feeds, NodePorts ports, Consumer<Namespace> rights) {
+    this.rights = rights;
+    this.feeds = feeds;
+    this.ports = ports;
+  }
+
+  @Override
+  public void ask(FeedRequest request, Listener listener) {
+    ports.workers().execute(() -> serve(request, listener));
+  }
+
+  private void serve(FeedRequest request, Listener listener) {
+    RunningOperation operation =
+        new RunningOperation(0, new Connection(0, "link"), 0, ports.clock());
+    running = operation;
+    if (!closed) {
+      feeds.serve(
+          request,
+          new Feed.Caller(
+              operation,
+              "",
+              rights,
+              listener::received,
+              failure -> failed(failure, request, listener)));
+    }
+  }
+
+  private void failed(RuntimeException failure, FeedRequest request, Listener listener) {
+    if (!(failure instanceof TapdbException refusal)) {
+      throw failure;
+    }
+    if (closed) {
+      return;
+    }
+    if (OriginErrors.passes(refusal.code().code())) {
+      listener.silent(refusal.getMessage());
+      ports.workers().schedule(PAUSE_MILLIS, () -> serve(request, listener));
+    } else {
+      listener.refused(refusal);
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    RunningOperation operation = running;
+    if (operation != null) {
+      operation.stop(ErrorCode.INTERRUPTED);
+    }
+  }
+}

@@ -1,7 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/**
- * SCRAM (RFC 5802) without I/O: the credentials that are stored for a password, the server's side
- * of an exchange ({@link io.tapdb.replica.scram.ScramExchange}), and the client's side with which
- * members log in to each other ({@link io.tapdb.replica.scram.MemberLogin}).
- */
-package io.tapdb.replica.scram;
