@@ -6,8 +6,8 @@ import java.util.Locale;
 
 /** Suggests the correct spelling of an unknown name. */
 final class Spelling {
-  private static final int MOST_ERRORS = 2;
-  private static final int LEAST_BEGINNING = 4;
+  private static final int MAX_ERRORS = 2;
+  private static final int MIN_BEGINNING = 4;
 
   private Spelling() {}
 
@@ -15,10 +15,10 @@ final class Spelling {
   static String nearest(String given, Collection<String> names) {
     String wanted = given.toLowerCase(Locale.ROOT);
     String best = null;
-    int least = Math.min(MOST_ERRORS, wanted.length() / 2) + 1;
+    int least = Math.min(MAX_ERRORS, wanted.length() / 2) + 1;
     for (String each : names) {
       String name = each.toLowerCase(Locale.ROOT);
-      boolean begins = wanted.length() >= LEAST_BEGINNING && name.startsWith(wanted);
+      boolean begins = wanted.length() >= MIN_BEGINNING && name.startsWith(wanted);
       int errors = begins ? 1 : errors(wanted, name);
       if (errors < least || (errors == least && best != null && each.compareTo(best) < 0)) {
         least = errors;

@@ -40,7 +40,7 @@ public final class TapReadPreference {
    * The lowest limit that can be set: staleness is estimated from periodic reports, which are not
    * more precise.
    */
-  private static final int LEAST_STALENESS_SECONDS = 90;
+  private static final int MIN_STALENESS_SECONDS = 90;
 
   private final String mode;
   private final List<Map<String, String>> tagSets;
@@ -114,12 +114,12 @@ public final class TapReadPreference {
   public TapReadPreference withMaxStalenessSeconds(int seconds) {
     if (seconds != -1) {
       refuseForPrimary("maxStalenessSeconds");
-      if (seconds < LEAST_STALENESS_SECONDS) {
+      if (seconds < MIN_STALENESS_SECONDS) {
         throw new IllegalArgumentException(
             "maxStalenessSeconds is "
                 + seconds
                 + "; it must be at least "
-                + LEAST_STALENESS_SECONDS
+                + MIN_STALENESS_SECONDS
                 + ".");
       }
     }

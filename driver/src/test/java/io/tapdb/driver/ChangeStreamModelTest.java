@@ -24,7 +24,7 @@ class ChangeStreamModelTest {
   private static final int TROUBLE_IN = 6;
 
   /** After so many reads, a change that has not come is missing. */
-  private static final int MOST_READS = 3000;
+  private static final int MAX_READS = 3000;
 
   private final List<Integer> seen = new ArrayList<>();
 
@@ -44,7 +44,7 @@ class ChangeStreamModelTest {
       int primary = 0;
       try (TapChangeStream<Document> stream = open(client)) {
         int added = 0;
-        for (int reads = 0; reads < MOST_READS && !seen.contains(CHANGES); reads++) {
+        for (int reads = 0; reads < MAX_READS && !seen.contains(CHANGES); reads++) {
           if (added < CHANGES && random.nextBoolean()) {
             changes.add();
             added++;

@@ -27,7 +27,7 @@ import org.bson.RawBsonDocument;
 import org.junit.jupiter.api.Test;
 
 class PublicTypesTest {
-  private static final int MOST_PUBLIC_TYPES = 31;
+  private static final int MAX_PUBLIC_TYPES = 31;
 
   @Test
   void thereAreFewEnoughOfThemToLearn() throws IOException {
@@ -42,7 +42,7 @@ class PublicTypesTest {
                 .count();
       }
     }
-    assertThat(count).isBetween(10L, (long) MOST_PUBLIC_TYPES);
+    assertThat(count).isBetween(10L, (long) MAX_PUBLIC_TYPES);
   }
 
   @Test

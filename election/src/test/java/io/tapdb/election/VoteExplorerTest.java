@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class VoteExplorerTest {
   private static final int MOST = 150_000;
-  private static final int MOST_AT_LENGTH = 600_000;
+  private static final int MAX_AT_LENGTH = 600_000;
 
   /** Explores up to so many states; returns whether these were all. */
   private static boolean explore(ModelState start, Rules rules, Limits limits, int most) {
@@ -43,7 +43,7 @@ class VoteExplorerTest {
   }
 
   private static void exploreAll(ModelState start, Limits limits) {
-    assertThat(explore(start, Rules.REAL, limits, MOST_AT_LENGTH)).as("%s", limits).isTrue();
+    assertThat(explore(start, Rules.REAL, limits, MAX_AT_LENGTH)).as("%s", limits).isTrue();
   }
 
   @Test
@@ -64,8 +64,8 @@ class VoteExplorerTest {
     exploreAll(ModelState.initiated(), new Limits(2, 4));
     exploreAll(ModelState.initiated(), new Limits(3, 2));
     exploreAll(ModelState.forked(), new Limits(3, 3));
-    explore(ModelState.initiated(), Rules.REAL, new Limits(3, 4), MOST_AT_LENGTH);
-    explore(ModelState.forked(), Rules.REAL, new Limits(4, 4), MOST_AT_LENGTH);
+    explore(ModelState.initiated(), Rules.REAL, new Limits(3, 4), MAX_AT_LENGTH);
+    explore(ModelState.forked(), Rules.REAL, new Limits(4, 4), MAX_AT_LENGTH);
   }
 
   @Test

@@ -33,7 +33,7 @@ public final class Listings {
   private static final long KEY_BYTES = 32;
 
   /** Anything that is not empty takes at least a block on the disk. */
-  private static final long LEAST_BYTES = 4096;
+  private static final long MIN_BYTES = 4096;
 
   private final DataSet replicated;
   private final DataSet local;
@@ -215,7 +215,7 @@ public final class Listings {
   /** The size of a table: in the stable store, and in the log for what has not been flushed. */
   private static long stored(CollectionTotals totals, DataSet set, int table, long newBytes) {
     long bytes = set.store().sizeOf(List.of(table)) + Math.max(0, newBytes);
-    return totals.records() == 0 ? bytes : Math.max(bytes, LEAST_BYTES);
+    return totals.records() == 0 ? bytes : Math.max(bytes, MIN_BYTES);
   }
 
   /**

@@ -15,7 +15,7 @@ public final class ShortOperation implements Operation {
    * How many interrupt checks are allowed. Loops check every few thousand steps, so this many take
    * at most a few milliseconds.
    */
-  private static final int MOST_CHECKS = 16;
+  private static final int MAX_CHECKS = 16;
 
   private final Operation operation;
   private int checks;
@@ -32,7 +32,7 @@ public final class ShortOperation implements Operation {
 
   @Override
   public void checkForInterrupt() {
-    if (limited && ++checks > MOST_CHECKS) {
+    if (limited && ++checks > MAX_CHECKS) {
       throw WouldBlock.INSTANCE;
     }
     operation.checkForInterrupt();

@@ -55,9 +55,9 @@ public final class StoredImages {
   }
 
   /** Deletes the oldest, so that about that many bytes stay; by the same thread. */
-  public void dropBeyond(long mostBytes) throws IOException {
-    if (bytes() > mostBytes) {
-      keepFrom(stableStore.keyOfLast(Tables.PRE_IMAGES, mostBytes));
+  public void dropBeyond(long maxBytes) throws IOException {
+    if (bytes() > maxBytes) {
+      keepFrom(stableStore.keyOfLast(Tables.PRE_IMAGES, maxBytes));
     }
   }
 

@@ -35,7 +35,7 @@ final class SmoothRule implements FlowRule {
    * threshold. Beyond that the limit stays, so that the set remains writable while a member that
    * was away for hours catches up.
    */
-  private static final double MOST_EXCESS = 2;
+  private static final double MAX_EXCESS = 2;
 
   /** Below this fraction of the threshold a backlog is noise, and its length is ignored. */
   private static final double PROJECT_FROM = 0.25;
@@ -101,7 +101,7 @@ final class SmoothRule implements FlowRule {
    */
   private static double wanted(double opsPerSecond, double lag, Pace pace) {
     double threshold = pace.parameters().lag().thresholdMillis();
-    double counted = Math.clamp(lag, threshold, threshold * (1 + MOST_EXCESS));
+    double counted = Math.clamp(lag, threshold, threshold * (1 + MAX_EXCESS));
     double sustainable = pace.sustainable(opsPerSecond, counted);
     if (lag >= threshold) {
       return sustainable;

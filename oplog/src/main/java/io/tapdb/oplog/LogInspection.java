@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class LogInspection {
   /** How much of the newest segments is read unless all are requested. */
-  private static final long MOST_BYTES = 512L << 20;
+  private static final long MAX_BYTES = 512L << 20;
 
   private static final int TAIL_BYTES = 64 * 1024;
 
@@ -46,7 +46,7 @@ public final class LogInspection {
   private static int firstOfNewest(List<LogFiles.Part> parts) {
     int at = parts.size() - 1;
     long bytes = parts.get(at).file().size();
-    while (at > 0 && bytes + parts.get(at - 1).file().size() <= MOST_BYTES) {
+    while (at > 0 && bytes + parts.get(at - 1).file().size() <= MAX_BYTES) {
       at--;
       bytes += parts.get(at).file().size();
     }

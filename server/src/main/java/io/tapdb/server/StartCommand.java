@@ -45,7 +45,7 @@ final class StartCommand implements Callable<Integer> {
   private static final int LOG_METRICS = 7310071;
   private static final int LOG_WITHOUT_EFFECT = 7310072;
   private static final long NO_METRICS = -1;
-  private static final double MOST_RETENTION_HOURS = 1e6;
+  private static final double MAX_RETENTION_HOURS = 1e6;
 
   @Spec private CommandSpec spec;
 
@@ -313,10 +313,10 @@ final class StartCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--oplogMinRetentionHours must be a number, not " + fromFile, text);
     }
-    if (!(hours >= 0 && hours <= MOST_RETENTION_HOURS)) {
+    if (!(hours >= 0 && hours <= MAX_RETENTION_HOURS)) {
       throw new ParameterException(
           spec.commandLine(),
-          "--oplogMinRetentionHours must be from 0 to " + MOST_RETENTION_HOURS + ", not " + hours);
+          "--oplogMinRetentionHours must be from 0 to " + MAX_RETENTION_HOURS + ", not " + hours);
     }
     return hours;
   }

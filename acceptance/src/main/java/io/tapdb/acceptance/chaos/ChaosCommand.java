@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     description = "Injects faults into a set and checks that it keeps its guarantees.",
     mixinStandardHelpOptions = true)
 public final class ChaosCommand implements Callable<Integer> {
-  private static final int MOST_PROBLEMS = 20;
+  private static final int MAX_PROBLEMS = 20;
   private static final int LONGEST_PROBLEM = 4000;
 
   @Option(names = "--seed", description = "determines what happens (default: random)")
@@ -87,7 +87,7 @@ public final class ChaosCommand implements Callable<Integer> {
           "nothing lost, nothing twice, nothing out of order; all members are equal");
     } else {
       outcome.problems().stream()
-          .limit(MOST_PROBLEMS)
+          .limit(MAX_PROBLEMS)
           .map(text -> text.substring(0, Math.min(LONGEST_PROBLEM, text.length())))
           .forEach(problem -> System.out.println("PROBLEM " + problem));
       System.out.println("again with: " + line);

@@ -206,10 +206,10 @@ class KilledBackupTest {
     var unused = tool.exitCode();
   }
 
-  private void pauseAfter(BooleanSupplier begun, int mostMillis) {
+  private void pauseAfter(BooleanSupplier begun, int maxMillis) {
     TestCluster.await("the tool", Duration.ofMinutes(5), begun);
     // short pauses are more likely, since small backups are over soon
-    LockSupport.parkNanos(random.nextLong(1 + random.nextLong(mostMillis * 1_000_000L)));
+    LockSupport.parkNanos(random.nextLong(1 + random.nextLong(maxMillis * 1_000_000L)));
   }
 
   private static List<String> names(Path dir) {

@@ -32,7 +32,7 @@ class DiskFullTest {
   private static final int OUT_OF_DISK_SPACE = 14031;
   private static final int SIZE_MEGABYTES = 384;
   private static final int BALLAST_MEGABYTES = 120;
-  private static final int MOST_WRITES = 10_000;
+  private static final int MAX_WRITES = 10_000;
   private static final StampedDocuments STAMPED = new StampedDocuments(32 << 10, 256 << 10);
 
   @TempDir private Path folder;
@@ -95,7 +95,7 @@ class DiskFullTest {
 
   /** Writes until the node reports a full disk; returns the number of writes. */
   private long fill(TapClient client) {
-    for (long writes = 0; writes < MOST_WRITES; writes++) {
+    for (long writes = 0; writes < MAX_WRITES; writes++) {
       if (!insert(client)) {
         return writes;
       }

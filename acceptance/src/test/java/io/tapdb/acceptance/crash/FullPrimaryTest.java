@@ -29,7 +29,7 @@ class FullPrimaryTest {
   private static final int DISK_MEGABYTES = 900;
   private static final int OPLOG_MEGABYTES = 128;
   private static final int OUT_OF_DISK_SPACE = 14031;
-  private static final int MOST_WRITES = 100_000;
+  private static final int MAX_WRITES = 100_000;
   private static final int DOCUMENT_BYTES = 256 << 10;
   private static final String WARNED = "\"id\":7310017";
   private static final String REFUSED = "\"id\":7310010";
@@ -77,7 +77,7 @@ class FullPrimaryTest {
 
   /** Writes until it is refused. */
   private TapCommandException fill(TapCollection<Document> documents) {
-    for (int i = 0; i < MOST_WRITES; i++) {
+    for (int i = 0; i < MAX_WRITES; i++) {
       TapCommandException refused = write(documents);
       if (refused != null) {
         System.out.println("disk of the primary full: after " + i + " writes");

@@ -32,7 +32,7 @@ class MemberDutiesTest {
           .withSetting("heartbeatIntervalMillis", 500);
 
   /** The delay counts from the second of the write. */
-  private static final Duration LEAST_DELAY = Duration.ofSeconds(2);
+  private static final Duration MIN_DELAY = Duration.ofSeconds(2);
 
   @TempDir private Path folder;
 
@@ -63,7 +63,7 @@ class MemberDutiesTest {
     awaitDocument(set, ORDINARY);
     awaitDocument(set, HIDDEN);
     awaitDocument(set, DELAYED);
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(LEAST_DELAY);
+    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(MIN_DELAY);
   }
 
   private static void awaitDocument(TestCluster set, int member) {

@@ -37,7 +37,7 @@ class ResumedCopyTest {
   private static final int MEGABYTE = 1 << 20;
   private static final int DOCUMENT_BYTES = 4096;
   private static final int BATCH = 512;
-  private static final double MOST_RESENT = 0.05;
+  private static final double MAX_RESENT = 0.05;
 
   @TempDir private Path folder;
 
@@ -156,7 +156,7 @@ class ResumedCopyTest {
       TestCluster.await("it to go on", PATIENCE, () -> bytes("filesCopied", 0) > 0 || isDone());
       long kept = bytes("approxTotalBytesKept");
       tell("newcomer killed", there, there - kept);
-      assertThat(there - kept).isLessThan((long) (there * MOST_RESENT) + 1);
+      assertThat(there - kept).isLessThan((long) (there * MAX_RESENT) + 1);
     }
 
     private boolean isDone() {
@@ -178,7 +178,7 @@ class ResumedCopyTest {
       // everything beyond the missing part was copied twice or unnecessarily
       long resent = last.get("approxTotalBytesReceived", 0L) + keptAtStart - all;
       tell("source killed", all, resent);
-      assertThat(resent).isBetween(0L, (long) (all * MOST_RESENT));
+      assertThat(resent).isBetween(0L, (long) (all * MAX_RESENT));
     }
 
     private void tell(String what, long bytes, long resent) {

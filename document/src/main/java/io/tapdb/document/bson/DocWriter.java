@@ -196,11 +196,11 @@ public final class DocWriter {
   }
 
   /** Generic binary data of up to that length, which are written in place instead of copied. */
-  public <E extends Exception> DocWriter putBinary(String name, int mostBytes, Filler<E> filler)
+  public <E extends Exception> DocWriter putBinary(String name, int maxBytes, Filler<E> filler)
       throws E {
     element(BsonTypes.BINARY, name);
-    reserve(5 + mostBytes);
-    int length = filler.fill(bytes, size + 5, mostBytes);
+    reserve(5 + maxBytes);
+    int length = filler.fill(bytes, size + 5, maxBytes);
     LittleEndian.putInt(bytes, size, length);
     bytes[size + 4] = 0;
     size += 5 + length;

@@ -62,12 +62,12 @@ public final class Json {
   /**
    * Parses one document from outside, whose text may be several times as long as its BSON.
    *
-   * @param mostBytes parsing stops soon after the result has exceeded this size
+   * @param maxBytes parsing stops soon after the result has exceeded this size
    * @throws MalformedJson when it is malformed or exceeds a limit
    */
-  public static Doc parse(String json, int mostBytes) {
+  public static Doc parse(String json, int maxBytes) {
     try {
-      return read(json, mostBytes);
+      return read(json, maxBytes);
     } catch (BsonMaximumSizeExceededException tooLong) {
       throw new MalformedJson(MalformedJson.Kind.TOO_LONG, tooLong.getMessage(), tooLong);
     } catch (BsonSerializationException unfit) {
@@ -85,10 +85,10 @@ public final class Json {
     }
   }
 
-  private static Doc read(String json, int mostBytes) {
+  private static Doc read(String json, int maxBytes) {
     BasicOutputBuffer buffer = new BasicOutputBuffer(Math.max(64, json.length()));
     try (BsonBinaryWriter writer = new BsonBinaryWriter(buffer);
-        JsonReader reader = new BoundedReader(json, buffer, mostBytes)) {
+        JsonReader reader = new BoundedReader(json, buffer, maxBytes)) {
       writer.pipe(reader);
       if (reader.readBsonType() != BsonType.END_OF_DOCUMENT) {
         throw new JsonParseException("there is more text after the document");
@@ -100,19 +100,19 @@ public final class Json {
   /** A reader that stops when the document built so far exceeds the limit. */
   private static final class BoundedReader extends JsonReader {
     private final BasicOutputBuffer made;
-    private final int mostBytes;
+    private final int maxBytes;
 
-    BoundedReader(String json, BasicOutputBuffer made, int mostBytes) {
+    BoundedReader(String json, BasicOutputBuffer made, int maxBytes) {
       super(json);
       this.made = made;
-      this.mostBytes = mostBytes;
+      this.maxBytes = maxBytes;
     }
 
     @Override
     public BsonType readBsonType() {
-      if (made.getSize() > mostBytes) {
+      if (made.getSize() > maxBytes) {
         throw new BsonMaximumSizeExceededException(
-            "the document is longer than " + mostBytes + " bytes as BSON");
+            "the document is longer than " + maxBytes + " bytes as BSON");
       }
       return super.readBsonType();
     }

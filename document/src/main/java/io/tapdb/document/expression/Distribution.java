@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 public final class Distribution {
   /** About as many numbers as fit into the memory of a digest. */
-  private static final int MOST_EXACT = 32_768;
+  private static final int MAX_EXACT = 32_768;
 
   private static final int COMPRESSION = 2000;
 
@@ -39,7 +39,7 @@ public final class Distribution {
 
   /** For any number of values, in at most 256 KiB. */
   public static Distribution bounded() {
-    return new Distribution(MOST_EXACT);
+    return new Distribution(MAX_EXACT);
   }
 
   /** Adds a number; NaN and values of other types are ignored. */
@@ -77,7 +77,7 @@ public final class Distribution {
 
   /** The memory in bytes that the numbers take. */
   public long bytes() {
-    return (long) Double.BYTES * (digest == null ? numbers.length : MOST_EXACT);
+    return (long) Double.BYTES * (digest == null ? numbers.length : MAX_EXACT);
   }
 
   /** The least number that this fraction of all does not exceed; null if there are none. */

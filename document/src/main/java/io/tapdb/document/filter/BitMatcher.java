@@ -77,7 +77,7 @@ final class BitMatcher implements ValueMatcher {
   @Override
   public Intervals intervals() {
     return Intervals.atMost(
-        Interval.closed(TypeBracket.LEAST_NUMBER, Value.of(Double.POSITIVE_INFINITY)),
+        Interval.closed(TypeBracket.MIN_NUMBER, Value.of(Double.POSITIVE_INFINITY)),
         TypeBracket.of(BsonTypes.BINARY));
   }
 

@@ -97,7 +97,7 @@ final class Comparison implements ValueMatcher {
       return Intervals.exactly(
           new Interval(bound, side.inclusive, bracket.high(), bracket.highInclusive()));
     }
-    Value low = operand.isNumber() ? TypeBracket.LEAST_NUMBER : bracket.low();
+    Value low = operand.isNumber() ? TypeBracket.MIN_NUMBER : bracket.low();
     return Intervals.exactly(new Interval(low, true, bound, side.inclusive));
   }
 

@@ -32,7 +32,7 @@ final class Modulo implements ValueMatcher {
   @Override
   public Intervals intervals() {
     return Intervals.atMost(
-        Interval.closed(TypeBracket.LEAST_NUMBER, Value.of(Double.POSITIVE_INFINITY)));
+        Interval.closed(TypeBracket.MIN_NUMBER, Value.of(Double.POSITIVE_INFINITY)));
   }
 
   @Override

@@ -21,7 +21,7 @@ final class GeoJson {
   private static final Set<String> WGS_84 = Set.of("urn:ogc:def:crs:OGC:1.3:CRS84", "EPSG:4326");
 
   /** Of the angle between the ends of an edge. Below it S2 may find no direction, and throws. */
-  private static final double LEAST_SINE = 1e-30;
+  private static final double MIN_SINE = 1e-30;
 
   private final List<S2Point> points = new ArrayList<>();
   private final List<S2Polyline> lines = new ArrayList<>();
@@ -122,7 +122,7 @@ final class GeoJson {
     List<S2Point> vertices = new ArrayList<>();
     for (Value pair : members(coordinates, "GeoJSON coordinates")) {
       S2Point vertex = position(pair).onSphere();
-      if (vertices.isEmpty() || vertex.crossProd(vertices.getLast()).norm() > LEAST_SINE) {
+      if (vertices.isEmpty() || vertex.crossProd(vertices.getLast()).norm() > MIN_SINE) {
         vertices.add(vertex);
       } else if (vertex.dotProd(vertices.getLast()) < 0) {
         throw invalid("no edge can join antipodal vertices; add a vertex before " + pair);

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
  * against it, and the same few regions are usually tested again and again. Thread-safe.
  */
 final class RecentShapes {
-  private static final int LEAST_BYTES = 1 << 10;
+  private static final int MIN_BYTES = 1 << 10;
 
   private final long maxBytes;
 
@@ -30,7 +30,7 @@ final class RecentShapes {
 
   /** Parses stored GeoJSON, unless it is known. */
   Geometry parse(Doc geoJson) {
-    if (geoJson.length() < LEAST_BYTES || geoJson.length() > maxBytes) {
+    if (geoJson.length() < MIN_BYTES || geoJson.length() > maxBytes) {
       return GeoJson.parse(geoJson, false);
     }
     Geometry shape = get(ByteBuffer.wrap(geoJson.bytes(), geoJson.offset(), geoJson.length()));

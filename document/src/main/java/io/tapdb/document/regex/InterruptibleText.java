@@ -16,7 +16,7 @@ final class InterruptibleText implements CharSequence {
   private static final int LOOKS_BETWEEN_CHECKS = 4096;
 
   /** The minimum number of checks, which is enough for a few seconds on any text. */
-  private static final int LEAST_LIMIT = 250_000;
+  private static final int MIN_LIMIT = 250_000;
 
   /**
    * Additional accesses per character: an alternation of many words reads each character once per
@@ -66,8 +66,8 @@ final class InterruptibleText implements CharSequence {
   }
 
   /** The number of checks after which a match on a text of this length is aborted. */
-  static int mostChecks(int length) {
-    return (int) (LEAST_LIMIT + length * LOOKS_PER_CHARACTER / LOOKS_BETWEEN_CHECKS);
+  static int maxChecks(int length) {
+    return (int) (MIN_LIMIT + length * LOOKS_PER_CHARACTER / LOOKS_BETWEEN_CHECKS);
   }
 
   @Override
@@ -80,7 +80,7 @@ final class InterruptibleText implements CharSequence {
     if (++looks >= LOOKS_BETWEEN_CHECKS) {
       looks = 0;
       operation.checkForInterrupt();
-      if (++checks > mostChecks(length)) {
+      if (++checks > maxChecks(length)) {
         throw new TapdbException(
             QueryErrorCode.REGEX_GAVE_UP,
             "Error occurred while executing the regular expression: it backtracks too much on this"

@@ -19,7 +19,7 @@ import java.util.regex.PatternSyntaxException;
  */
 public final class RegexProgram {
   /** Maximum length of a pattern in UTF-8 bytes, as in MongoDB. */
-  private static final int MOST_BYTES = 32_764;
+  private static final int MAX_BYTES = 32_764;
 
   private final String pattern;
   private final String options;
@@ -75,10 +75,10 @@ public final class RegexProgram {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "Regular expression cannot contain an embedded null byte");
     }
-    if (pattern.getBytes(StandardCharsets.UTF_8).length > MOST_BYTES) {
+    if (pattern.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
       throw new TapdbException(
           QueryErrorCode.REGEX_INVALID,
-          "Regular expression is invalid: it is too long, more than " + MOST_BYTES + " bytes");
+          "Regular expression is invalid: it is too long, more than " + MAX_BYTES + " bytes");
     }
     return PcreTranslator.toJava(pattern, options);
   }

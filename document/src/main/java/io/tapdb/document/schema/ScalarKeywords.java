@@ -27,7 +27,7 @@ final class ScalarKeywords {
   /** Divides decimals, so that the double 0.3 is a multiple of 0.1. */
   record MultipleOf(Decimal128 divisor) implements Keyword {
     /** More factors of 2 or 5 than 34 digits have, so larger powers of ten make no difference. */
-    private static final int MOST_SHIFT = 120;
+    private static final int MAX_SHIFT = 120;
 
     @Override
     public boolean accepts(Value value, Variables work) {
@@ -48,7 +48,7 @@ final class ScalarKeywords {
     }
 
     private static BigInteger digits(BigDecimal number, long zeros) {
-      return number.unscaledValue().multiply(BigInteger.TEN.pow(Math.clamp(zeros, 0, MOST_SHIFT)));
+      return number.unscaledValue().multiply(BigInteger.TEN.pow(Math.clamp(zeros, 0, MAX_SHIFT)));
     }
   }
 

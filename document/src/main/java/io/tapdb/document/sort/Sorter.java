@@ -21,13 +21,13 @@ import java.util.function.Predicate;
 public final class Sorter implements AutoCloseable {
   private static final int ROWS_BETWEEN_CHECKS = 128;
   private static final int SMALLEST_CUT = 1024;
-  private static final long MOST_FOR_CUT = 1L << 29;
+  private static final long MAX_FOR_CUT = 1L << 29;
 
   /** This many runs of similar length are merged into one, to limit the number of open runs. */
   private static final int RUNS_TO_MERGE = 32;
 
   /** A merge holds a row of each run; these rows may always use this much memory. */
-  private static final long LEAST_MERGE_BYTES = 16 << 20;
+  private static final long MIN_MERGE_BYTES = 16 << 20;
 
   /**
    * Creates a sorter.
@@ -66,7 +66,7 @@ public final class Sorter implements AutoCloseable {
 
   public Sorter(Settings settings) {
     this.settings = settings;
-    this.few = settings.limit() > 0 && settings.limit() <= MOST_FOR_CUT;
+    this.few = settings.limit() > 0 && settings.limit() <= MAX_FOR_CUT;
   }
 
   /** Adds a row. */
@@ -136,7 +136,7 @@ public final class Sorter implements AutoCloseable {
 
   /** Merges the newest runs while there are enough that went through the same number of merges. */
   private void mergeRuns() {
-    int count = (int) Math.min(RUNS_TO_MERGE, mostRuns());
+    int count = (int) Math.min(RUNS_TO_MERGE, maxRuns());
     while (runs.size() >= count
         && runs.get(runs.size() - count).merges() == runs.getLast().merges()) {
       mergeNewest(count);
@@ -144,8 +144,8 @@ public final class Sorter implements AutoCloseable {
   }
 
   /** How many runs can be read at the same time; few if rows are large. */
-  private long mostRuns() {
-    return Math.max(2, Math.max(settings.memoryBytes(), LEAST_MERGE_BYTES) / largestRow);
+  private long maxRuns() {
+    return Math.max(2, Math.max(settings.memoryBytes(), MIN_MERGE_BYTES) / largestRow);
   }
 
   private void mergeNewest(int count) {
@@ -160,8 +160,8 @@ public final class Sorter implements AutoCloseable {
 
   /** Ends the input and returns the sorted rows. Closing them closes this sorter. */
   public Rows sorted() {
-    while (runs.size() > mostRuns()) {
-      mergeNewest((int) mostRuns());
+    while (runs.size() > maxRuns()) {
+      mergeNewest((int) maxRuns());
     }
     rows.sort(KeyedDoc.KEY_ORDER);
     List<Spill.KeyedRows> sources = new ArrayList<>(runs.stream().map(Run::rows).toList());

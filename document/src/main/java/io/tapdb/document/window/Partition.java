@@ -20,7 +20,7 @@ final class Partition implements AutoCloseable {
   private static final int ROW_OVERHEAD = 48;
 
   /** Functions cannot spill, so they may use this much even if the limit is lower. */
-  private static final int LEAST_FUNCTION_BYTES = 64 << 10;
+  private static final int MIN_FUNCTION_BYTES = 64 << 10;
 
   private final Supplier<Doc> source;
   private final WindowScan.Resources resources;
@@ -169,7 +169,7 @@ final class Partition implements AutoCloseable {
   /** Counts memory that a function has taken or, if negative, given back. */
   void hold(long bytes) {
     functionBytes += bytes;
-    long limit = Math.max(LEAST_FUNCTION_BYTES, resources.memoryBytes());
+    long limit = Math.max(MIN_FUNCTION_BYTES, resources.memoryBytes());
     if (functionBytes > limit) {
       throw new TapdbException(
           QueryErrorCode.WINDOW_TOO_LARGE,

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 
 class JsonTest {
-  private static MalformedJson.Kind refused(String json, int mostBytes) {
+  private static MalformedJson.Kind refused(String json, int maxBytes) {
     try {
-      Json.parse(json, mostBytes);
+      Json.parse(json, maxBytes);
     } catch (MalformedJson malformed) {
       assertThat(malformed.getMessage())
           .isNotBlank()

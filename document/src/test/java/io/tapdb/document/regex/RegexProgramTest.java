@@ -223,8 +223,8 @@ class RegexProgramTest {
   @Test
   void theMatchLimitGrowsWithTheText() {
     int length = 16 << 20;
-    assertThat(InterruptibleText.mostChecks(length) * 4096L).isGreaterThan(500L * length);
-    assertThat(InterruptibleText.mostChecks(Integer.MAX_VALUE)).isPositive();
+    assertThat(InterruptibleText.maxChecks(length) * 4096L).isGreaterThan(500L * length);
+    assertThat(InterruptibleText.maxChecks(Integer.MAX_VALUE)).isPositive();
   }
 
   @Test

@@ -31,7 +31,7 @@ public final class FakeServer extends TapDbGrpc.TapDbImplBase implements AutoClo
   /** Start of the ephemeral port range, whose ports could be taken while a server is down. */
   private static final int FIRST_OF_CONNECTIONS = 32_768;
 
-  private static final int LEAST_PORT = 20_000;
+  private static final int MIN_PORT = 20_000;
 
   /** The maximum message size of the protocol; gRPC ends the stream of a client that exceeds it. */
   private static final int MAX_MESSAGE_BYTES = 48_000_000;
@@ -59,7 +59,7 @@ public final class FakeServer extends TapDbGrpc.TapDbImplBase implements AutoClo
     Eventually.until(
         "a port is free",
         () -> {
-          server.port = ThreadLocalRandom.current().nextInt(LEAST_PORT, FIRST_OF_CONNECTIONS);
+          server.port = ThreadLocalRandom.current().nextInt(MIN_PORT, FIRST_OF_CONNECTIONS);
           return server.tryToListen();
         });
     return server;

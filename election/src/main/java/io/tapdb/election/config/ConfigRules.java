@@ -15,8 +15,8 @@ import java.util.Set;
  *     can elect a primary that lacks writes acknowledged by a majority
  */
 public record ConfigRules(boolean multipleArbiters) {
-  public static final int MOST_MEMBERS = 50;
-  public static final int MOST_VOTERS = 7;
+  public static final int MAX_MEMBERS = 50;
+  public static final int MAX_VOTERS = 7;
 
   private static final String MODES = "settings.getLastErrorModes";
 
@@ -28,8 +28,8 @@ public record ConfigRules(boolean multipleArbiters) {
     findings.require(version >= 1, "version must be at least 1, found " + version);
     int count = config.members().size();
     findings.require(
-        count >= 1 && count <= MOST_MEMBERS,
-        "members must be 1 to " + MOST_MEMBERS + ", found " + count);
+        count >= 1 && count <= MAX_MEMBERS,
+        "members must be 1 to " + MAX_MEMBERS + ", found " + count);
     for (int i = 0; i < count; i++) {
       findings.add(MemberRules.check("members[" + i + "]", config.members().get(i)));
     }
@@ -78,8 +78,8 @@ public record ConfigRules(boolean multipleArbiters) {
     List<Member> members = config.members();
     long voters = members.stream().filter(member -> member.options().votes() > 0).count();
     findings.require(
-        voters >= 1 && voters <= MOST_VOTERS,
-        "members with votes must be 1 to " + MOST_VOTERS + ", found " + voters);
+        voters >= 1 && voters <= MAX_VOTERS,
+        "members with votes must be 1 to " + MAX_VOTERS + ", found " + voters);
     findings.require(
         members.stream().anyMatch(member -> member.options().priority() > 0),
         "members must include one that holds data and has a priority above 0");
@@ -88,7 +88,7 @@ public record ConfigRules(boolean multipleArbiters) {
         arbiters <= 1 || multipleArbiters,
         "members include " + arbiters + " arbiters; more than one needs allowMultipleArbiters");
     int replicas = config.settings().replicas();
-    long most = MOST_VOTERS - arbiters;
+    long most = MAX_VOTERS - arbiters;
     findings.require(
         replicas >= 0 && replicas <= most,
         "settings.replicas must be between 0 and " + most + ", found " + replicas);

@@ -9,7 +9,7 @@ final class ElectionTimer {
   /** Longer than a round of votes, so that one is over before the next begins. */
   private static final long STEP_MILLIS = 150;
 
-  private static final int MOST_DOUBLINGS = 20;
+  private static final int MAX_DOUBLINGS = 20;
 
   private final CoreState core;
   private long due = Long.MAX_VALUE;
@@ -56,7 +56,7 @@ final class ElectionTimer {
     double step = Math.min(offset() / 2, STEP_MILLIS) * (1L << retries);
     long pause = (long) (step * (ahead(rivals) + 1.0 / 3)) + core.randomMillis(step / 2);
     due = Math.min(due, core.now() + 1 + pause);
-    retries = Math.min(retries + 1, MOST_DOUBLINGS);
+    retries = Math.min(retries + 1, MAX_DOUBLINGS);
   }
 
   private long ahead(Set<Integer> rivals) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class FrozenPrimaryTest {
   private static final int SEEDS = 300;
   private static final int LOOK_MILLIS = 20;
-  private static final long MOST_AFTER_TIMEOUT = 2000;
+  private static final long MAX_AFTER_TIMEOUT = 2000;
   private static final int[] TIMEOUTS = {2000, 10_000};
 
   @Test
@@ -44,7 +44,7 @@ class FrozenPrimaryTest {
           VirtualSet set = led(random, timeout);
           VirtualNode primary = set.writable();
           fault.accept(primary);
-          awaitAnother(set, primary, timeout + MOST_AFTER_TIMEOUT);
+          awaitAnother(set, primary, timeout + MAX_AFTER_TIMEOUT);
         });
   }
 

@@ -35,7 +35,7 @@ import java.util.Locale;
  */
 final class Scenario {
   private static final int FIRST_TOKEN_LENGTH = 1;
-  private static final long MOST_TO_ELECT = 30_000;
+  private static final long MAX_TO_ELECT = 30_000;
 
   /** Long enough for a priority takeover to be over as well. */
   private static final long SETTLED = 15_000;
@@ -175,7 +175,7 @@ final class Scenario {
   /** Starts the set and waits for a primary and a possible takeover, without recording them. */
   private void led() {
     begin().started(config);
-    set.runUntil(MOST_TO_ELECT, () -> set.writable() != null);
+    set.runUntil(MAX_TO_ELECT, () -> set.writable() != null);
     set.run(SETTLED);
     set.transcript.setLength(0);
     set.say(set.writable(), "leads in term " + set.writable().core.term());

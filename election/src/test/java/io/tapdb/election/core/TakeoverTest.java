@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Member 0, which has a higher priority than the primary, member 1. */
 class TakeoverTest {
   private static final int TIMEOUT = 10_000;
-  private static final int MOST_JITTER = 1_500;
+  private static final int MAX_JITTER = 1_500;
 
   private static SingleCore following(double own, double primarys, double thirds) {
     return SingleCore.of(
@@ -43,13 +43,13 @@ class TakeoverTest {
   @Test
   void theHighestPriorityTakesOverAfterOneTimeout() {
     assertThat(untilItRuns(following(3, 1, 2), OpTime.of(50, 1, 0), 90_000))
-        .isBetween((long) TIMEOUT, (long) TIMEOUT + MOST_JITTER + 200);
+        .isBetween((long) TIMEOUT, (long) TIMEOUT + MAX_JITTER + 200);
   }
 
   @Test
   void theSecondHighestWaitsOnceMore() {
     assertThat(untilItRuns(following(2, 1, 3), OpTime.of(50, 1, 0), 90_000))
-        .isBetween(2L * TIMEOUT, 2L * TIMEOUT + MOST_JITTER + 200);
+        .isBetween(2L * TIMEOUT, 2L * TIMEOUT + MAX_JITTER + 200);
   }
 
   @Test

@@ -34,7 +34,7 @@ import java.util.UUID;
  */
 public final class Alignment {
   /** The most collections that one plan changes; each step copies the catalog. */
-  private static final int MOST_COLLECTIONS = 100;
+  private static final int MAX_COLLECTIONS = 100;
 
   /** What has to happen after the plan. */
   public sealed interface Next {}
@@ -153,7 +153,7 @@ public final class Alignment {
   }
 
   private boolean hasRoom() {
-    return steps.changed() < MOST_COLLECTIONS;
+    return steps.changed() < MAX_COLLECTIONS;
   }
 
   private void count(String command, Namespace namespace) {

@@ -25,7 +25,7 @@ final class UniqueConversion {
   static final String PREPARE = "prepareUnique";
   static final String UNIQUE = "unique";
 
-  private static final int MOST_REPORTED_BYTES = 1 << 20;
+  private static final int MAX_REPORTED_BYTES = 1 << 20;
   private static final int CHECK_EVERY = 1024;
 
   private final CollectionEntry collection;
@@ -126,7 +126,7 @@ final class UniqueConversion {
     boolean inGroup = false;
     byte[] previous = null;
     try (EntryCursor keys = moment.snapshot().scan(index.table(), KeyRange.ALL, false)) {
-      for (long seen = 1; report.size() < MOST_REPORTED_BYTES && keys.next(); seen++) {
+      for (long seen = 1; report.size() < MAX_REPORTED_BYTES && keys.next(); seen++) {
         if (seen % CHECK_EVERY == 0) {
           scan.operation.checkForInterrupt();
         }

@@ -19,7 +19,7 @@ import java.util.Arrays;
  * used instead.
  */
 public final class RecordIds implements AutoCloseable {
-  private static final int MOST_COLLECTED = 4_000_000;
+  private static final int MAX_COLLECTED = 4_000_000;
 
   private final Reader reader;
   private final long lastRecordId;
@@ -52,7 +52,7 @@ public final class RecordIds implements AutoCloseable {
     Row row = new Row();
     try (Stage stage = plan.open(reader)) {
       while (stage.next(row)) {
-        if (count == MOST_COLLECTED) {
+        if (count == MAX_COLLECTED) {
           return false;
         }
         if (count == collected.length) {

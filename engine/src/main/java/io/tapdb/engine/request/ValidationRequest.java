@@ -21,7 +21,7 @@ public final class ValidationRequest {
   private static final int REQUEST_BYTES = 4 << 20;
   private static final int ERROR_BYTES = 1 << 20;
   private static final int WARNING_BYTES = 8 << 10;
-  private static final int MOST_WARNINGS = 100;
+  private static final int MAX_WARNINGS = 100;
 
   /** A document that was stored although it is not valid. */
   public record Warning(Namespace namespace, Doc errInfo) {}
@@ -105,7 +105,7 @@ public final class ValidationRequest {
     if (warnings.isEmpty()) {
       warnings = new LinkedHashMap<>();
     }
-    if (warnings.size() < MOST_WARNINGS) {
+    if (warnings.size() < MAX_WARNINGS) {
       warnings.put(
           new Subject(namespace, ByteBuffer.wrap(KeyWriter.keyOf(document.get("_id")))),
           new Warning(namespace, validator.explain(document, WARNING_BYTES)));

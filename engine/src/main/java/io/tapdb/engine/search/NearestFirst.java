@@ -133,10 +133,10 @@ final class NearestFirst extends Stage {
   }
 
   /** Passes on the records within the bounds; false if it stopped after the most keys. */
-  private boolean scan(FieldBounds bounds, LongConsumer records, long mostKeys) {
+  private boolean scan(FieldBounds bounds, LongConsumer records, long maxKeys) {
     try (Stage keys = bounds.scan().open(reader)) {
       Row key = new Row();
-      while (keys.keysExamined() <= mostKeys && keys.next(key)) {
+      while (keys.keysExamined() <= maxKeys && keys.next(key)) {
         records.accept(key.recordId);
       }
       stats.keysExamined += keys.keysExamined();

@@ -12,9 +12,9 @@ import java.util.function.IntPredicate;
  */
 public final class AgeSweep {
   /** A step ends after so many marks that are still needed. */
-  private static final int MOST_KEPT = 2000;
+  private static final int MAX_KEPT = 2000;
 
-  private static final int MOST_RETIRED = 50_000;
+  private static final int MAX_RETIRED = 50_000;
 
   private final VersionStore store;
 
@@ -53,7 +53,7 @@ public final class AgeSweep {
   }
 
   private boolean hasTime() {
-    return kept < MOST_KEPT && retired < MOST_RETIRED;
+    return kept < MAX_KEPT && retired < MAX_RETIRED;
   }
 
   /**

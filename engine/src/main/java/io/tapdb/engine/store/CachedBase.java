@@ -15,7 +15,7 @@ final class CachedBase {
    * A reader that must not wait takes only so many values from the store: each costs several
    * microseconds.
    */
-  private static final int MOST_WITHOUT_WAITING = 128;
+  private static final int MAX_WITHOUT_WAITING = 128;
 
   private final VersionStore store;
   private final View view;
@@ -121,7 +121,7 @@ final class CachedBase {
   private byte[] read(int table, byte[] key, boolean memoryOnly) {
     boolean mayWait = !memoryOnly || Tables.isInMemory(table);
     byte[] value = mayWait ? view.base().get(table, key) : view.base().getFromMemory(table, key);
-    if (value != null && !mayWait && ++readWithoutWaiting > MOST_WITHOUT_WAITING) {
+    if (value != null && !mayWait && ++readWithoutWaiting > MAX_WITHOUT_WAITING) {
       throw WouldBlock.INSTANCE;
     }
     if (value != null && isCacheable(table) && (mayWait || store.cache().wantsCheapValue())) {
@@ -133,7 +133,7 @@ final class CachedBase {
   /** Null if its records are too large or too few. */
   private RecordPage readPage(int table, long number) {
     CollectionTotals totals = store.published(table);
-    if (totals.bytes() > totals.records() * RecordPage.MOST_RECORD_BYTES) {
+    if (totals.bytes() > totals.records() * RecordPage.MAX_RECORD_BYTES) {
       return null;
     }
     RecordPage.Builder builder = new RecordPage.Builder();

@@ -15,14 +15,14 @@ import java.util.Arrays;
  */
 final class RecordPage {
   /** Larger records are not packed: reading them costs more than finding them. */
-  static final int MOST_RECORD_BYTES = 2048;
+  static final int MAX_RECORD_BYTES = 2048;
 
   private static final int ID_BITS = 6;
   private static final int IDS = 1 << ID_BITS;
   private static final int HEADER_BYTES = Long.BYTES + (IDS + 1) * Integer.BYTES;
 
   /** Fewer records do not repay the seek that a scan needs after a cached page. */
-  private static final int LEAST_RECORDS = 8;
+  private static final int MIN_RECORDS = 8;
 
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -84,12 +84,12 @@ final class RecordPage {
       records[slot(recordId)] = record;
       present |= 1L << slot(recordId);
       length += record.length;
-      return length <= HEADER_BYTES + IDS * MOST_RECORD_BYTES;
+      return length <= HEADER_BYTES + IDS * MAX_RECORD_BYTES;
     }
 
     /** The page; null if it has too few records. */
     RecordPage build() {
-      if (Long.bitCount(present) < LEAST_RECORDS) {
+      if (Long.bitCount(present) < MIN_RECORDS) {
         return null;
       }
       byte[] bytes = new byte[length];

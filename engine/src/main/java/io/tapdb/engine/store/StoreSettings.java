@@ -17,8 +17,8 @@ public record StoreSettings(
     long maxUnflushedBytes,
     long historyBytes,
     long historyMillis) {
-  private static final int LEAST_OPEN_FILES = 320;
-  private static final int MOST_OPEN_FILES = 1 << 16;
+  private static final int MIN_OPEN_FILES = 320;
+  private static final int MAX_OPEN_FILES = 1 << 16;
 
   /** For the spill store and the local store. */
   private static final int OPEN_FILES_OF_OTHERS = 256;
@@ -34,7 +34,7 @@ public record StoreSettings(
    * the process.
    */
   public static int openFiles(long processMayOpen) {
-    return Math.clamp(processMayOpen / 4, LEAST_OPEN_FILES, MOST_OPEN_FILES);
+    return Math.clamp(processMayOpen / 4, MIN_OPEN_FILES, MAX_OPEN_FILES);
   }
 
   /**

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * than its own. So a cached value is never too old or too new.
  */
 public final class VersionStore implements AutoCloseable {
-  private static final long LEAST_MEMTABLE_BYTES = 256 << 10;
+  private static final long MIN_MEMTABLE_BYTES = 256 << 10;
 
   /** Compared as unsigned, later than every other timestamp. */
   private static final long UNPUBLISHED = -1L;
@@ -299,7 +299,7 @@ public final class VersionStore implements AutoCloseable {
    * The fuller the stable store, the smaller the memtables: its room is then updated more often.
    */
   private long shareOfRoom() {
-    return Math.max(stableStore.roomBytes() / 8, LEAST_MEMTABLE_BYTES);
+    return Math.max(stableStore.roomBytes() / 8, MIN_MEMTABLE_BYTES);
   }
 
   /** Seals the active memtable between two entries, so that it can be flushed; lane only. */

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class OplogBatch implements LaneItem {
   /** Smaller batches are computed faster by one thread. */
-  private static final int LEAST_DIVIDED = 64;
+  private static final int MIN_DIVIDED = 64;
 
   private static final int HANDS = 4;
 
@@ -124,7 +124,7 @@ final class OplogBatch implements LaneItem {
     while (to < entries.size() && !entries.get(to).standsAlone()) {
       to++;
     }
-    int parts = to - from < LEAST_DIVIDED ? 1 : HANDS;
+    int parts = to - from < MIN_DIVIDED ? 1 : HANDS;
     AtomicInteger working = new AtomicInteger(parts);
     for (int i = 1; i < parts; i++) {
       int part = i;

@@ -14,7 +14,7 @@ import java.util.List;
  * timestamps.
  */
 public final class TransactionParts {
-  private static final int MOST_BYTES = 16 << 20;
+  private static final int MAX_BYTES = 16 << 20;
 
   private TransactionParts() {}
 
@@ -23,7 +23,7 @@ public final class TransactionParts {
     int parts = 1;
     long bytes = 0;
     for (byte[] operation : operations) {
-      if (bytes > 0 && bytes + operation.length > MOST_BYTES) {
+      if (bytes > 0 && bytes + operation.length > MAX_BYTES) {
         parts++;
         bytes = 0;
       }
@@ -34,7 +34,7 @@ public final class TransactionParts {
 
   /** The parts of an entry in order; only the entry itself for nearly all. */
   public static List<Doc> of(Doc entry) {
-    if (entry.length() <= MOST_BYTES || !new ParsedLogEntry(OpTime.NULL, entry).isTransaction()) {
+    if (entry.length() <= MAX_BYTES || !new ParsedLogEntry(OpTime.NULL, entry).isTransaction()) {
       return List.of(entry);
     }
     List<List<Doc>> groups = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class TransactionParts {
     for (Doc operation : TransactionEntry.operations(entry)) {
       // the size of the entry that the operation would have by itself, as when it was counted
       int size = operation.length() + LogEntryEncoder.OPERATION_AT;
-      if (bytes + size > MOST_BYTES) {
+      if (bytes + size > MAX_BYTES) {
         groups.add(new ArrayList<>());
         bytes = 0;
       }

@@ -32,15 +32,15 @@ public final class Transactions {
    */
   public record Settings(long allBytes, long eachBytes, TransactionRules rules) {
     /** Larger log entries could not be sent to other members. */
-    private static final long MOST_EACH_BYTES = 48 << 20;
+    private static final long MAX_EACH_BYTES = 48 << 20;
 
     /** A document of the largest size must always fit. */
-    private static final long LEAST_EACH_BYTES = 17 << 20;
+    private static final long MIN_EACH_BYTES = 17 << 20;
 
     /** Limits for a heap of that size. */
     public static Settings ofHeap(long heapBytes, TransactionRules rules) {
-      long each = Math.clamp(heapBytes / 16, LEAST_EACH_BYTES, MOST_EACH_BYTES);
-      return new Settings(Math.max(heapBytes / 8, 4 * LEAST_EACH_BYTES), each, rules);
+      long each = Math.clamp(heapBytes / 16, MIN_EACH_BYTES, MAX_EACH_BYTES);
+      return new Settings(Math.max(heapBytes / 8, 4 * MIN_EACH_BYTES), each, rules);
     }
   }
 

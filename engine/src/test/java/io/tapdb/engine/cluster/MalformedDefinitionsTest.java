@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** Goal: whatever an origin sends as definitions is refused with an error, or is sound. */
 class MalformedDefinitionsTest {
-  private static final int MOST_STEPS = 20;
+  private static final int MAX_STEPS = 20;
 
   /** Each takes the place of each field in turn. */
   private static final List<Value> STRANGE =
@@ -102,7 +102,7 @@ class MalformedDefinitionsTest {
 
   private void align(TestEngine target, Doc catalog) {
     OriginCatalog wanted = OriginCatalog.decode(catalog, stored);
-    for (int step = 0; step < MOST_STEPS; step++) {
+    for (int step = 0; step < MAX_STEPS; step++) {
       try (ReadView moment = view(target)) {
         assertSound(moment.catalog());
         if (LinkSteps.nextOfAlignment(moment, wanted, Set.of()) instanceof Alignment.Done) {

@@ -30,12 +30,12 @@ public final class BulkWriter {
   static final int PIECE_BYTES = 4 << 20;
 
   /** Enough for the disk to go on while the caller is held up for a moment. */
-  private static final int MOST_PIECES = 4;
+  private static final int MAX_PIECES = 4;
 
   /** Direct I/O needs multiples of the file system's block size; this is one of all usual sizes. */
   private static final int ALIGNMENT = 64 << 10;
 
-  private static final int LEAST_DIRECT_BYTES = 256 << 10;
+  private static final int MIN_DIRECT_BYTES = 256 << 10;
 
   private static final Executor THREADS =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("bulk-writer-", 1).factory());
@@ -66,7 +66,7 @@ public final class BulkWriter {
   public void write(Path file, long offset, byte[] bytes, int from, int length) throws IOException {
     if (writing.isDone()) {
       await();
-      if (length < LEAST_DIRECT_BYTES) {
+      if (length < MIN_DIRECT_BYTES) {
         put(file, offset, ByteBuffer.wrap(bytes, from, length), StandardOpenOption.WRITE);
         return;
       }
@@ -80,7 +80,7 @@ public final class BulkWriter {
   }
 
   private ByteBuffer freeBuffer() throws IOException {
-    if (pieces.isEmpty() || (pieces.size() < MOST_PIECES && !pieces.element().written().isDone())) {
+    if (pieces.isEmpty() || (pieces.size() < MAX_PIECES && !pieces.element().written().isDone())) {
       return ByteBuffer.allocateDirect(PIECE_BYTES + ALIGNMENT).alignedSlice(ALIGNMENT);
     }
     await(pieces.element().written());
@@ -93,7 +93,7 @@ public final class BulkWriter {
   }
 
   private void putBehind(Path file, long offset, ByteBuffer piece) {
-    boolean large = offset % ALIGNMENT == 0 && piece.limit() >= LEAST_DIRECT_BYTES;
+    boolean large = offset % ALIGNMENT == 0 && piece.limit() >= MIN_DIRECT_BYTES;
     if (direct != null && large) {
       try {
         int aligned = piece.limit() / ALIGNMENT * ALIGNMENT;

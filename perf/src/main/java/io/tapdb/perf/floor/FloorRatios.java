@@ -10,7 +10,7 @@ final class FloorRatios {
    * An idle machine with two cores reaches this. If a run does not, the machine was busy, and the
    * ratios mean nothing.
    */
-  private static final int LEAST_WRITE_FLOOR = 50_000;
+  private static final int MIN_WRITE_FLOOR = 50_000;
 
   private double floorRead;
   private double floorWrite;
@@ -36,12 +36,12 @@ final class FloorRatios {
     ratio(report, "point reads", read / floorRead, 0.5);
     ratio(report, "journaled overwrites", overwrite / floorWrite, 0.45);
     ratio(report, "journaled inserts with one index", insert / floorWrite, 0.35);
-    boolean valid = floorWrite >= LEAST_WRITE_FLOOR;
+    boolean valid = floorWrite >= MIN_WRITE_FLOOR;
     report.fact("valid", valid);
     if (!valid) {
       report.line(
           "void: the floor of writes is under "
-              + LEAST_WRITE_FLOOR
+              + MIN_WRITE_FLOOR
               + "/s, so the machine was busy with something else");
     }
     return valid;

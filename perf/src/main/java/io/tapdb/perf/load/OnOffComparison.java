@@ -23,7 +23,7 @@ public final class OnOffComparison {
   private static final double SURE = 2;
 
   /** With a larger margin of error the run is inconclusive. */
-  private static final double MOST_DOUBT_PERCENT = 2;
+  private static final double MAX_DOUBT_PERCENT = 2;
 
   private final double takeEffectSeconds;
   private final List<Double> costs = new ArrayList<>();
@@ -108,7 +108,7 @@ public final class OnOffComparison {
   public void judge(Targets targets, String target, double bound) {
     double cost = costPercent();
     double doubt = marginPercent();
-    boolean met = cost < bound && (doubt <= MOST_DOUBT_PERCENT || cost + doubt < bound);
+    boolean met = cost < bound && (doubt <= MAX_DOUBT_PERCENT || cost + doubt < bound);
     boolean missed = cost - doubt >= bound;
     if (met || missed) {
       targets.below(target, bound, cost, " %");

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class FlowBenchmark implements Callable<Integer> {
   private static final int WRITERS = 64;
-  private static final double MOST_COST_PERCENT = 2;
+  private static final double MAX_COST_PERCENT = 2;
 
   @Option(
       names = "--parts",
@@ -139,7 +139,7 @@ public final class FlowBenchmark implements Callable<Integer> {
       load.measure(clients, pairs, 1, on -> set.parameter("enableFlowControl", on));
       report.line("flow control without lag: " + load);
       report.fact("costPercent", load.costPercent());
-      load.judge(report.targets(), "flow control without lag: cost", MOST_COST_PERCENT);
+      load.judge(report.targets(), "flow control without lag: cost", MAX_COST_PERCENT);
     }
   }
 

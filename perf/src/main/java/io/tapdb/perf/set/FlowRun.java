@@ -15,7 +15,7 @@ import org.bson.Document;
 final class FlowRun {
   static final String OFF = "off";
   private static final int REPORT_EVERY_SECONDS = 5;
-  private static final double LEAST_USED_PERCENT = 90;
+  private static final double MIN_USED_PERCENT = 90;
 
   /**
    * One sample.
@@ -120,7 +120,7 @@ final class FlowRun {
   void judge(Targets targets, FlowRun classic, int apply) {
     targets.below(name() + ": most lag of a majority", targetSeconds, most(Sample::lag), " s");
     double used = 100 * result.applied() / apply;
-    targets.atLeast(name() + ": of what secondaries can apply", LEAST_USED_PERCENT, used, " %");
+    targets.atLeast(name() + ": of what secondaries can apply", MIN_USED_PERCENT, used, " %");
     double others = classic.deviation();
     targets.below(name() + ": deviation compared with classic", others, deviation(), "/s");
   }

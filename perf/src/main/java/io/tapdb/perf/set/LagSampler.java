@@ -17,7 +17,7 @@ import org.bson.Document;
  */
 final class LagSampler implements AutoCloseable {
   private static final long EVERY_MILLIS = 500;
-  private static final int MOST_FAILURES_SHOWN = 5;
+  private static final int MAX_FAILURES_SHOWN = 5;
 
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -78,7 +78,7 @@ final class LagSampler implements AutoCloseable {
 
   /** The first failure, to be checked after closing. */
   List<String> failures() {
-    return failures.subList(0, Math.min(failures.size(), MOST_FAILURES_SHOWN));
+    return failures.subList(0, Math.min(failures.size(), MAX_FAILURES_SHOWN));
   }
 
   /** Checks that there was a sample in every second; to be called after closing. */

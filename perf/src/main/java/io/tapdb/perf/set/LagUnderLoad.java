@@ -20,7 +20,7 @@ final class LagUnderLoad {
   private static final double EQUAL_WITHIN_SECONDS = 5;
 
   /** With more idle time the load was too low to prove that the members keep up. */
-  private static final double MOST_IDLE_PERCENT = 10;
+  private static final double MAX_IDLE_PERCENT = 10;
 
   private final Report report;
   private final int inFlight;
@@ -74,7 +74,7 @@ final class LagUnderLoad {
     String found = grows ? "grows" : "does not grow";
     targets.judge(NAME + "the lag of each stage", "does not grow", !grows, found);
     targets.atMost(NAME + "all members equal after", EQUAL_WITHIN_SECONDS, equalAfter, " s");
-    targets.atMost(NAME + "idle share of the machine", MOST_IDLE_PERCENT, idlePercent, " %");
+    targets.atMost(NAME + "idle share of the machine", MAX_IDLE_PERCENT, idlePercent, " %");
   }
 
   /** Waits until all members have the same data, and prints how long that took. */

@@ -24,9 +24,9 @@ final class LonePrimary {
   private static final int CACHE_MEGABYTES = 64;
   private static final int DOCUMENT_KILOBYTES = 1;
   private static final int PARTS = 4;
-  private static final double MOST_REFERENCE_SECONDS = 15;
-  private static final double LEAST_PERCENT = 90;
-  private static final double MOST_GROWTH_PERCENT = 20;
+  private static final double MAX_REFERENCE_SECONDS = 15;
+  private static final double MIN_PERCENT = 90;
+  private static final double MAX_GROWTH_PERCENT = 20;
   private static final String NAME = "arbiter set without its secondary: ";
 
   private final Report report;
@@ -75,7 +75,7 @@ final class LonePrimary {
   }
 
   private double referenceSeconds() {
-    return Math.min(MOST_REFERENCE_SECONDS, aloneSeconds / PARTS);
+    return Math.min(MAX_REFERENCE_SECONDS, aloneSeconds / PARTS);
   }
 
   private double withoutFlowControl(TestCluster set, BusyClients clients) {
@@ -115,8 +115,8 @@ final class LonePrimary {
             .append("residentMegabytes", resident)
             .append("heapMegabytes", heap));
     Targets targets = report.targets();
-    targets.atLeast(NAME + "of its rate", LEAST_PERCENT, 100 * alone / whole, " %");
-    targets.atLeast(NAME + "of that without flow control", LEAST_PERCENT, 100 * alone / free, " %");
+    targets.atLeast(NAME + "of its rate", MIN_PERCENT, 100 * alone / whole, " %");
+    targets.atLeast(NAME + "of that without flow control", MIN_PERCENT, 100 * alone / free, " %");
     judgeMemory(resident, seconds.stream().mapToDouble(Second::writes).sum() * DOCUMENT_KILOBYTES);
   }
 
@@ -125,11 +125,11 @@ final class LonePrimary {
     long written = Math.round(writtenKilobytes / 1024);
     report.line("    written meanwhile: " + written + " MB, with a heap of " + HEAP_MEGABYTES);
     double growth = 100 * (resident.getLast() / resident.get(1) - 1);
-    if (written < HEAP_MEGABYTES && growth <= MOST_GROWTH_PERCENT) {
+    if (written < HEAP_MEGABYTES && growth <= MAX_GROWTH_PERCENT) {
       String found = "only " + written + " MB written, which fit into the heap";
       report.targets().inconclusive(target, "at most 20 %", found);
     } else {
-      report.targets().atMost(target, MOST_GROWTH_PERCENT, growth, " %");
+      report.targets().atMost(target, MAX_GROWTH_PERCENT, growth, " %");
     }
   }
 

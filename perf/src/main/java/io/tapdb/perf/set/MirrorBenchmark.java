@@ -27,7 +27,7 @@ public final class MirrorBenchmark implements Callable<Integer> {
   private static final int READERS = 16;
   private static final int BATCH = 1000;
   private static final int DOCUMENTS = 20_000;
-  private static final double MOST_COST_PERCENT = 1;
+  private static final double MAX_COST_PERCENT = 1;
 
   /**
    * Mirrored reads are sent in batches, so some are still sent at the start of an interval without
@@ -136,7 +136,7 @@ public final class MirrorBenchmark implements Callable<Integer> {
         OnOffComparison some = measure(clients, pairs, switched);
         report.line("mirrored reads, rate 0.01: " + some);
         report.fact("costPercent", some.costPercent());
-        some.judge(report.targets(), "mirrored reads, rate 0.01: cost", MOST_COST_PERCENT);
+        some.judge(report.targets(), "mirrored reads, rate 0.01: cost", MAX_COST_PERCENT);
         OnOffComparison all =
             measure(clients, Math.min(pairs, FEW_PAIRS), on -> sampling(set, on ? 1 : 0));
         report.line("mirrored reads, rate 1:    " + all);

@@ -39,7 +39,7 @@ public final class ReplicationBenchmark implements Callable<Integer> {
   private static final Map<Integer, Integer> MAJORITY_TARGETS = Map.of(64, 15_000, 256, 20_000);
 
   private static final int BULK_TARGET = 60_000;
-  private static final double LEAST_WITHOUT_SECONDARY = 90;
+  private static final double MIN_WITHOUT_SECONDARY = 90;
 
   @Option(
       names = "--parts",
@@ -274,7 +274,7 @@ public final class ReplicationBenchmark implements Callable<Integer> {
           .targets()
           .atLeast(
               "arbiter set, w: 1 without its secondary, of the rate with it",
-              LEAST_WITHOUT_SECONDARY,
+              MIN_WITHOUT_SECONDARY,
               100 * ratio,
               " %");
     }

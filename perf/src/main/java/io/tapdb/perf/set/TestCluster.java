@@ -37,7 +37,7 @@ public final class TestCluster implements AutoCloseable {
 
   private static final Duration EQUAL = Duration.ofMinutes(5);
 
-  private static final int LEAST_PORT = 20_000;
+  private static final int MIN_PORT = 20_000;
   private static final int FIRST_OF_CONNECTIONS = 32_768;
   private static final String SET_NAME = "rs0";
 
@@ -142,7 +142,7 @@ public final class TestCluster implements AutoCloseable {
    */
   public static int freePort(List<Integer> ports) throws IOException {
     for (int attempt = 0; attempt < 1000; attempt++) {
-      int port = ThreadLocalRandom.current().nextInt(LEAST_PORT, FIRST_OF_CONNECTIONS);
+      int port = ThreadLocalRandom.current().nextInt(MIN_PORT, FIRST_OF_CONNECTIONS);
       if (ports.contains(port)) {
         continue;
       }

@@ -32,7 +32,7 @@ public final class WriteBenchmark implements Callable<Integer> {
   /** PostgreSQL has nothing to compile, so its warm-up is this many turns. */
   private static final int POSTGRES_WARM_UP = 2;
 
-  private static final double MOST_MICROS = 200;
+  private static final double MAX_MICROS = 200;
   private static final String TAPDB = "TapDB";
   private static final String POSTGRES = "PostgreSQL";
   private static final String OFFICIAL = "MongoDB's driver";
@@ -179,7 +179,7 @@ public final class WriteBenchmark implements Callable<Integer> {
             String.format(Locale.ROOT, "%-52s %,6.0f us", driver + MICROS, micros.median(driver)));
         report.fact(driver + MICROS, micros.median(driver));
       }
-      report.targets().atMost(OFFICIAL + MICROS, MOST_MICROS, micros.median(OFFICIAL), " us");
+      report.targets().atMost(OFFICIAL + MICROS, MAX_MICROS, micros.median(OFFICIAL), " us");
     }
   }
 

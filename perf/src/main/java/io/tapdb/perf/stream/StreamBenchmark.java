@@ -241,10 +241,10 @@ public final class StreamBenchmark implements Callable<Integer> {
     judge("event of a write, half load: 99th percentile", 10, nanos, 99);
   }
 
-  private void judge(String target, double mostMillis, Histogram nanos, double percentile) {
+  private void judge(String target, double maxMillis, Histogram nanos, double percentile) {
     double millis = nanos.getValueAtPercentile(percentile) / MILLI;
     report.add(new Document("name", target).append("millis", millis));
-    report.targets().atMost(target, mostMillis, millis, " ms");
+    report.targets().atMost(target, maxMillis, millis, " ms");
   }
 
   private void images(TestCluster set, TapClient client) {

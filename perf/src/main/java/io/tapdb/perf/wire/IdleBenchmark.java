@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 public final class IdleBenchmark implements Callable<Integer> {
   private static final int WARM_UP_EXCHANGES = 20_000;
   private static final int CONNECTIONS = 5000;
-  private static final int MOST_MEGABYTES = 200;
+  private static final int MAX_MEGABYTES = 200;
 
   @Option(names = "--connections", description = "number of connections (default: 5000)")
   private int connections = CONNECTIONS;
@@ -78,10 +78,10 @@ public final class IdleBenchmark implements Callable<Integer> {
   private void judge(Report report, double megabytes) {
     String target = "idle connections: more memory for " + CONNECTIONS;
     if (connections == CONNECTIONS) {
-      report.targets().atMost(target, MOST_MEGABYTES, megabytes, " MB");
+      report.targets().atMost(target, MAX_MEGABYTES, megabytes, " MB");
     } else {
       String found = "there were " + connections;
-      report.targets().inconclusive(target, "at most " + MOST_MEGABYTES + " MB", found);
+      report.targets().inconclusive(target, "at most " + MAX_MEGABYTES + " MB", found);
     }
   }
 }

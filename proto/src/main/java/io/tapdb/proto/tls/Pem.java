@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class Pem {
   /** Far more than the authorities of a system take; long revocation lists fit too. */
-  private static final int MOST_BYTES = 64 << 20;
+  private static final int MAX_BYTES = 64 << 20;
 
   private static final Pattern BLOCK =
       Pattern.compile("(?s)-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----");
@@ -101,7 +101,7 @@ public final class Pem {
   private static String text(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
-      bytes = in.readNBytes(MOST_BYTES + 1);
+      bytes = in.readNBytes(MAX_BYTES + 1);
     } catch (NoSuchFileException missing) {
       throw new IOException(file + " does not exist", missing);
     } catch (AccessDeniedException denied) {
@@ -109,7 +109,7 @@ public final class Pem {
     } catch (IOException unreadable) {
       throw new IOException(file + " cannot be read: " + unreadable.getMessage(), unreadable);
     }
-    if (bytes.length > MOST_BYTES) {
+    if (bytes.length > MAX_BYTES) {
       throw new IOException(file + " is too large for a PEM file");
     }
     return new String(bytes, StandardCharsets.ISO_8859_1);

@@ -31,7 +31,7 @@ public final class BackupRequests {
   public static final int VERSION = 1;
 
   /** The largest chunk of a file. */
-  public static final int MOST_BYTES = 8 << 20;
+  public static final int MAX_BYTES = 8 << 20;
 
   private static final String DATA = "data";
   private static final int BINARY_HEADER = 5;
@@ -104,7 +104,7 @@ public final class BackupRequests {
   }
 
   /** The same with bytes that are read straight into the reply. */
-  static <E extends Exception> DocWriter data(int mostBytes, DocWriter.Filler<E> source) throws E {
+  static <E extends Exception> DocWriter data(int maxBytes, DocWriter.Filler<E> source) throws E {
     CRC32C crc = new CRC32C();
     DocWriter.Filler<E> summed =
         (into, from, length) -> {
@@ -112,8 +112,8 @@ public final class BackupRequests {
           crc.update(into, from, read);
           return read;
         };
-    return new DocWriter(mostBytes + 512)
-        .putBinary(DATA, mostBytes, summed)
+    return new DocWriter(maxBytes + 512)
+        .putBinary(DATA, maxBytes, summed)
         .put("crc32c", (int) crc.getValue());
   }
 

@@ -22,7 +22,7 @@ public final class BackupRun {
   private static final String LOCK = "backup.lock";
 
   /** Each attempt makes some progress, also if the source can never read one of its files. */
-  private static final int MOST_ATTEMPTS = 20;
+  private static final int MAX_ATTEMPTS = 20;
 
   /** Receives the progress of a run, and either {@link #done} or {@link #failed}. */
   public interface Listener {
@@ -223,7 +223,7 @@ public final class BackupRun {
   private void broken(PeerCalls.Failure failure) {
     long now = parts.clock().nanos();
     failingSince = failingSince == null ? Long.valueOf(now) : failingSince;
-    if (attempts >= MOST_ATTEMPTS || now - failingSince >= address.patienceMillis() * 1_000_000) {
+    if (attempts >= MAX_ATTEMPTS || now - failingSince >= address.patienceMillis() * 1_000_000) {
       fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
       return;
     }

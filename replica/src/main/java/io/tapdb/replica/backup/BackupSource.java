@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 public final class BackupSource {
   private static final int LOG_OPENED = 60600;
   private static final int LOG_CLOSED = 60601;
-  private static final int MOST_OPEN = 4;
+  private static final int MAX_OPEN = 4;
   private static final long POLL_MILLIS = 10;
   private static final long SWEEP_MILLIS = 60_000;
   private static final long FLUSH_NANOS = 1_000_000_000L;
@@ -210,16 +210,16 @@ public final class BackupSource {
   }
 
   private void makeRoom() {
-    if (size() >= MOST_OPEN) {
+    if (size() >= MAX_OPEN) {
       idle(ABANDONED_NANOS).forEach(this::close);
     }
     checkRoom();
   }
 
   private void checkRoom() {
-    if (size() >= MOST_OPEN) {
+    if (size() >= MAX_OPEN) {
       throw new TapdbException(
-          ErrorCode.RESOURCE_EXHAUSTED, MOST_OPEN + " backups of this node are under way already");
+          ErrorCode.RESOURCE_EXHAUSTED, MAX_OPEN + " backups of this node are under way already");
     }
   }
 

@@ -12,13 +12,13 @@ final class FetchPace {
   private static final int PAUSE_FACTOR = 4;
 
   /** On a slow network the time of a chunk says little about its cost for the source. */
-  private static final long MOST_PAUSE_MILLIS = 150;
+  private static final long MAX_PAUSE_MILLIS = 150;
 
   /** Smaller chunks cost the source too little to pause for. */
-  private static final int LEAST_BYTES = 1 << 20;
+  private static final int MIN_BYTES = 1 << 20;
 
   /** At this rate all chunks that are under way still arrive well before their timeout. */
-  private static final int LEAST_BYTES_PER_MILLI = 1500;
+  private static final int MIN_BYTES_PER_MILLI = 1500;
 
   private final boolean fullSpeed;
   private boolean fast;
@@ -30,16 +30,16 @@ final class FetchPace {
 
   /** Whether another chunk may be requested while that many, with that many bytes, are due. */
   boolean hasRoom(int chunks, long bytes) {
-    return chunks < (yields ? 1 : UNDER_WAY) && (fast || bytes < LEAST_BYTES);
+    return chunks < (yields ? 1 : UNDER_WAY) && (fast || bytes < MIN_BYTES);
   }
 
   /** Notes a chunk, and returns the milliseconds to wait before the next request. */
   long arrived(int bytes, long tookNanos, boolean sourceIsBusy) {
-    if (bytes < LEAST_BYTES) {
+    if (bytes < MIN_BYTES) {
       return 0;
     }
-    fast = tookNanos / 1_000_000 < bytes / LEAST_BYTES_PER_MILLI;
+    fast = tookNanos / 1_000_000 < bytes / MIN_BYTES_PER_MILLI;
     yields = sourceIsBusy && !fullSpeed;
-    return yields ? Math.min(PAUSE_FACTOR * tookNanos / 1_000_000, MOST_PAUSE_MILLIS) : 0;
+    return yields ? Math.min(PAUSE_FACTOR * tookNanos / 1_000_000, MAX_PAUSE_MILLIS) : 0;
   }
 }

@@ -34,9 +34,9 @@ public final class Following {
    *
    * @param keep how many backups stay, 0 for all
    * @param segmentBytes the size from which a file is ended
-   * @param leastLogBytes an oplog below this size never causes a new backup
+   * @param minLogBytes an oplog below this size never causes a new backup
    */
-  public record Limits(int keep, long segmentBytes, long leastLogBytes) {
+  public record Limits(int keep, long segmentBytes, long minLogBytes) {
     /** The usual sizes. */
     public static Limits keeping(int keep) {
       return new Limits(keep, 64L << 20, 256L << 20);
@@ -210,7 +210,7 @@ public final class Following {
             .filter(each -> !LogSegment.isLater(newest.end().entry(), each.after()))
             .mapToLong(LogSegment::bytes)
             .sum();
-    return since > Math.max(newest.bytes(), limits.leastLogBytes());
+    return since > Math.max(newest.bytes(), limits.minLogBytes());
   }
 
   private void broken(PeerCalls.Failure failure) {

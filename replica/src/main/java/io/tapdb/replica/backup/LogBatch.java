@@ -38,7 +38,7 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
   private static final int HEADER_CRC_AT = 52;
 
   /** Entries end with a few zeros anyway. */
-  private static final int LEAST_UNWRITTEN = 16;
+  private static final int MIN_UNWRITTEN = 16;
 
   boolean isEmpty() {
     return !entries.hasRemaining();
@@ -116,7 +116,7 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
       zeros = zerosAtEnd(piece) == piece.length ? zeros + piece.length : 0;
       piece = rest.readNBytes(1 << 16);
     }
-    if (zeros < LEAST_UNWRITTEN) {
+    if (zeros < MIN_UNWRITTEN) {
       throw BackupFolder.damaged(shown, "the checksum of a batch of entries is wrong");
     }
   }

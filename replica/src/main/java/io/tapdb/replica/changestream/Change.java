@@ -170,7 +170,7 @@ final class Change {
   Doc event(boolean expanded) {
     Doc event = sharedEvent(expanded);
     if (event == null) {
-      event = make(expanded, 2 * LargeEvent.MOST_BYTES);
+      event = make(expanded, 2 * LargeEvent.MAX_BYTES);
     }
     if (event == null) {
       throw LargeEvent.pathsTooLarge();
@@ -189,7 +189,7 @@ final class Change {
   }
 
   /** Makes the event; null if it describes an update in more than that many bytes. */
-  private Doc make(boolean expanded, int mostBytes) {
+  private Doc make(boolean expanded, int maxBytes) {
     DocWriter event = begin(token(), type);
     if (expanded) {
       event.put("collectionUUID", operation.get("ui"));
@@ -209,7 +209,7 @@ final class Change {
       event.open("documentKey").put("_id", id()).close();
     }
     if (type.equals("update")) {
-      Doc description = UpdateDescription.of(object().get("diff").doc(), expanded, mostBytes);
+      Doc description = UpdateDescription.of(object().get("diff").doc(), expanded, maxBytes);
       if (description == null) {
         return null;
       }

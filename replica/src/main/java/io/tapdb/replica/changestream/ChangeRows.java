@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 /** The events of one stream, before the stages of its client: finds them in the oplog in order. */
 final class ChangeRows implements Rows {
   /** After so many entries a request replies with the place that it has reached. */
-  private static final int MOST_ENTRIES = 20_000;
+  private static final int MAX_ENTRIES = 20_000;
 
   private static final int CHECK_EVERY = 128;
 
@@ -147,7 +147,7 @@ final class ChangeRows implements Rows {
     if (++entries % CHECK_EVERY == 0) {
       operation.checkForInterrupt();
     }
-    if (entries > MOST_ENTRIES) {
+    if (entries > MAX_ENTRIES) {
       return false;
     }
     StableEntry entry = read();

@@ -19,7 +19,7 @@ public final class ChangeStream implements QueryCursor, Signal {
   /** The overhead of an array element. */
   private static final int ELEMENT_BYTES = 12;
 
-  private static final int MOST_BYTES = LargeEvent.MOST_BYTES;
+  private static final int MAX_BYTES = LargeEvent.MAX_BYTES;
 
   private final Tail tail;
   private final StreamRequest request;
@@ -109,13 +109,13 @@ public final class ChangeStream implements QueryCursor, Signal {
     if (!event.get("_id").sameBytes(Value.of(token))) {
       throw StreamErrors.idModified(token, event);
     }
-    if (event.length() <= MOST_BYTES) {
+    if (event.length() <= MAX_BYTES) {
       waiting.add(event);
     } else if (request.splits()) {
-      List<Doc> fragments = LargeEvent.split(event, rows.place(), MOST_BYTES);
+      List<Doc> fragments = LargeEvent.split(event, rows.place(), MAX_BYTES);
       waiting.addAll(fragments.subList(seen(fragments.size()), fragments.size()));
     } else {
-      throw LargeEvent.tooLarge(event.length(), MOST_BYTES);
+      throw LargeEvent.tooLarge(event.length(), MAX_BYTES);
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 
 /** Adds to events the documents that the oplog does not have. */
 final class DocumentLookup {
-  private static final int MOST_BYTES = 1 << 16;
+  private static final int MAX_BYTES = 1 << 16;
 
   private final NodeData data;
   private final LongSupplier committed;
@@ -83,7 +83,7 @@ final class DocumentLookup {
   /** The document as a majority has it now; null if it is gone. */
   private Value newest(Change change, Operation operation) {
     FindRequest.Options options =
-        new FindRequest.Options(false, false, true, MOST_BYTES).withAt(ReadAt.majority(committed));
+        new FindRequest.Options(false, false, true, MAX_BYTES).withAt(ReadAt.majority(committed));
     FindRequest byId =
         FindRequest.of(change.namespace(), new DocWriter().put("_id", change.id()).build(), options)
             .withWindow(0, 1);

@@ -12,7 +12,7 @@ import java.util.List;
 /** Splits an event that is larger than a document may be into fragments of whole fields. */
 final class LargeEvent {
   /** The size of the largest document. */
-  static final int MOST_BYTES = 16 << 20;
+  static final int MAX_BYTES = 16 << 20;
 
   /** Room for the fields that every fragment has. */
   private static final int FRAME_BYTES = 256;

@@ -25,7 +25,7 @@ final class LeadingFilter {
                   + " $size $mod $regex $options")
               .split(" "));
 
-  private static final int MOST_QUICK_BYTES = 2048;
+  private static final int MAX_QUICK_BYTES = 2048;
 
   private final StreamRequest request;
 
@@ -48,7 +48,7 @@ final class LeadingFilter {
     isQuick =
         isPlain
             && collation.isSimple()
-            && match.length() <= MOST_QUICK_BYTES
+            && match.length() <= MAX_QUICK_BYTES
             && !has(match.doc(), LeadingFilter::isPattern);
     Dependencies read = new Dependencies();
     if (isQuick || (isPlain && request.looksUp())) {

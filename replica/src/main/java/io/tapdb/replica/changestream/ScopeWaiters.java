@@ -17,7 +17,7 @@ final class ScopeWaiters {
    * How much of a scope's changes is tested for its streams in one round. If there is more, they
    * are called and test it themselves, so that they do not delay the streams of other scopes.
    */
-  private static final int MOST_TESTED_BYTES = 32 << 10;
+  private static final int MAX_TESTED_BYTES = 32 << 10;
 
   private final Map<StreamScope, Set<Waiter>> waiting = new HashMap<>();
   private final Map<StreamScope, Integer> testedBytes = new HashMap<>();
@@ -89,7 +89,7 @@ final class ScopeWaiters {
     if (all == null) {
       return;
     }
-    boolean tests = testedBytes.merge(scope, change.bytes(), Integer::sum) <= MOST_TESTED_BYTES;
+    boolean tests = testedBytes.merge(scope, change.bytes(), Integer::sum) <= MAX_TESTED_BYTES;
     for (Iterator<Waiter> each = all.iterator(); each.hasNext(); ) {
       Waiter waiter = each.next();
       if (!tests || waiter.wanted.test(change)) {

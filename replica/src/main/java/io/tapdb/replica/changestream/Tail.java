@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class Tail {
-  private static final long MOST_BYTES = 4 << 20;
+  private static final long MAX_BYTES = 4 << 20;
 
   /** After so many entries those who wait are called, and other work gets its turn. */
   private static final int ROUND = 1024;
@@ -154,7 +154,7 @@ public final class Tail {
     last = entry.opTime().timestamp();
     window.put(last, entry);
     bytes += entry.entry().length();
-    while (bytes > MOST_BYTES && window.size() > 1) {
+    while (bytes > MAX_BYTES && window.size() > 1) {
       // readers check this after they have taken an entry
       from = window.firstKey();
       bytes -= window.pollFirstEntry().getValue().entry().length();

@@ -50,11 +50,11 @@ final class UpdateDescription {
   private final DocWriter truncated = DocWriter.array();
   private final DocWriter disambiguated = new DocWriter();
   private final boolean disambiguate;
-  private final int mostBytes;
+  private final int maxBytes;
 
-  private UpdateDescription(boolean disambiguate, int mostBytes) {
+  private UpdateDescription(boolean disambiguate, int maxBytes) {
     this.disambiguate = disambiguate;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
   }
 
   /**
@@ -63,8 +63,8 @@ final class UpdateDescription {
    *
    * @param disambiguate whether it lists the parts of paths that could mean several
    */
-  static Doc of(Doc diff, boolean disambiguate, int mostBytes) {
-    UpdateDescription description = new UpdateDescription(disambiguate, mostBytes);
+  static Doc of(Doc diff, boolean disambiguate, int maxBytes) {
+    UpdateDescription description = new UpdateDescription(disambiguate, maxBytes);
     description.document(null, diff);
     if (!description.fits()) {
       return null;
@@ -81,7 +81,7 @@ final class UpdateDescription {
   }
 
   private boolean fits() {
-    return updated.size() + removed.size() + truncated.size() + disambiguated.size() <= mostBytes;
+    return updated.size() + removed.size() + truncated.size() + disambiguated.size() <= maxBytes;
   }
 
   private void document(Path path, Doc diff) {

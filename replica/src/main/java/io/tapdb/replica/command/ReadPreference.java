@@ -12,7 +12,7 @@ import java.util.Set;
 /** Checks read preferences and says whether they allow secondaries. */
 final class ReadPreference {
   private static final String FIELD = "$readPreference";
-  private static final int LEAST_STALENESS_SECONDS = 90;
+  private static final int MIN_STALENESS_SECONDS = 90;
   private static final Value PRIMARY = Value.of("primary");
 
   private static final Set<String> FIELDS = Set.of("mode", "tags", "maxStalenessSeconds", "hedge");
@@ -51,10 +51,10 @@ final class ReadPreference {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "mode 'primary' does not go with maxStalenessSeconds");
     }
-    if (staleness >= 0 && staleness < LEAST_STALENESS_SECONDS) {
+    if (staleness >= 0 && staleness < MIN_STALENESS_SECONDS) {
       throw new TapdbException(
           ErrorCode.MAX_STALENESS_OUT_OF_RANGE,
-          "maxStalenessSeconds value cannot be less than " + LEAST_STALENESS_SECONDS);
+          "maxStalenessSeconds value cannot be less than " + MIN_STALENESS_SECONDS);
     }
   }
 

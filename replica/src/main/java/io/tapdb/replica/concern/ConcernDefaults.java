@@ -25,7 +25,7 @@ public final class ConcernDefaults {
   /** The collection that stores the defaults. */
   public static final Namespace SETTINGS = new Namespace("config", "settings");
 
-  private static final int MOST_BYTES = 1 << 16;
+  private static final int MAX_BYTES = 1 << 16;
 
   private final NodeData data;
   private final Membership member;
@@ -94,12 +94,12 @@ public final class ConcernDefaults {
         FindRequest.of(
                 SETTINGS,
                 new DocWriter().put("_id", StoredConcerns.ID).build(),
-                new FindRequest.Options(false, false, true, MOST_BYTES))
+                new FindRequest.Options(false, false, true, MAX_BYTES))
             .withWindow(0, 1);
     try (QueryCursor cursor =
         data.engine().reads().find(request, memoryOnly, Operation.UNSTOPPABLE)) {
       DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, MOST_BYTES), Operation.UNSTOPPABLE);
+      cursor.fill(found, new QueryCursor.Batch(1, MAX_BYTES), Operation.UNSTOPPABLE);
       FieldCursor first = found.buildArray().doc().fields();
       Doc stored = first.next() ? first.value().doc() : null;
       return stored == null ? StoredConcerns.NONE : StoredConcerns.parse(stored);

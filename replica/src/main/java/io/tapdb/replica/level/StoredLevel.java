@@ -26,7 +26,7 @@ public final class StoredLevel {
   private static final String ID = "featureLevel";
   private static final String LEVEL = "level";
   private static final String SINCE = "since";
-  private static final int MOST_BYTES = 1 << 16;
+  private static final int MAX_BYTES = 1 << 16;
 
   private StoredLevel() {}
 
@@ -48,7 +48,7 @@ public final class StoredLevel {
     try (QueryCursor cursor =
         engine.reads().find(target().withAt(at), false, Operation.UNSTOPPABLE)) {
       DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, MOST_BYTES), Operation.UNSTOPPABLE);
+      cursor.fill(found, new QueryCursor.Batch(1, MAX_BYTES), Operation.UNSTOPPABLE);
       FieldCursor first = found.buildArray().doc().fields();
       return first.next() ? first.value().doc() : Doc.EMPTY;
     }
@@ -58,7 +58,7 @@ public final class StoredLevel {
     return FindRequest.of(
             VERSIONS,
             new DocWriter().put("_id", ID).build(),
-            new FindRequest.Options(false, false, true, MOST_BYTES))
+            new FindRequest.Options(false, false, true, MAX_BYTES))
         .withWindow(0, 1);
   }
 

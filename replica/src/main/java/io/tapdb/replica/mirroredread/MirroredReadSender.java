@@ -19,22 +19,22 @@ final class MirroredReadSender {
   private static final int GRACE_MILLIS = 200;
 
   private final Peers peers;
-  private final int mostUnderWay;
+  private final int maxUnderWay;
   private final Map<HostPort, AtomicInteger> underWay = new ConcurrentHashMap<>();
   final LongAdder sent = new LongAdder();
   final LongAdder failed = new LongAdder();
   final LongAdder answered = new LongAdder();
   final LongAdder heldBack = new LongAdder();
 
-  MirroredReadSender(Peers peers, int mostUnderWay) {
+  MirroredReadSender(Peers peers, int maxUnderWay) {
     this.peers = peers;
-    this.mostUnderWay = mostUnderWay;
+    this.maxUnderWay = maxUnderWay;
   }
 
   void send(HostPort to, List<Doc> copies, int maxTimeMillis) {
     int count = copies.size();
     AtomicInteger now = underWay.computeIfAbsent(to, host -> new AtomicInteger());
-    if (now.addAndGet(count) > mostUnderWay) {
+    if (now.addAndGet(count) > maxUnderWay) {
       now.addAndGet(-count);
       heldBack.add(count);
       return;

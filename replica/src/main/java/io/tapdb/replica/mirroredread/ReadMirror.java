@@ -32,7 +32,7 @@ public final class ReadMirror {
   private static final int CAPACITY = 2048;
 
   /** Larger reads cost more to mirror than they are worth. */
-  private static final int MOST_BYTES = 8 * 1024;
+  private static final int MAX_BYTES = 8 * 1024;
 
   private static final int PER_CONNECTION = 256;
 
@@ -106,7 +106,7 @@ public final class ReadMirror {
     offer.increment();
     double rate = parts.parameters().mirrorReads.get().samplingRate();
     List<HostPort> picked = sampler.pick(rate, targets(view));
-    if (picked.isEmpty() || command.length() > MOST_BYTES) {
+    if (picked.isEmpty() || command.length() > MAX_BYTES) {
       return;
     }
     Copy copy = new Copy(database, command, picked);

@@ -17,7 +17,7 @@ import java.util.Set;
  */
 public final class SessionSweep {
   private static final long PERIOD_MILLIS = 60_000;
-  private static final int MOST_AT_ONCE = 1000;
+  private static final int MAX_AT_ONCE = 1000;
   private static final int LOG_FAILED = 7310070;
 
   private final NodeContext node;
@@ -57,7 +57,7 @@ public final class SessionSweep {
   private void forget(long idleMillis) {
     long second = (node.clock().millis() - idleMillis) / 1000;
     List<SessionId> idle =
-        node.engine().sessions().idleSince(second, MOST_AT_ONCE, node.sessions()::has);
+        node.engine().sessions().idleSince(second, MAX_AT_ONCE, node.sessions()::has);
     if (idle.isEmpty() || stopped) {
       later();
       return;
@@ -70,7 +70,7 @@ public final class SessionSweep {
               @Override
               public void committed(Integer found, OpTime at) {
                 // not on the commit lane, which must not wait for the disk
-                node.workers().execute(() -> goOn(idleMillis, idle.size() == MOST_AT_ONCE));
+                node.workers().execute(() -> goOn(idleMillis, idle.size() == MAX_AT_ONCE));
               }
 
               @Override

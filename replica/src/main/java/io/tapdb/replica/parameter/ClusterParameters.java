@@ -29,7 +29,7 @@ public final class ClusterParameters {
   private static final String IMAGES = "preAndPostImages";
   private static final String EXPIRY = "expireAfterSeconds";
   private static final String OFF = "off";
-  private static final int MOST_BYTES = 1 << 16;
+  private static final int MAX_BYTES = 1 << 16;
 
   private final NodeData data;
 
@@ -75,11 +75,11 @@ public final class ClusterParameters {
         FindRequest.of(
                 STORED,
                 new DocWriter().put("_id", CHANGE_STREAM_OPTIONS).build(),
-                new FindRequest.Options(false, false, true, MOST_BYTES))
+                new FindRequest.Options(false, false, true, MAX_BYTES))
             .withWindow(0, 1);
     try (QueryCursor cursor = data.engine().reads().find(request, false, Operation.UNSTOPPABLE)) {
       DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, MOST_BYTES), Operation.UNSTOPPABLE);
+      cursor.fill(found, new QueryCursor.Batch(1, MAX_BYTES), Operation.UNSTOPPABLE);
       FieldCursor first = found.buildArray().doc().fields();
       return first.next() ? first.value().doc() : setting(Value.of(OFF));
     }

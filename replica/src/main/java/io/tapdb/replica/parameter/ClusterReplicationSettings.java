@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 
 /** The parameters of the replication between clusters. Thread-safe. */
 public final class ClusterReplicationSettings {
-  private static final int MOST_REPLICAS = 100;
+  private static final int MAX_REPLICAS = 100;
 
   /** The most replicas that this set serves; 0 if it is no origin. */
-  public final Parameter<Long> replicas = Parameter.number(Sides.OF_ORIGIN, 0, 0, MOST_REPLICAS);
+  public final Parameter<Long> replicas = Parameter.number(Sides.OF_ORIGIN, 0, 0, MAX_REPLICAS);
 
   /** The origin of this set: hosts, or a connection string. Empty if it is no replica. */
   public final Parameter<String> origin =

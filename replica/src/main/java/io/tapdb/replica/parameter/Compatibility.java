@@ -30,7 +30,7 @@ public final class Compatibility {
   public static final String LATEST = KNOWN.getLast();
 
   private static final int FLOW_CONTROL_SINCE = KNOWN.indexOf("4.2");
-  private static final int MOST_BYTES = 1 << 16;
+  private static final int MAX_BYTES = 1 << 16;
 
   private final NodeData data;
   private final Parameter<String> version;
@@ -65,11 +65,11 @@ public final class Compatibility {
         FindRequest.of(
                 VERSIONS,
                 new DocWriter().put("_id", ID).build(),
-                new FindRequest.Options(false, false, true, MOST_BYTES))
+                new FindRequest.Options(false, false, true, MAX_BYTES))
             .withWindow(0, 1);
     try (QueryCursor cursor = data.engine().reads().find(request, false, Operation.UNSTOPPABLE)) {
       DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, MOST_BYTES), Operation.UNSTOPPABLE);
+      cursor.fill(found, new QueryCursor.Batch(1, MAX_BYTES), Operation.UNSTOPPABLE);
       FieldCursor first = found.buildArray().doc().fields();
       Doc stored = first.next() ? first.value().doc() : Doc.EMPTY;
       Value named = stored.get("version");

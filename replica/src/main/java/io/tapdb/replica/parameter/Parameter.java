@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param <T> its type in code
  */
 public final class Parameter<T> {
-  private static final int MOST_TEXT_BYTES = 64 * 1024;
+  private static final int MAX_TEXT_BYTES = 64 * 1024;
 
   private final String name;
   private final boolean atStart;
@@ -101,7 +101,7 @@ public final class Parameter<T> {
     }
     if (given.isString()) {
       try {
-        return Json.parse(given.string(), MOST_TEXT_BYTES);
+        return Json.parse(given.string(), MAX_TEXT_BYTES);
       } catch (MalformedJson text) {
         throw new TapdbException(
             ErrorCode.BAD_VALUE, "must be a document, not " + given + ": " + text.getMessage());

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** All parameters of a node. */
 public final class Parameters {
   /** A year either way. */
-  private static final long MOST_OFFSET = 366L * 24 * 3600 * 1000;
+  private static final long MAX_OFFSET = 366L * 24 * 3600 * 1000;
 
   private final Map<String, Parameter<?>> all = new TreeMap<>();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -57,7 +57,7 @@ public final class Parameters {
               "initialSyncTransientErrorRetryPeriodSeconds", 86_400, 0, Integer.MAX_VALUE));
 
   public final Parameter<Long> clockOffsetMillis =
-      addForTests(Parameter.number("clockOffsetMillis", 0, -MOST_OFFSET, MOST_OFFSET));
+      addForTests(Parameter.number("clockOffsetMillis", 0, -MAX_OFFSET, MAX_OFFSET));
 
   /** Whether a primary that steps down has another member run for election at once. */
   public final Parameter<Boolean> enableElectionHandoff =
@@ -131,9 +131,9 @@ public final class Parameters {
   public final Parameter<Long> accessTokenLifetimeSecs =
       add(Parameter.number("accessTokenLifetimeSecs", 900, 1, 86_400));
   private final Parameter<Long> scramIterationCount =
-      add(Parameter.number("scramIterationCount", 10_000, 5000, Scram.MOST_ITERATIONS));
+      add(Parameter.number("scramIterationCount", 10_000, 5000, Scram.MAX_ITERATIONS));
   private final Parameter<Long> scramSha256IterationCount =
-      add(Parameter.number("scramSHA256IterationCount", 15_000, 5000, Scram.MOST_ITERATIONS));
+      add(Parameter.number("scramSHA256IterationCount", 15_000, 5000, Scram.MAX_ITERATIONS));
 
   /** The parameters of flow control, combined. */
   public final FlowSettings flow = new FlowSettings();

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.LongAdder;
  * records wait, the newest are dropped. Thread-safe.
  */
 final class ProfileWriter {
-  private static final int MOST_WAITING = 1000;
-  private static final int MOST_WAITING_BYTES = 8 << 20;
+  private static final int MAX_WAITING = 1000;
+  private static final int MAX_WAITING_BYTES = 8 << 20;
 
   private record Waiting(Namespace into, Doc document) {}
 
@@ -42,7 +42,7 @@ final class ProfileWriter {
 
   void write(String database, Doc document) {
     synchronized (this) {
-      if (waiting.size() >= MOST_WAITING || waitingBytes + document.length() > MOST_WAITING_BYTES) {
+      if (waiting.size() >= MAX_WAITING || waitingBytes + document.length() > MAX_WAITING_BYTES) {
         dropped.increment();
         return;
       }

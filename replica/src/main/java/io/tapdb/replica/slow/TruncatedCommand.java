@@ -11,21 +11,21 @@ import io.tapdb.document.bson.FieldCursor;
  * costs no more than a small one.
  */
 public final class TruncatedCommand {
-  private static final int MOST_BYTES = 4096;
+  private static final int MAX_BYTES = 4096;
 
   private TruncatedCommand() {}
 
   /** Writes the command as a field with that name. */
   public static void write(String name, Doc command, DocWriter into) {
-    if (command.length() <= MOST_BYTES) {
+    if (command.length() <= MAX_BYTES) {
       into.put(name, Secrets.mask(command));
       return;
     }
-    DocWriter beginning = new DocWriter(2 * MOST_BYTES);
-    copy(command, MOST_BYTES, beginning);
+    DocWriter beginning = new DocWriter(2 * MAX_BYTES);
+    copy(command, MAX_BYTES, beginning);
     String text = Secrets.maskBeginning(command, beginning.build()).toString();
     into.open(name)
-        .put("$truncated", text.substring(0, Math.min(text.length(), MOST_BYTES)))
+        .put("$truncated", text.substring(0, Math.min(text.length(), MAX_BYTES)))
         .close();
   }
 

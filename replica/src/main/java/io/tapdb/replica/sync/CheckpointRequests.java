@@ -36,10 +36,10 @@ public final class CheckpointRequests {
   public static final String BYTES = "bytes";
 
   /** The largest chunk; a reply could hold far more. */
-  public static final int MOST_BYTES = 8 << 20;
+  public static final int MAX_BYTES = 8 << 20;
 
   /** The largest part for one checksum. */
-  public static final int MOST_DIGESTED_BYTES = 32 << 20;
+  public static final int MAX_DIGESTED_BYTES = 32 << 20;
 
   /** A part of a file. */
   public record Part(String file, long offset, int bytes) {}

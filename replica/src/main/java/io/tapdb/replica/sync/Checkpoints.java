@@ -31,7 +31,7 @@ public final class Checkpoints {
   private static final int LOG_OPENED = 7310320;
   private static final int LOG_CLOSED = 7310321;
   private static final int LOG_LEFT = 7310322;
-  private static final int MOST_OPEN = 4;
+  private static final int MAX_OPEN = 4;
   private static final long IDLE_NANOS = 600_000_000_000L;
   private static final long SWEEP_MILLIS = 60_000;
 
@@ -133,10 +133,10 @@ public final class Checkpoints {
   }
 
   private synchronized void register(Checkpoint files) {
-    if (open.size() >= MOST_OPEN) {
+    if (open.size() >= MAX_OPEN) {
       throw new TapdbException(
           ErrorCode.RESOURCE_EXHAUSTED,
-          MOST_OPEN + " members are already copying from this one; try another one, or later");
+          MAX_OPEN + " members are already copying from this one; try another one, or later");
     }
     open.put(files.id(), new Held(files));
     touch(files.id());

@@ -26,7 +26,7 @@ final class ChunkQueue {
   record Arrived(Chunk chunk, byte[] content) {}
 
   /** How many chunks may wait for an earlier one. */
-  private static final int MOST_EARLY = 16;
+  private static final int MAX_EARLY = 16;
 
   /** How many files are copied concurrently. */
   private static final int WIDTH = 4;
@@ -84,7 +84,7 @@ final class ChunkQueue {
     if (!returned.isEmpty()) {
       return returned.poll();
     }
-    if (waitingEarly >= MOST_EARLY) {
+    if (waitingEarly >= MAX_EARLY) {
       return null;
     }
     while (begun.size() < WIDTH && !unbegun.isEmpty()) {

@@ -50,8 +50,8 @@ final class CopyCheck {
   }
 
   private void split(String file, long have) {
-    for (long at = 0; at < have; at += CheckpointRequests.MOST_DIGESTED_BYTES) {
-      int bytes = (int) Math.min(CheckpointRequests.MOST_DIGESTED_BYTES, have - at);
+    for (long at = 0; at < have; at += CheckpointRequests.MAX_DIGESTED_BYTES) {
+      int bytes = (int) Math.min(CheckpointRequests.MAX_DIGESTED_BYTES, have - at);
       parts.add(new CheckpointRequests.Part(file, at, bytes));
     }
   }

@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.LongAdder;
 /** Replication counters since the process started. */
 public final class DataMetrics {
   /** The maximum number of bytes that a source has sent and this member has not appended yet. */
-  public static final long MOST_WAITING = 32L << 20;
+  public static final long MAX_WAITING = 32L << 20;
 
   /** Fetching pauses while this many bytes of entries wait to be applied. */
-  public static final long MOST_UNAPPLIED = 256L << 20;
+  public static final long MAX_UNAPPLIED = 256L << 20;
 
   /** Entries received from a sync source. */
   public final LongAdder entriesReceived = new LongAdder();

@@ -21,7 +21,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private static final OplogReader.Portion PORTION = new OplogReader.Portion(4096, 2L << 20);
 
   /** The maximum number of bytes in flight to a follower that has to catch up. */
-  private static final long WINDOW_BYTES = DataMetrics.MOST_WAITING;
+  private static final long WINDOW_BYTES = DataMetrics.MAX_WAITING;
 
   private record Sent(OpTime last, long bytes) {}
 

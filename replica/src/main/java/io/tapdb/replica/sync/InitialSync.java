@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  */
 public final class InitialSync implements SyncRepair {
   private static final long OPEN_MILLIS = 5000;
-  private static final long MOST_OPEN_MILLIS = 60_000;
+  private static final long MAX_OPEN_MILLIS = 60_000;
   private static final long ANSWER_MILLIS = 5000;
   private static final int ANSWER_TRIES = 6;
   private static final long PAUSE_MILLIS = 1000;
@@ -166,7 +166,7 @@ public final class InitialSync implements SyncRepair {
   private void notOpened(PeerCalls.Failure failure, Consumer<Outcome> done) {
     boolean silent = failure.code() == 0;
     if (silent) {
-      openMillis = Math.min(openMillis * 2, MOST_OPEN_MILLIS);
+      openMillis = Math.min(openMillis * 2, MAX_OPEN_MILLIS);
     }
     if (silent
         || failure.code() == ErrorCode.NOT_YET_INITIALIZED.code()

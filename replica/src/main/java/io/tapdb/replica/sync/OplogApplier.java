@@ -21,7 +21,7 @@ import java.util.List;
  */
 final class OplogApplier implements OplogReader.Taker {
   private static final OplogReader.Portion PORTION = new OplogReader.Portion(2000, 4L << 20);
-  private static final int MOST_UNDER_WAY = 2;
+  private static final int MAX_UNDER_WAY = 2;
 
   private final PlaneContext context;
   private final OplogReader reader;
@@ -46,7 +46,7 @@ final class OplogApplier implements OplogReader.Taker {
   /** Continues if there is something to apply. */
   void work() {
     boolean more = true;
-    while (more && !closed && underWay < MOST_UNDER_WAY) {
+    while (more && !closed && underWay < MAX_UNDER_WAY) {
       if (taken.isEmpty() && context.oplog().last().isAfter(reader.at())) {
         reader.take(PORTION, this);
       }

@@ -24,7 +24,7 @@ final class PlaneContext {
    * a larger buffer would outlive the young generation of the heap, and copying them in the garbage
    * collector slows writes down.
    */
-  private static final long MOST_RECENT_BYTES = 16L << 20;
+  private static final long MAX_RECENT_BYTES = 16L << 20;
 
   private final DataParts parts;
   private final Executor replicationExecutor;
@@ -39,7 +39,7 @@ final class PlaneContext {
     this.replicationExecutor = parts.ports().threads().serial("replication");
     this.applyExecutor = parts.ports().threads().serial("apply");
     int heapShare = 16;
-    long recentBytes = Math.min(MOST_RECENT_BYTES, parts.data().heapBytes() / heapShare);
+    long recentBytes = Math.min(MAX_RECENT_BYTES, parts.data().heapBytes() / heapShare);
     this.oplog =
         new LocalOplog(
             parts.data(),
@@ -170,7 +170,7 @@ final class PlaneContext {
    * they are applied. A delayed member keeps all of them in its oplog.
    */
   boolean canAcceptMore() {
-    long most = Math.min(DataMetrics.MOST_UNAPPLIED, data().oplog().settings().maxBytes() / 4);
+    long most = Math.min(DataMetrics.MAX_UNAPPLIED, data().oplog().settings().maxBytes() / 4);
     return metrics.bytesUnapplied.sum() <= most || delaySecs() > 0;
   }
 

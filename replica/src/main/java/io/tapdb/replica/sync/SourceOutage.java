@@ -7,11 +7,11 @@ package io.tapdb.replica.sync;
  * limit.
  */
 final class SourceOutage {
-  private static final long LEAST_NANOS = 10_000_000_000L;
+  private static final long MIN_NANOS = 10_000_000_000L;
   private static final long NOT_OUT = -1;
 
   private final long begunNanos;
-  private final long mostNanos;
+  private final long maxNanos;
   private long sinceNanos = NOT_OUT;
   private long endedNanos;
 
@@ -19,11 +19,11 @@ final class SourceOutage {
    * Creates the state without an outage.
    *
    * @param begunNanos when copying from this source began
-   * @param mostNanos the longest wait
+   * @param maxNanos the longest wait
    */
-  SourceOutage(long begunNanos, long mostNanos) {
+  SourceOutage(long begunNanos, long maxNanos) {
     this.begunNanos = begunNanos;
-    this.mostNanos = mostNanos;
+    this.maxNanos = maxNanos;
   }
 
   /** The source has answered. */
@@ -39,8 +39,8 @@ final class SourceOutage {
     if (sinceNanos == NOT_OUT) {
       sinceNanos = nowNanos;
     }
-    long worth = Math.max(LEAST_NANOS, sinceNanos - begunNanos);
-    return nowNanos - sinceNanos >= Math.min(mostNanos, worth);
+    long worth = Math.max(MIN_NANOS, sinceNanos - begunNanos);
+    return nowNanos - sinceNanos >= Math.min(maxNanos, worth);
   }
 
   /** Duration of the current outage, 0 if there is none. */

@@ -46,11 +46,11 @@ final class SourceReevaluation {
   }
 
   /** Whether another change is allowed; counts it if so. */
-  boolean mayChange(long mostPerHour) {
+  boolean mayChange(long maxPerHour) {
     long now = clock.nanos();
     while (!changes.isEmpty() && now - changes.peek() >= HOUR_NANOS) {
       changes.remove();
     }
-    return changes.size() < mostPerHour && changes.add(now);
+    return changes.size() < maxPerHour && changes.add(now);
   }
 }

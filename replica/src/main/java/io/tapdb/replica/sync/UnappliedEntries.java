@@ -23,8 +23,8 @@ import java.util.function.Consumer;
  * reopened, only entries that are due are applied again.
  */
 final class UnappliedEntries {
-  private static final int MOST_ENTRIES = 2000;
-  private static final long MOST_BYTES = 4L << 20;
+  private static final int MAX_ENTRIES = 2000;
+  private static final long MAX_BYTES = 4L << 20;
 
   private final NodeData data;
   private final Executor loop;
@@ -63,7 +63,7 @@ final class UnappliedEntries {
     try {
       OplogCursor cursor = data.oplog().after(data.engine().published());
       long bytes = 0;
-      while (entries.size() < MOST_ENTRIES && bytes < MOST_BYTES && cursor.next()) {
+      while (entries.size() < MAX_ENTRIES && bytes < MAX_BYTES && cursor.next()) {
         entries.add(new ParsedLogEntry(cursor.opTime(), cursor.entry()));
         bytes += cursor.entry().length;
       }

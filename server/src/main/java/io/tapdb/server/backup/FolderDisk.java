@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * next ones arrive.
  */
 public final class FolderDisk implements BackupDisk {
-  private static final int MOST_UNSETTLED = 32;
+  private static final int MAX_UNSETTLED = 32;
 
   private static final Executor SYNCING =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
@@ -274,7 +274,7 @@ public final class FolderDisk implements BackupDisk {
 
     @Override
     public void finish(String name) throws IOException {
-      if (unsettled.size() >= MOST_UNSETTLED) {
+      if (unsettled.size() >= MAX_UNSETTLED) {
         settleOldest();
       }
       finished = true;

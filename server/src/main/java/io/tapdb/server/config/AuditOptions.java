@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 
 /** The options of {@code tapdb start} for the audit log, and for what the log leaves out. */
 public final class AuditOptions {
-  private static final int MOST_FILTER_BYTES = 1 << 20;
+  private static final int MAX_FILTER_BYTES = 1 << 20;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -86,7 +86,7 @@ public final class AuditOptions {
 
   private Doc parse(String query) {
     try {
-      Doc parsed = query == null ? Doc.EMPTY : Json.parse(query, MOST_FILTER_BYTES);
+      Doc parsed = query == null ? Doc.EMPTY : Json.parse(query, MAX_FILTER_BYTES);
       var unused = Audit.parseFilter(parsed, new Random(0));
       return parsed;
     } catch (MalformedJson | TapdbException invalid) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The files in {@code DIR/definitions}. Writing the same definitions gives the same bytes. */
 final class DefinitionFiles {
   private static final String SUFFIX = ".json";
-  private static final int MOST_NAME_CHARS = 200;
+  private static final int MAX_NAME_CHARS = 200;
 
   private final Path folder;
   private final Path collections;
@@ -40,9 +40,9 @@ final class DefinitionFiles {
   Path fileOf(Namespace namespace) {
     String full = namespace.toString();
     String name = full.replaceAll("[^A-Za-z0-9._-]", "_");
-    if (!name.equals(full) || name.length() > MOST_NAME_CHARS) {
+    if (!name.equals(full) || name.length() > MAX_NAME_CHARS) {
       UUID hash = UUID.nameUUIDFromBytes(full.getBytes(StandardCharsets.UTF_8));
-      name = name.substring(0, Math.min(name.length(), MOST_NAME_CHARS)) + "~" + hash;
+      name = name.substring(0, Math.min(name.length(), MAX_NAME_CHARS)) + "~" + hash;
     }
     return collections.resolve(name + SUFFIX);
   }
@@ -61,7 +61,7 @@ final class DefinitionFiles {
    */
   <R> R read(Path file, Function<Doc, R> reader) throws IOException {
     try {
-      if (Files.size(file) > DefinitionJson.MOST_BYTES) {
+      if (Files.size(file) > DefinitionJson.MAX_BYTES) {
         throw new IOException(file + " is larger than 16 MiB, so it is no definition");
       }
       return reader.apply(DefinitionJson.parse(Files.readAllBytes(file)));

@@ -34,7 +34,7 @@ import org.bson.json.JsonWriterSettings;
  * from it as they were, and a mistake is reported with its line.
  */
 final class DefinitionJson {
-  static final int MOST_BYTES = 16 << 20;
+  static final int MAX_BYTES = 16 << 20;
 
   private static final JsonWriterSettings READABLE =
       JsonWriterSettings.builder()
@@ -182,7 +182,7 @@ final class DefinitionJson {
 
     @Override
     public BsonType readBsonType() {
-      if (made.getSize() > MOST_BYTES) {
+      if (made.getSize() > MAX_BYTES) {
         throw source.wrong("it is larger than 16 MiB as BSON");
       }
       return super.readBsonType();

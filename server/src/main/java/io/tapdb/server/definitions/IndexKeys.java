@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /** What the keys of indexes mean for replacing one by another. */
 final class IndexKeys {
   private static final String STAND_IN = "_standIn";
-  private static final int MOST_FIELDS = 32;
+  private static final int MAX_FIELDS = 32;
 
   private IndexKeys() {}
 
@@ -27,7 +27,7 @@ final class IndexKeys {
   static Optional<Doc> standIn(Doc index) {
     Doc key = Docs.part(index, "key");
     if (has(index, Value::isString)
-        || key.size() >= MOST_FIELDS
+        || key.size() >= MAX_FIELDS
         || Docs.names(key).stream().anyMatch(path -> path.endsWith("$**"))) {
       return Optional.empty();
     }

@@ -47,9 +47,9 @@ final class Payloads {
     };
   }
 
-  private static byte[] parse(String json, int mostBytes) {
+  private static byte[] parse(String json, int maxBytes) {
     try {
-      return Json.parse(json, mostBytes).toByteArray();
+      return Json.parse(json, maxBytes).toByteArray();
     } catch (MalformedJson malformed) {
       ErrorCode code =
           switch (malformed.kind()) {

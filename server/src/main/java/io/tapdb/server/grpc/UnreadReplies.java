@@ -34,9 +34,9 @@ final class UnreadReplies {
   private volatile boolean ended;
 
   /** The replies of a stream, limited to that many bytes and by the budget of all streams. */
-  UnreadReplies(ServerCallStreamObserver<?> out, long mostBytes, ByteBudget shared) {
+  UnreadReplies(ServerCallStreamObserver<?> out, long maxBytes, ByteBudget shared) {
     this.out = out;
-    this.own = new ByteBudget(mostBytes);
+    this.own = new ByteBudget(maxBytes);
     this.shared = shared;
   }
 

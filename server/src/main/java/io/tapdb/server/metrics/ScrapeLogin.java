@@ -29,8 +29,8 @@ public final class ScrapeLogin implements MetricsEndpoint.Guard {
   private static final int OK = 200;
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
-  private static final int MOST_TOKENS = 64;
-  private static final int MOST_CHARACTERS = 4096;
+  private static final int MAX_TOKENS = 64;
+  private static final int MAX_CHARACTERS = 4096;
   private static final String BASIC = "Basic ";
 
   private final Dispatcher dispatcher;
@@ -55,7 +55,7 @@ public final class ScrapeLogin implements MetricsEndpoint.Guard {
     if (header == null) {
       access.identityByCertificate(connection);
     } else if (header.regionMatches(true, 0, BASIC, 0, BASIC.length())
-        && header.length() <= MOST_CHARACTERS) {
+        && header.length() <= MAX_CHARACTERS) {
       logIn(connection, header.substring(BASIC.length()).strip());
     }
     Identity identity = access.identity(connection);
@@ -73,7 +73,7 @@ public final class ScrapeLogin implements MetricsEndpoint.Guard {
     try {
       String[] parts = new String(Base64.getDecoder().decode(encoded), UTF_8).split(":", 2);
       if (parts.length == 2 && byPassword(connection, parts[0], parts[1])) {
-        if (tokens.size() >= MOST_TOKENS) {
+        if (tokens.size() >= MAX_TOKENS) {
           tokens.clear();
         }
         tokens.put(key, access.issueToken(connection).build().get("token").string());

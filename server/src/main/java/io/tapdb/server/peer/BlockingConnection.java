@@ -27,8 +27,8 @@ final class BlockingConnection implements Closeable {
   /** The header, the flags, and the kind of the only section. */
   private static final int PREFIX_BYTES = 21;
 
-  private static final int LEAST_BYTES = 5;
-  private static final int MOST_BYTES = 64 << 20;
+  private static final int MIN_BYTES = 5;
+  private static final int MAX_BYTES = 64 << 20;
   private static final int CONNECT_MILLIS = 2000;
   private static final int NESTING = 200;
   private static final Doc ON_ADMIN = new DocWriter().put(IncomingLogin.DATABASE, "admin").build();
@@ -62,7 +62,7 @@ final class BlockingConnection implements Closeable {
     ByteBuffer prefix = littleEndian(read(PREFIX_BYTES));
     int length = prefix.getInt(0) - PREFIX_BYTES;
     boolean answers = prefix.getInt(8) == requests && prefix.getInt(12) == OP_MSG;
-    if (!answers || length < LEAST_BYTES || length > MOST_BYTES) {
+    if (!answers || length < MIN_BYTES || length > MAX_BYTES) {
       throw new IOException("the other end does not speak the wire protocol");
     }
     byte[] reply = read(length);
@@ -75,14 +75,14 @@ final class BlockingConnection implements Closeable {
 
   /** Sends the fields of two documents as one, without copying large ones. */
   private void send(Doc first, Doc second) throws IOException {
-    int length = first.length() + second.length() - LEAST_BYTES;
+    int length = first.length() + second.length() - MIN_BYTES;
     byte[] head = new byte[PREFIX_BYTES + Integer.BYTES];
     ByteBuffer fields = littleEndian(head).putInt(PREFIX_BYTES + length).putInt(++requests);
     fields.putInt(0).putInt(OP_MSG).putInt(PREFIX_BYTES, length);
     OutputStream out = new BufferedOutputStream(socket.getOutputStream());
     out.write(head);
     for (Doc part : List.of(first, second)) {
-      out.write(part.bytes(), part.offset() + Integer.BYTES, part.length() - LEAST_BYTES);
+      out.write(part.bytes(), part.offset() + Integer.BYTES, part.length() - MIN_BYTES);
     }
     out.write(0);
     out.flush();

@@ -16,8 +16,8 @@ final class LoginFrames {
   /** Time for a connection to get through its login. */
   static final long SECONDS = 20;
 
-  private static final int LEAST_BYTES = 5;
-  private static final int MOST_BYTES = 16 * 1024;
+  private static final int MIN_BYTES = 5;
+  private static final int MAX_BYTES = 16 * 1024;
   private static final int NESTING = 20;
 
   private LoginFrames() {}
@@ -28,7 +28,7 @@ final class LoginFrames {
       return null;
     }
     int length = in.getIntLE(in.readerIndex());
-    if (length < LEAST_BYTES || length > MOST_BYTES) {
+    if (length < MIN_BYTES || length > MAX_BYTES) {
       throw new IOException("the other end does not speak the login of members");
     }
     if (in.readableBytes() < length) {

@@ -38,9 +38,9 @@ final class MemberLink implements AutoCloseable {
   private static final int MESSAGE_BYTES = 64 << 20;
 
   private static final int WINDOW_BYTES = 4 << 20;
-  private static final int LEAST_READ_BYTES = 64;
+  private static final int MIN_READ_BYTES = 64;
   private static final int FIRST_READ_BYTES = 2 << 10;
-  private static final int MOST_READ_BYTES = 512 << 10;
+  private static final int MAX_READ_BYTES = 512 << 10;
   private static final int CONNECT_MILLIS = 2000;
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 1000;
@@ -71,8 +71,7 @@ final class MemberLink implements AutoCloseable {
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
             .withOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
-                new AdaptiveRecvByteBufAllocator(
-                    LEAST_READ_BYTES, FIRST_READ_BYTES, MOST_READ_BYTES))
+                new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, MAX_READ_BYTES))
             .maxInboundMessageSize(MESSAGE_BYTES)
             .initialFlowControlWindow(WINDOW_BYTES)
             // members connect directly, never through a proxy set up for clients

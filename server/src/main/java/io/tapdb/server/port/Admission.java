@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Admission {
   private static final int KEPT_FOR_LOOPBACK = 16;
 
-  private final int mostClients;
+  private final int maxClients;
   private final int reserve;
 
   /** Connections from the reserve, and whether they are known to be a member's. */
@@ -36,8 +36,8 @@ final class Admission {
   private volatile boolean requiresLogin;
   private int clients;
 
-  Admission(int mostClients, int reserve) {
-    this.mostClients = mostClients;
+  Admission(int maxClients, int reserve) {
+    this.maxClients = maxClients;
     this.reserve = reserve;
   }
 
@@ -65,8 +65,8 @@ final class Admission {
 
   private boolean takeClient(Channel connection) {
     boolean stranger = requiresLogin && !isLoopback(connection);
-    int most = stranger ? mostClients - Math.min(KEPT_FOR_LOOPBACK, mostClients / 8) : mostClients;
-    if (clients >= most || (stranger && strangers.size() >= mostClients - mostClients / 4)) {
+    int most = stranger ? maxClients - Math.min(KEPT_FOR_LOOPBACK, maxClients / 8) : maxClients;
+    if (clients >= most || (stranger && strangers.size() >= maxClients - maxClients / 4)) {
       return false;
     }
     clients++;

@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
  */
 public final class RepeatedWarnings {
   private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final int MOST_IN_WINDOW = 50;
-  private static final int MOST_CHARACTERS = 1000;
+  private static final int MAX_IN_WINDOW = 50;
+  private static final int MAX_CHARACTERS = 1000;
 
   private final NodeLog log;
   private final LongSupplier nanos;
@@ -42,7 +42,7 @@ public final class RepeatedWarnings {
    */
   public void warn(int id, String message, String remote, String reason) {
     String host = remote.substring(0, Math.max(0, remote.lastIndexOf(':')));
-    String shown = reason.substring(0, Math.min(reason.length(), MOST_CHARACTERS));
+    String shown = reason.substring(0, Math.min(reason.length(), MAX_CHARACTERS));
     if (isNew(List.of(id, host, shown))) {
       log.warn(
           NodeLog.Component.NETWORK,
@@ -58,7 +58,7 @@ public final class RepeatedWarnings {
       windowNanos = now;
       logged.clear();
     }
-    return logged.size() < MOST_IN_WINDOW && logged.add(warning);
+    return logged.size() < MAX_IN_WINDOW && logged.add(warning);
   }
 
   /** What a failure says, without the wrappers that Netty puts around it. */

@@ -14,7 +14,7 @@ import java.lang.management.ManagementFactory;
  */
 record OpenFiles(long most) {
   /** A minimum, so that a node can always be inspected. */
-  private static final int LEAST_CONNECTIONS = 32;
+  private static final int MIN_CONNECTIONS = 32;
 
   /** The operating system's limit; unlimited if it does not report one. */
   static OpenFiles ofProcess() {
@@ -33,7 +33,7 @@ record OpenFiles(long most) {
   int connections(int wanted, OplogSettings oplog) {
     long segments = (oplog.maxBytes() + oplog.reserveBytes()) / oplog.segmentBytes() + 1;
     long left = most / 5 * 4 - StoreSettings.openFiles(most) - segments;
-    return (int) Math.min(wanted, Math.max(left, LEAST_CONNECTIONS));
+    return (int) Math.min(wanted, Math.max(left, MIN_CONNECTIONS));
   }
 
   /** The additional connections reserved for other members. */

@@ -23,7 +23,7 @@ import java.util.Map;
  * of the content but names.
  */
 final class CredentialsFile {
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final String CA_FILE = "tlsCAFile";
   private static final String CERTIFICATE = "tlsCertificateKeyFile";
   private static final String KEY_PASSWORD = "tlsCertificateKeyFilePassword";
@@ -48,11 +48,11 @@ final class CredentialsFile {
   }
 
   private static Doc parse(Path file) throws IOException {
-    if (Files.size(file) > MOST_BYTES) {
+    if (Files.size(file) > MAX_BYTES) {
       throw new IOException(file + " is too large for credentials");
     }
     try {
-      return Json.parse(new String(Files.readAllBytes(file), UTF_8), MOST_BYTES);
+      return Json.parse(new String(Files.readAllBytes(file), UTF_8), MAX_BYTES);
     } catch (MalformedJson quotesPasswords) {
       throw new IOException(
           file + " is not a JSON document such as {\"NAME\": {\"user\": …, \"password\": …}}");

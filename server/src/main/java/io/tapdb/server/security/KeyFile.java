@@ -21,9 +21,9 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * shows any of the content.
  */
 final class KeyFile {
-  private static final int LEAST_CHARACTERS = 6;
-  private static final int MOST_CHARACTERS = 1024;
-  private static final int MOST_BYTES = 64 * 1024;
+  private static final int MIN_CHARACTERS = 6;
+  private static final int MAX_CHARACTERS = 1024;
+  private static final int MAX_BYTES = 64 * 1024;
   private static final int GROUP_AND_OTHERS = 077;
   private static final int GROUP_READS = 040;
   private static final String BASE64 = "[A-Za-z0-9+/=]*";
@@ -39,7 +39,7 @@ final class KeyFile {
   static List<String> read(Path file) throws IOException {
     String named = "the key file " + file;
     checkPrivate(file, named);
-    if (Files.size(file) > MOST_BYTES) {
+    if (Files.size(file) > MAX_BYTES) {
       throw new IOException(named + " is too large for keys" + MAKE_ONE);
     }
     List<String> keys = new ArrayList<>();
@@ -109,7 +109,7 @@ final class KeyFile {
     if (!key.matches(BASE64)) {
       throw new IOException(named + " has a key with characters outside of base64" + MAKE_ONE);
     }
-    if (key.length() < LEAST_CHARACTERS || key.length() > MOST_CHARACTERS) {
+    if (key.length() < MIN_CHARACTERS || key.length() > MAX_CHARACTERS) {
       throw new IOException(
           named + " has a key of " + key.length() + " characters instead of 6 to 1024" + MAKE_ONE);
     }

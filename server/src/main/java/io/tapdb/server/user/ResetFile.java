@@ -27,7 +27,7 @@ import java.util.Optional;
 final class ResetFile {
   static final String NAME = "user-reset.json";
 
-  private static final int MOST_BYTES = 1 << 16;
+  private static final int MAX_BYTES = 1 << 16;
 
   private final Path folder;
   private final Path file;
@@ -76,7 +76,7 @@ final class ResetFile {
 
   Optional<UserRequests.Reset> read() throws IOException {
     try {
-      Doc request = Json.parse(Files.readString(file), MOST_BYTES);
+      Doc request = Json.parse(Files.readString(file), MAX_BYTES);
       Value credentials = request.get("credentials");
       Value asked = request.get("askedMillis");
       if (!credentials.isDocument() || !asked.isNumber()) {

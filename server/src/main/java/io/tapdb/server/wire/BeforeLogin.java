@@ -32,11 +32,11 @@ final class BeforeLogin {
   /**
    * The next request, or null if it has not arrived yet.
    *
-   * @param mostBytes maximum length of a message after a login
+   * @param maxBytes maximum length of a message after a login
    */
-  static Request next(Inbox inbox, int mostBytes) throws MalformedMessage {
+  static Request next(Inbox inbox, int maxBytes) throws MalformedMessage {
     ByteBuf beginning = inbox.peek(BEGINNING_BYTES);
-    if (beginning != null && isLong(beginning, mostBytes)) {
+    if (beginning != null && isLong(beginning, maxBytes)) {
       Request refused = refusal(beginning);
       inbox.skip(beginning.getIntLE(0));
       return refused;
@@ -46,12 +46,12 @@ final class BeforeLogin {
   }
 
   /** Whether it is a message that would be taken only after a login. */
-  private static boolean isLong(ByteBuf beginning, int mostBytes) {
+  private static boolean isLong(ByteBuf beginning, int maxBytes) {
     int length = beginning.getIntLE(0);
     boolean compressed = Header.opCode(beginning) == Header.OP_COMPRESSED;
     long unpacked = compressed ? (long) Header.BYTES + beginning.getIntLE(Header.BYTES + 4) : 0;
     return length >= BEGINNING_BYTES
-        && length <= mostBytes
+        && length <= maxBytes
         && Math.max(length, unpacked) > Caller.BYTES_BEFORE_LOGIN;
   }
 

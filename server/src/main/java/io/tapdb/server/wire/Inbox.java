@@ -12,7 +12,7 @@ final class Inbox {
   /** Larger messages count towards {@link IncompleteMessageLimit}. */
   private static final int SMALL_BYTES = 64 * 1024;
 
-  private final int mostBytes;
+  private final int maxBytes;
   private final IncompleteMessageLimit unfinished;
   private final IncompleteMessageLimit.Receiver receiver;
   private ByteBuf received;
@@ -24,13 +24,12 @@ final class Inbox {
   /**
    * An empty inbox.
    *
-   * @param mostBytes maximum length of a message
+   * @param maxBytes maximum length of a message
    * @param unfinished the limit over all connections
    * @param receiver called if this message has to be dropped
    */
-  Inbox(
-      int mostBytes, IncompleteMessageLimit unfinished, IncompleteMessageLimit.Receiver receiver) {
-    this.mostBytes = mostBytes;
+  Inbox(int maxBytes, IncompleteMessageLimit unfinished, IncompleteMessageLimit.Receiver receiver) {
+    this.maxBytes = maxBytes;
     this.unfinished = unfinished;
     this.receiver = receiver;
   }
@@ -115,7 +114,7 @@ final class Inbox {
       return null;
     }
     int length = received.getIntLE(received.readerIndex());
-    if (length < Header.BYTES || length > mostBytes) {
+    if (length < Header.BYTES || length > maxBytes) {
       throw new MalformedMessage("a message that says it has " + length + " bytes");
     }
     return received.readableBytes() < length ? null : received.readSlice(length);

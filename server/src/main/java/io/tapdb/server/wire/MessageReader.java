@@ -28,13 +28,13 @@ final class MessageReader {
   /**
    * Parses the message that fills the buffer. The buffer remains the caller's.
    *
-   * @param mostBytes maximum length after decompression
+   * @param maxBytes maximum length after decompression
    */
-  static Request read(ByteBuf message, int mostBytes) throws MalformedMessage {
-    return read(message, Header.opCode(message), null, mostBytes);
+  static Request read(ByteBuf message, int maxBytes) throws MalformedMessage {
+    return read(message, Header.opCode(message), null, maxBytes);
   }
 
-  private static Request read(ByteBuf message, int opCode, Compression compression, int mostBytes)
+  private static Request read(ByteBuf message, int opCode, Compression compression, int maxBytes)
       throws MalformedMessage {
     return switch (opCode) {
       case Header.OP_MSG -> OpMsg.read(message, compression);
@@ -45,13 +45,13 @@ final class MessageReader {
         if (compression != null) {
           throw new MalformedMessage("a compressed message inside another one");
         }
-        yield unpack(message, mostBytes);
+        yield unpack(message, maxBytes);
       }
       default -> throw LegacyOpcodes.refused(opCode);
     };
   }
 
-  private static Request unpack(ByteBuf message, int mostBytes) throws MalformedMessage {
+  private static Request unpack(ByteBuf message, int maxBytes) throws MalformedMessage {
     int at = message.readerIndex() + Header.BYTES;
     int packedBytes = message.readableBytes() - Header.BYTES - COMPRESSED_PREFIX;
     if (packedBytes < 0) {
@@ -59,7 +59,7 @@ final class MessageReader {
     }
     int opCode = message.getIntLE(at);
     int size = message.getIntLE(at + 4);
-    if (size < 0 || size > mostBytes - Header.BYTES) {
+    if (size < 0 || size > maxBytes - Header.BYTES) {
       throw new MalformedMessage("an OP_COMPRESSED of " + size + " bytes once it is unpacked");
     }
     Compression compression = Compression.of(message.getByte(at + 8));
@@ -71,6 +71,6 @@ final class MessageReader {
     int responseTo = message.getIntLE(message.readerIndex() + 8);
     Header.write(unpacked, whole.length, Header.id(message), responseTo, opCode);
     compression.unpack(packed, whole, Header.BYTES);
-    return read(unpacked.writerIndex(whole.length), opCode, compression, mostBytes);
+    return read(unpacked.writerIndex(whole.length), opCode, compression, maxBytes);
   }
 }

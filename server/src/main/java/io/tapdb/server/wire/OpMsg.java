@@ -21,7 +21,7 @@ final class OpMsg {
   private static final byte SEQUENCE = 1;
   private static final int FLAGS_THAT_MUST_BE_KNOWN = 0xffff;
   private static final int CHECKSUM_BYTES = 4;
-  private static final int LEAST_DOCUMENT = 5;
+  private static final int MIN_DOCUMENT = 5;
   private static final byte ARRAY = 4;
   private static final byte DOCUMENT = 3;
 
@@ -102,7 +102,7 @@ final class OpMsg {
     sequences++;
     int sectionEnd = sectionEnd(at);
     int nameEnd = nameEnd(at + 4, sectionEnd);
-    size += 1 + nameEnd + 1 - (at + 4) + LEAST_DOCUMENT;
+    size += 1 + nameEnd + 1 - (at + 4) + MIN_DOCUMENT;
     int document = nameEnd + 1;
     for (int index = 0; document < sectionEnd; index++) {
       int length = documentLength(document, sectionEnd);
@@ -129,8 +129,8 @@ final class OpMsg {
   }
 
   private int documentLength(int at, int limit) throws MalformedMessage {
-    int length = limit - at < LEAST_DOCUMENT ? -1 : message.getIntLE(at);
-    if (length < LEAST_DOCUMENT || length > limit - at || message.getByte(at + length - 1) != 0) {
+    int length = limit - at < MIN_DOCUMENT ? -1 : message.getIntLE(at);
+    if (length < MIN_DOCUMENT || length > limit - at || message.getByte(at + length - 1) != 0) {
       throw new MalformedMessage("an OP_MSG with a document whose length does not fit");
     }
     return length;

@@ -23,11 +23,11 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class MessageReaderTest {
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final Doc PING = Json.parse("{ping: 1, $db: 'admin'}");
 
   private static Request read(byte[] message) throws MalformedMessage {
-    return MessageReader.read(Unpooled.wrappedBuffer(message), MOST_BYTES);
+    return MessageReader.read(Unpooled.wrappedBuffer(message), MAX_BYTES);
   }
 
   private static void refused(byte[] message, String because) {

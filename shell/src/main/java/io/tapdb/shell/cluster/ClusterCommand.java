@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 public final class ClusterCommand implements Runnable {
   private static final int DEFAULT_MEMBERS = 3;
-  private static final int MOST_MEMBERS = 7;
+  private static final int MAX_MEMBERS = 7;
   private static final int DEFAULT_PORT = 27017;
   private static final int HIGHEST_PORT = 65_535;
 
@@ -135,9 +135,8 @@ public final class ClusterCommand implements Runnable {
     if (launcher == null) {
       return failed("a set has to be started by ./tapdb");
     }
-    if (spares < 0 || spares > MOST_MEMBERS) {
-      throw new ParameterException(
-          spec.commandLine(), "--spares must be from 0 to " + MOST_MEMBERS);
+    if (spares < 0 || spares > MAX_MEMBERS) {
+      throw new ParameterException(spec.commandLine(), "--spares must be from 0 to " + MAX_MEMBERS);
     }
     try {
       Map<String, String> given = parameters == null ? Map.of() : parameters;
@@ -161,9 +160,9 @@ public final class ClusterCommand implements Runnable {
 
   /** Requested number of members; 0 if not given. */
   private int asked(Integer members) {
-    if (members != null && (members < 1 || members > MOST_MEMBERS)) {
+    if (members != null && (members < 1 || members > MAX_MEMBERS)) {
       throw new ParameterException(
-          spec.commandLine(), "--members must be from 1 to " + MOST_MEMBERS);
+          spec.commandLine(), "--members must be from 1 to " + MAX_MEMBERS);
     }
     return members == null ? 0 : members;
   }

@@ -6,7 +6,7 @@ import java.math.BigInteger;
 
 /** Formats strings and numbers as JavaScript literals. */
 final class JsText {
-  private static final double LEAST_PLAIN = 1e-6;
+  private static final double MIN_PLAIN = 1e-6;
   private static final double FIRST_WITH_EXPONENT = 1e21;
 
   private JsText() {}
@@ -94,7 +94,7 @@ final class JsText {
     }
     BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
     double size = Math.abs(value);
-    return size >= LEAST_PLAIN && size < FIRST_WITH_EXPONENT
+    return size >= MIN_PLAIN && size < FIRST_WITH_EXPONENT
         ? exact.toPlainString()
         : withExponent(exact);
   }

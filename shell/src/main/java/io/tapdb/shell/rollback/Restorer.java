@@ -35,7 +35,7 @@ final class Restorer {
   private static final long BATCH_BYTES = 4 << 20;
 
   /** Beyond this, both versions of a document do not fit into one command. */
-  private static final long MOST_GUARDED_BYTES = 15 << 20;
+  private static final long MAX_GUARDED_BYTES = 15 << 20;
 
   private static final BsonInt32 ZERO = new BsonInt32(0);
   static final String CHANGED = "it has changed since";
@@ -251,7 +251,7 @@ final class Restorer {
   private static BsonDocument isStill(LostChange change) {
     BsonString root = new BsonString("$$ROOT");
     List<BsonValue> sides =
-        change.bytes() <= MOST_GUARDED_BYTES
+        change.bytes() <= MAX_GUARDED_BYTES
             ? List.of(root, new BsonDocument("$literal", change.before()))
             : List.of(
                 new BsonDocument("$bsonSize", root),

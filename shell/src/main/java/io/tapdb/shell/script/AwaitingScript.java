@@ -24,7 +24,7 @@ final class AwaitingScript {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_$][\\w$]*");
   private static final Pattern DECLARES =
       Pattern.compile("(?:async\\s+)?(?:function|class)\\b.*", Pattern.DOTALL);
-  private static final int MOST_SPLITS = 200;
+  private static final int MAX_SPLITS = 200;
   private static final Set<String> RESERVED =
       Set.of(
           ("arguments await break case catch class const continue debugger default delete do else enum"
@@ -93,7 +93,7 @@ final class AwaitingScript {
   /** Where the last statement begins, if it is an expression, or -1. */
   private int lastExpression() {
     int tries = 0;
-    for (int at = text.length(); at >= 0 && tries < MOST_SPLITS; at--) {
+    for (int at = text.length(); at >= 0 && tries < MAX_SPLITS; at--) {
       if (at > 0 && ";}\n".indexOf(text.charAt(at - 1)) < 0) {
         continue;
       }

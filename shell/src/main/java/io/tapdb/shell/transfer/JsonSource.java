@@ -20,7 +20,7 @@ final class JsonSource implements DocumentSource {
       Pattern.compile("(\"\\$date\"\\s*:\\s*\"[-0-9T:.]+[-+][0-9]{2})([0-9]{2}\")");
 
   /** Maximum number of digits of a 64-bit integer. */
-  private static final int MOST_DIGITS = 19;
+  private static final int MAX_DIGITS = 19;
 
   private final TextInput in;
   private final DocumentScanner scanner;
@@ -120,7 +120,7 @@ final class JsonSource implements DocumentSource {
   }
 
   private static boolean isTooLarge(String word) {
-    if (word.length() < MOST_DIGITS || !word.matches("-?[0-9]+")) {
+    if (word.length() < MAX_DIGITS || !word.matches("-?[0-9]+")) {
       return false;
     }
     return new BigInteger(word).bitLength() >= Long.SIZE;

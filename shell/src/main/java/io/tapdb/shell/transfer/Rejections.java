@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Reports the rejected lines with their reasons; after the first few, they are only counted. */
 final class Rejections {
-  private static final int MOST_SHOWN = 1000;
+  private static final int MAX_SHOWN = 1000;
   private static final int LONGEST_REASON = 300;
 
   private final PrintStream out;
@@ -25,12 +25,12 @@ final class Rejections {
 
   void add(long line, String reason) {
     long number = count.incrementAndGet();
-    if (number <= MOST_SHOWN) {
+    if (number <= MAX_SHOWN) {
       String text = reason.replaceAll("\\s+", " ");
       String shown =
           text.length() > LONGEST_REASON ? text.substring(0, LONGEST_REASON) + "…" : text;
       out.println(unit + " " + line + " rejected: " + shown);
-    } else if (number == MOST_SHOWN + 1) {
+    } else if (number == MAX_SHOWN + 1) {
       out.println("further rejected " + unit + "s are only counted");
     }
   }

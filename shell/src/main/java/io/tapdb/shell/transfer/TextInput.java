@@ -26,7 +26,7 @@ final class TextInput extends InputStream {
   private static final int FEW = 100;
 
   /** Text has at most one zero byte in this many. */
-  private static final int MOST_ZEROS = 10;
+  private static final int MAX_ZEROS = 10;
 
   private final InputStream in;
   private final Consumer<String> notes;
@@ -109,7 +109,7 @@ final class TextInput extends InputStream {
         decide(wide);
         return;
       }
-      if (count(ahead, ahead.length, 0) * MOST_ZEROS > ahead.length) {
+      if (count(ahead, ahead.length, 0) * MAX_ZEROS > ahead.length) {
         throw new IOException("it is not a text; --type names its type");
       }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 /** Fits text into a window. */
 final class Screen {
   private static final String INDENT = "    ";
-  private static final int MOST_ROWS_FOR_A_LINE = 2;
+  private static final int MAX_ROWS_FOR_A_LINE = 2;
 
   private Screen() {}
 
@@ -27,7 +27,7 @@ final class Screen {
 
   private static void wrap(String line, int columns, List<String> rows) {
     String rest = line;
-    for (int i = 1; i < MOST_ROWS_FOR_A_LINE && rest.length() > columns; i++) {
+    for (int i = 1; i < MAX_ROWS_FOR_A_LINE && rest.length() > columns; i++) {
       int space = rest.lastIndexOf(' ', columns);
       int end = space > columns / 2 ? space : columns;
       rows.add(rest.substring(0, end));

@@ -62,9 +62,9 @@ class TextMarkTest {
     return all;
   }
 
-  private static String text(RandomGenerator random, int leastPieces) {
+  private static String text(RandomGenerator random, int minPieces) {
     StringBuilder text = new StringBuilder();
-    for (int left = random.nextInt(leastPieces, 5); left > 0; left--) {
+    for (int left = random.nextInt(minPieces, 5); left > 0; left--) {
       text.append(PIECES.get(random.nextInt(PIECES.size())));
     }
     return text.toString();

@@ -36,7 +36,7 @@ public final class BackupHost {
   private static final long PATIENCE_MILLIS = 20_000;
   private static final long[] LONGEST_LIVES_MILLIS = {30, 1500, 15_000, 15_000};
   private static final int SEGMENT_BYTES = 16 << 10;
-  private static final int MOST_KEPT = 4;
+  private static final int MAX_KEPT = 4;
 
   private final BackupWorld world;
   private final int place;
@@ -90,8 +90,8 @@ public final class BackupHost {
     return check.problems();
   }
 
-  private void later(long mostMillis, Runnable task) {
-    world.timeline().afterMillis(world.random().nextLong(1, mostMillis), power, task);
+  private void later(long maxMillis, Runnable task) {
+    world.timeline().afterMillis(world.random().nextLong(1, maxMillis), power, task);
   }
 
   private void start() {
@@ -103,7 +103,7 @@ public final class BackupHost {
         List.of(Preference.values()).get(random.nextInt(Preference.values().length));
     if (random.nextInt(3) == 0) {
       Following.Limits limits =
-          new Following.Limits(random.nextInt(MOST_KEPT), SEGMENT_BYTES, 4 * SEGMENT_BYTES);
+          new Following.Limits(random.nextInt(MAX_KEPT), SEGMENT_BYTES, 4 * SEGMENT_BYTES);
       new Following(newTool(), address(preference), limits, new Results(OpTime.NULL, false))
           .start();
     } else {

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  */
 final class TransactionSession {
   private static final String[] LEVELS = {"local", "majority", "snapshot"};
-  private static final int MOST_DOCUMENTS = 5;
+  private static final int MAX_DOCUMENTS = 5;
   private static final int READ_PERCENT = 35;
   private static final int DEFINITION_PERCENT = 8;
   private static final int ABORT_PERCENT = 15;
@@ -78,7 +78,7 @@ final class TransactionSession {
 
   void begin() {
     number++;
-    int count = random.nextInt(2, MOST_DOCUMENTS + 1);
+    int count = random.nextInt(2, MAX_DOCUMENTS + 1);
     documents = random.ints(0, StrictWrites.DOCUMENTS).distinct().limit(count).toArray();
     statements = random.nextInt(count, 2 * count + 1);
     started = false;

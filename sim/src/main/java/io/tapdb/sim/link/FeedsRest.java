@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** A link that makes no progress waits; it does not ask for the same round as fast as it can. */
 public final class FeedsRest implements Invariant, MessageObserver {
-  private static final int MOST_IN_A_SECOND = 100;
+  private static final int MAX_IN_A_SECOND = 100;
 
   private final LinkedSet origin;
   private final Timeline timeline;
@@ -43,7 +43,7 @@ public final class FeedsRest implements Invariant, MessageObserver {
     }
     FeedRequest request = FeedRequest.parse(command);
     List<Object> round = List.of(asker, request.reader().name(), request.position());
-    if (counts.merge(round, 1, Integer::sum) == MOST_IN_A_SECOND) {
+    if (counts.merge(round, 1, Integer::sum) == MAX_IN_A_SECOND) {
       problems.add("m" + asker + " keeps sending " + command + "; m" + answerer + " says " + reply);
     }
   }

@@ -84,10 +84,10 @@ public final class LinkRun {
     operators.forEach(LinkOperator::rest);
   }
 
-  private void later(long mostMillis, Runnable task) {
+  private void later(long maxMillis, Runnable task) {
     world
         .timeline()
-        .afterMillis(world.random().nextLong(mostMillis), sets.getFirst().operator(), task);
+        .afterMillis(world.random().nextLong(maxMillis), sets.getFirst().operator(), task);
   }
 
   private void separate() {

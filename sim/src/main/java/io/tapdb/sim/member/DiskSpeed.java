@@ -5,16 +5,16 @@ import java.util.random.RandomGenerator;
 
 /** How long a disk takes to sync. */
 public final class DiskSpeed {
-  private static final long LEAST_MICROS = 100;
+  private static final long MIN_MICROS = 100;
   private static final long QUICK_MICROS = 1500;
   private static final long SLOW_MICROS = 900_000;
 
-  private long mostMicros = QUICK_MICROS;
+  private long maxMicros = QUICK_MICROS;
   private boolean stalled;
 
   /** Makes the disk slow, or fast again. */
   public void slow(boolean isSlow) {
-    mostMicros = isSlow ? SLOW_MICROS : QUICK_MICROS;
+    maxMicros = isSlow ? SLOW_MICROS : QUICK_MICROS;
   }
 
   /** Blocks all syncs, or lets them continue. */
@@ -27,10 +27,10 @@ public final class DiskSpeed {
   }
 
   void atMost(long micros) {
-    mostMicros = micros;
+    maxMicros = micros;
   }
 
   long micros(RandomGenerator random) {
-    return random.nextLong(LEAST_MICROS, mostMicros);
+    return random.nextLong(MIN_MICROS, maxMicros);
   }
 }

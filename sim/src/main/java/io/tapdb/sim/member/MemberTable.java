@@ -27,7 +27,7 @@ public final class MemberTable {
           + " the start (= the same as the last one, :INCREMENT in the same second)";
 
   private static final int WIDTH = 22;
-  private static final int MOST_UNDER_TITLE = 40;
+  private static final int MAX_UNDER_TITLE = 40;
 
   private final Consumer<String> lines;
   private final List<SimMember> members;
@@ -55,7 +55,7 @@ public final class MemberTable {
       return;
     }
     shown = cells;
-    if (rowsUnderTitle++ % MOST_UNDER_TITLE == 0) {
+    if (rowsUnderTitle++ % MAX_UNDER_TITLE == 0) {
       row("ms", members.subList(0, columns).stream().map(member -> "m" + member.place()).toList());
     }
     row(Long.toString(millis), cells);

@@ -34,7 +34,7 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
   private final RandomGenerator random;
   private final Consumer<Throwable> onFault;
   private Oplog log;
-  private long mostTurnMicros = TURN_MICROS;
+  private long maxTurnMicros = TURN_MICROS;
   private boolean inBackground;
   private boolean atOnce;
   private String prompt = "";
@@ -58,7 +58,7 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
 
   /** The delay until a thread is scheduled. */
   private long turn() {
-    long most = random.nextInt(200) == 0 ? STARVED_MICROS : mostTurnMicros;
+    long most = random.nextInt(200) == 0 ? STARVED_MICROS : maxTurnMicros;
     return random.nextLong(1, most);
   }
 
@@ -136,7 +136,7 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
 
   /** Makes tasks wait about as long as a sync takes, so that most syncs overlap with some. */
   void runSlowly() {
-    mostTurnMicros = FORCE_MICROS;
+    maxTurnMicros = FORCE_MICROS;
   }
 
   /** Runs other threads while a background thread waits for the disk. */

@@ -300,8 +300,8 @@ public final class SimMember implements Endpoint {
    * From the next start on, each sync of the disk takes up to this long, while other threads of the
    * node continue.
    */
-  void syncSlowly(long mostMicros) {
-    speed.atMost(mostMicros);
+  void syncSlowly(long maxMicros) {
+    speed.atMost(maxMicros);
     syncsSlowly = true;
   }
 

@@ -16,7 +16,7 @@ public final class Workload {
   public static final String COLLECTION = "c";
 
   private static final int DOCUMENTS = 60;
-  private static final int MOST_UNDER_WAY = 12;
+  private static final int MAX_UNDER_WAY = 12;
   private static final int LARGEST = 6000;
   private static final int DUPLICATE_KEY = 11000;
   private static final int INDEX_NOT_FOUND = 27;
@@ -73,7 +73,7 @@ public final class Workload {
 
   /** Sends one command, unless too many are in progress. */
   public void act(SimNode node) {
-    if (underWay >= MOST_UNDER_WAY) {
+    if (underWay >= MAX_UNDER_WAY) {
       return;
     }
     switch (random.nextInt(24)) {

@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 
 /** The links between any two places, one for each direction, and the faults on them. */
 public final class Links {
-  private static final long LEAST_MICROS = 50;
+  private static final long MIN_MICROS = 50;
   private static final long RESEND_MICROS = 400_000;
   private static final long SILENCE_AT_LEAST_MICROS = 3_000_000;
   private static final long SILENCE_AT_MOST_MICROS = 15_000_000;
@@ -134,7 +134,7 @@ public final class Links {
       coverage.count(Coverage.Event.MESSAGE_DELAYED);
       most = faultRates.strayMicros();
     }
-    return random.nextLong(LEAST_MICROS, Math.max(most, LEAST_MICROS + 1));
+    return random.nextLong(MIN_MICROS, Math.max(most, MIN_MICROS + 1));
   }
 
   /** The time after which a silent connection is considered dead. */

@@ -38,7 +38,7 @@ record SetPlan(
   private static final OplogSettings LOG = new OplogSettings(8 << 20, 128 << 10, 512 << 10, 0);
   private static final OplogSettings SHORT_LOG =
       new OplogSettings(192 << 10, 32 << 10, 128 << 10, 0);
-  private static final int MOST_PADDING = 12 << 10;
+  private static final int MAX_PADDING = 12 << 10;
 
   /**
    * Draws a plan.
@@ -66,7 +66,7 @@ record SetPlan(
 
   /** The most bytes of padding in a write. */
   int padding() {
-    return shortLog ? MOST_PADDING : 0;
+    return shortLog ? MAX_PADDING : 0;
   }
 
   /** The write concern of a write that must never be lost. */

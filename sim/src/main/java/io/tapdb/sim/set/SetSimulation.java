@@ -31,7 +31,7 @@ public final class SetSimulation {
 
   private static final long MICROS_PER_MILLI = 1000;
   private static final long POLL_MILLIS = 50;
-  private static final long MOST_EVENTS = 20_000_000;
+  private static final long MAX_EVENTS = 20_000_000;
 
   private final Settings settings;
   private final World world;
@@ -249,7 +249,7 @@ public final class SetSimulation {
     if (!stepThroughFailures(until)) {
       return false;
     }
-    if (world.timeline.steps() > MOST_EVENTS) {
+    if (world.timeline.steps() > MAX_EVENTS) {
       throw violation("Liveness", "the set does not come to rest", null);
     }
     if (table != null) {

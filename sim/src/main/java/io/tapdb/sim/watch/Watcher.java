@@ -24,7 +24,7 @@ public final class Watcher {
   private static final long LONGEST_WAIT_MILLIS = 3000;
   private static final int DROPPED_PERCENT = 10;
   private static final int ABSENT_PERCENT = 2;
-  private static final int MOST_EVENTS = 12;
+  private static final int MAX_EVENTS = 12;
   private static final int HISTORY_LOST = 286;
   private static final int NOBODY = -1;
 
@@ -132,7 +132,7 @@ public final class Watcher {
   }
 
   private int batchSize() {
-    return world.random().nextInt(MOST_EVENTS);
+    return world.random().nextInt(MAX_EVENTS);
   }
 
   private void opened(int next, String from, Doc reply) {

@@ -24,7 +24,7 @@ import java.util.Map;
 
 /** One member of a {@link TestSet}, with a client that runs on the same host. */
 public final class TestMember {
-  private static final long MOST_MILLIS = 60_000;
+  private static final long MAX_MILLIS = 60_000;
   private static final long SETTLING_MILLIS = 5;
 
   private final TestSet set;
@@ -231,7 +231,7 @@ public final class TestMember {
   /** Runs a command to its reply, for at most a minute of the set's time. */
   public Doc run(String database, String json) {
     Pending pending = begin(database, json);
-    set.until(pending::isDone, MOST_MILLIS);
+    set.until(pending::isDone, MAX_MILLIS);
     return pending.reply();
   }
 

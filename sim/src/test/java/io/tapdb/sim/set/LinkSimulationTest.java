@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class LinkSimulationTest {
   private static final int SEEDS = Integer.getInteger("seeds", 4);
-  private static final int MOST_FURTHER_SEEDS = 20;
+  private static final int MAX_FURTHER_SEEDS = 20;
 
   private static SetSimulation.Settings settings(long seed) {
     return SetSimulationTest.settings(seed)
@@ -36,7 +36,7 @@ class LinkSimulationTest {
     long[] further =
         LongStream.iterate(SEEDS + 1, seed -> seed + 1)
             .filter(seed -> SetPlan.draw(World.random(seed), 0).shortLog())
-            .limit(MOST_FURTHER_SEEDS)
+            .limit(MAX_FURTHER_SEEDS)
             .toArray();
     for (int i = 0; i < further.length && !total.missing(Coverage.Event.OF_LINKS).isEmpty(); i++) {
       run(List.of(further[i]), total);

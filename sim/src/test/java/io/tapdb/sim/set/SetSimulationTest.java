@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
  */
 class SetSimulationTest {
   private static final int SEEDS = 200;
-  private static final int LEAST_OPERATIONS = 100;
-  private static final int LEAST_FAULTS = 5;
+  private static final int MIN_OPERATIONS = 100;
+  private static final int MIN_FAULTS = 5;
   private static final int THREADS = 2;
   private static final long SOAK_NANOS = 3_600_000_000_000L;
 
@@ -38,10 +38,10 @@ class SetSimulationTest {
     Coverage total = new Coverage();
     for (SetSimulation.Outcome outcome : run(seeds, SetSimulationTest::settings)) {
       assertThat(outcome.millis()).isGreaterThanOrEqualTo(60_000);
-      assertThat(outcome.faults()).as(outcome.summary()).isGreaterThanOrEqualTo(LEAST_FAULTS);
+      assertThat(outcome.faults()).as(outcome.summary()).isGreaterThanOrEqualTo(MIN_FAULTS);
       assertThat(outcome.coverage().of(Coverage.Event.OPERATION))
           .as(outcome.summary())
-          .isGreaterThanOrEqualTo(LEAST_OPERATIONS);
+          .isGreaterThanOrEqualTo(MIN_OPERATIONS);
       total.add(outcome.coverage());
     }
     System.out.printf("sim: %d seeds of a set: %s%n", seeds.size(), total);
@@ -53,7 +53,7 @@ class SetSimulationTest {
     LongFunction<SetSimulation.Settings> replacing =
         seed -> SetSimulation.Settings.of(seed).with(SetSimulation.Feature.TWO_PRIMARIES);
     assertThat(run(List.of(1L, 2L, 3L, 4L), replacing))
-        .allSatisfy(outcome -> assertThat(outcome.faults()).isGreaterThanOrEqualTo(LEAST_FAULTS));
+        .allSatisfy(outcome -> assertThat(outcome.faults()).isGreaterThanOrEqualTo(MIN_FAULTS));
   }
 
   @Test

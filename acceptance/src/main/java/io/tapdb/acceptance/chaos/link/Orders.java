@@ -26,7 +26,7 @@ public final class Orders implements Workload {
   static final Document LARGE = Document.parse("{amount: {$gte: 50}}");
 
   private static final int KEPT = 300;
-  private static final int MOST_AMOUNT = 100;
+  private static final int MAX_AMOUNT = 100;
   private static final int INSERTER = 0;
   private static final Document SPAN =
       Document.parse(
@@ -67,7 +67,7 @@ public final class Orders implements Workload {
   public boolean step(int client, RandomGenerator random) {
     if (client != INSERTER) {
       Document change =
-          new Document("$set", new Document("amount", random.nextInt(MOST_AMOUNT)))
+          new Document("$set", new Document("amount", random.nextInt(MAX_AMOUNT)))
               .append("$inc", new Document("version", 1));
       long number = inserted - random.nextLong(Math.min(inserted, KEPT));
       orders.withWriteConcern(TapWriteConcern.W1).updateOne(id(number), change);

@@ -19,7 +19,7 @@ public final class AnyMemberReads {
           TapReadPreference.PRIMARY_PREFERRED,
           TapReadPreference.SECONDARY_PREFERRED,
           TapReadPreference.NEAREST);
-  private static final long MOST_SECONDS = 5;
+  private static final long MAX_SECONDS = 5;
 
   private AnyMemberReads() {}
 
@@ -28,7 +28,7 @@ public final class AnyMemberReads {
     return in.withReadConcern(concern)
         .withReadPreference(preference(random))
         .find(filter)
-        .maxTime(MOST_SECONDS, TimeUnit.SECONDS);
+        .maxTime(MAX_SECONDS, TimeUnit.SECONDS);
   }
 
   /** A random read preference. */

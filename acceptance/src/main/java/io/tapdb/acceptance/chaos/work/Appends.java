@@ -27,7 +27,7 @@ public final class Appends implements Workload {
   /** Number of transactions after which other lists are used. */
   private static final int LENGTH = 100;
 
-  private static final int MOST_STEPS = 5;
+  private static final int MAX_STEPS = 5;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final List<CommandSession> sessions;
@@ -67,7 +67,7 @@ public final class Appends implements Workload {
     boolean ready = false;
     try {
       int first = (int) (transactions.incrementAndGet() / LENGTH) * LISTS;
-      for (int steps = random.nextInt(1, MOST_STEPS); steps >= 0; steps--) {
+      for (int steps = random.nextInt(1, MAX_STEPS); steps >= 0; steps--) {
         touch(transaction, attempt, first + random.nextInt(LISTS), random.nextBoolean());
       }
       ready = true;

@@ -28,9 +28,9 @@ public final class Registers implements Workload {
   private static final long READ_SECONDS = 5;
 
   /** After this many operations, or this many of unknown outcome, the next document is used. */
-  private static final int MOST_EVENTS = 100;
+  private static final int MAX_EVENTS = 100;
 
-  private static final int MOST_UNKNOWN = 5;
+  private static final int MAX_UNKNOWN = 5;
 
   private final TapCollection<Document> documents;
   private final Histories histories = new Histories();
@@ -86,7 +86,7 @@ public final class Registers implements Workload {
   }
 
   private synchronized int document() {
-    if (++events > MOST_EVENTS || unknown >= MOST_UNKNOWN) {
+    if (++events > MAX_EVENTS || unknown >= MAX_UNKNOWN) {
       current++;
       events = 1;
       unknown = 0;

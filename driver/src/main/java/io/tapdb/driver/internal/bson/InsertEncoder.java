@@ -26,7 +26,7 @@ public final class InsertEncoder<T> {
    * Maximum of the size estimate, so that one large document does not make the buffers for small
    * ones large too.
    */
-  private static final int MOST_EXPECTED = 16 << 10;
+  private static final int MAX_EXPECTED = 16 << 10;
 
   private final Codec<T> codec;
 
@@ -47,7 +47,7 @@ public final class InsertEncoder<T> {
   public BsonValue write(BsonBuffer out, T document) {
     int start = out.getPosition();
     BsonValue id = writeComplete(out, document, start);
-    expected = Math.min(out.getPosition() - start, MOST_EXPECTED);
+    expected = Math.min(out.getPosition() - start, MAX_EXPECTED);
     return id;
   }
 

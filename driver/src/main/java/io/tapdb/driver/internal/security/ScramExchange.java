@@ -18,10 +18,10 @@ import java.util.Base64;
  */
 final class ScramExchange {
   /** With fewer, a false server could get a proof from which the password is cheap to guess. */
-  private static final int LEAST_ITERATIONS = 4096;
+  private static final int MIN_ITERATIONS = 4096;
 
   /** The most that a node stores; with more, a false server could keep the client busy. */
-  private static final int MOST_ITERATIONS = 10_000_000;
+  private static final int MAX_ITERATIONS = 10_000_000;
 
   private final Credential credential;
   private final Mechanism mechanism;
@@ -72,20 +72,20 @@ final class ScramExchange {
   }
 
   private static int iterationsOf(ServerFirstMessage challenge) {
-    if (challenge.getIterationCount() < LEAST_ITERATIONS) {
+    if (challenge.getIterationCount() < MIN_ITERATIONS) {
       throw new TapException(
           "The server asks for "
               + challenge.getIterationCount()
               + " SCRAM iterations; fewer than "
-              + LEAST_ITERATIONS
+              + MIN_ITERATIONS
               + " are not safe.");
     }
-    if (challenge.getIterationCount() > MOST_ITERATIONS) {
+    if (challenge.getIterationCount() > MAX_ITERATIONS) {
       throw new TapException(
           "The server asks for "
               + challenge.getIterationCount()
               + " SCRAM iterations; the driver computes at most "
-              + MOST_ITERATIONS
+              + MAX_ITERATIONS
               + ".");
     }
     return challenge.getIterationCount();

@@ -14,7 +14,7 @@ public final class SessionPool {
   private static final long USABLE_NANOS = TimeUnit.MINUTES.toNanos(29);
 
   /** Maximum number of sessions in one endSessions command. */
-  private static final int MOST_KEPT = 10_000;
+  private static final int MAX_KEPT = 10_000;
 
   private final Deque<ServerSession> idle = new ArrayDeque<>();
 
@@ -44,7 +44,7 @@ public final class SessionPool {
     }
     session.used(System.nanoTime());
     synchronized (idle) {
-      if (idle.size() < MOST_KEPT) {
+      if (idle.size() < MAX_KEPT) {
         idle.addFirst(session);
       }
     }

@@ -12,11 +12,11 @@ import io.tapdb.driver.internal.wire.Refusals;
  * switch it off.
  */
 final class Overload {
-  private static final int MOST_RETRIES = 5;
+  private static final int MAX_RETRIES = 5;
   private static final int FIRST_PAUSE_MILLIS = 100;
 
   /** Beyond this number of refused commands, retries would add to the overload. */
-  private static final int MOST_WAITING = 1000;
+  private static final int MAX_WAITING = 1000;
 
   private Overload() {}
 
@@ -27,7 +27,7 @@ final class Overload {
    * @param waiting number of commands that wait for a retry
    */
   static boolean allowsRetry(TapCommandException failure, int refusals, int waiting) {
-    return Refusals.isOverload(failure) && refusals < MOST_RETRIES && waiting < MOST_WAITING;
+    return Refusals.isOverload(failure) && refusals < MAX_RETRIES && waiting < MAX_WAITING;
   }
 
   /**

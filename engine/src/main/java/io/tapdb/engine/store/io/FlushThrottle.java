@@ -15,7 +15,7 @@ final class FlushThrottle {
   private static final long MILLIS_PER_FILE = 50;
 
   /** Writes that wait for memory must not wait forever if nothing is compacted. */
-  private static final long MOST_MILLIS = 2000;
+  private static final long MAX_MILLIS = 2000;
 
   private static final long STEP_MILLIS = 10;
 
@@ -56,6 +56,6 @@ final class FlushThrottle {
   }
 
   private static long millisFor(long files) {
-    return Math.clamp((files - FEW_FILES) * MILLIS_PER_FILE, 0, MOST_MILLIS);
+    return Math.clamp((files - FEW_FILES) * MILLIS_PER_FILE, 0, MAX_MILLIS);
   }
 }

@@ -36,13 +36,13 @@ public final class RocksSpillStore implements SpillStore {
    * Three times the largest layer: once for the layer to be spilled, and twice for the next flush,
    * whose last write may be large itself.
    */
-  private static final long LEAST_FREE_BYTES = 3 * (64L << 20);
+  private static final long MIN_FREE_BYTES = 3 * (64L << 20);
 
   private static final byte REMOVED = 0;
   private static final byte PRESENT = 1;
 
   private final Path folder;
-  private final long leastFreeBytes;
+  private final long minFreeBytes;
   private RocksOptions settings;
   private RocksDB db;
   private boolean links;
@@ -51,12 +51,12 @@ public final class RocksSpillStore implements SpillStore {
 
   /** Uses that folder; its content is deleted. */
   public RocksSpillStore(Path folder) throws IOException {
-    this(folder, LEAST_FREE_BYTES);
+    this(folder, MIN_FREE_BYTES);
   }
 
-  RocksSpillStore(Path folder, long leastFreeBytes) throws IOException {
+  RocksSpillStore(Path folder, long minFreeBytes) throws IOException {
     this.folder = folder;
-    this.leastFreeBytes = leastFreeBytes;
+    this.minFreeBytes = minFreeBytes;
     if (Files.exists(folder)) {
       try (Stream<Path> paths = Files.walk(folder)) {
         for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
@@ -70,10 +70,10 @@ public final class RocksSpillStore implements SpillStore {
   @Override
   public synchronized Spilled spill(Versions versions) throws IOException {
     long free = folder.toFile().getUsableSpace();
-    if (!usesReserve && free < leastFreeBytes) {
+    if (!usesReserve && free < minFreeBytes) {
       throw new DiskFullException(
           "spilling versions that may not be flushed yet needs "
-              + leastFreeBytes
+              + minFreeBytes
               + " free bytes, so that others can be flushed later, but the disk has only "
               + free);
     }

@@ -16,7 +16,7 @@ final class LoginReports {
   private static final int LOG_SUCCEEDED = 5286306;
   private static final int LOG_FAILED = 5286307;
   private static final int LOG_ENDED = 7310602;
-  private static final int MOST_SHOWN = 256;
+  private static final int MAX_SHOWN = 256;
 
   private final NodeLog log;
   private final List<LoginListener> listeners = new CopyOnWriteArrayList<>();
@@ -99,6 +99,6 @@ final class LoginReports {
 
   /** Keeps a client that has not logged in from filling the log. */
   static String shortened(String text) {
-    return text.length() <= MOST_SHOWN ? text : text.substring(0, MOST_SHOWN) + "...";
+    return text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "...";
   }
 }

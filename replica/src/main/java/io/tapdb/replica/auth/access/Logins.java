@@ -33,7 +33,7 @@ import java.util.Set;
  */
 public final class Logins {
   private static final int CONVERSATION_ID = 1;
-  private static final int MOST_PAYLOAD_BYTES = 64_000;
+  private static final int MAX_PAYLOAD_BYTES = 64_000;
   private static final String MECHANISM = "mechanism";
 
   private final AccessControl access;
@@ -265,7 +265,7 @@ public final class Logins {
   private static String payload(Doc command) {
     Value payload = command.get("payload");
     boolean isBinary = payload.type() == BsonTypes.BINARY;
-    if ((!isBinary && !payload.isString()) || payload.length() > MOST_PAYLOAD_BYTES) {
+    if ((!isBinary && !payload.isString()) || payload.length() > MAX_PAYLOAD_BYTES) {
       throw Proofs.refused("the payload is missing, too long, or neither binary nor a string");
     }
     try {

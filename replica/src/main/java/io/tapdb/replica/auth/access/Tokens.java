@@ -31,7 +31,7 @@ import java.util.random.RandomGenerator;
  */
 final class Tokens {
   private static final int SIGNATURE_BYTES = 32;
-  private static final int MOST_CHARACTERS = 16_000;
+  private static final int MAX_CHARACTERS = 16_000;
 
   private final DirectoryCache cache;
   private final Proofs proofs;
@@ -89,7 +89,7 @@ final class Tokens {
 
   private static byte[] decode(String text) {
     try {
-      return text.length() > MOST_CHARACTERS ? new byte[0] : Base64.getUrlDecoder().decode(text);
+      return text.length() > MAX_CHARACTERS ? new byte[0] : Base64.getUrlDecoder().decode(text);
     } catch (IllegalArgumentException malformed) {
       return new byte[0];
     }

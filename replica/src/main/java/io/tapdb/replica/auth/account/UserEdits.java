@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
 /** The changes of users. Each throws a {@link TapdbException} if it is not possible. */
 public final class UserEdits {
   private static final int UUID_SUBTYPE = 4;
-  private static final int MOST_NAME_BYTES = 10_000;
+  private static final int MAX_NAME_BYTES = 10_000;
 
   private final DocumentEdit edit;
   private final RandomGenerator random;
@@ -44,12 +44,12 @@ public final class UserEdits {
   public static void checkName(QualifiedName name, String kind) {
     if (name.name().isEmpty()
         || name.name().indexOf('\0') >= 0
-        || name.name().getBytes(UTF_8).length > MOST_NAME_BYTES) {
+        || name.name().getBytes(UTF_8).length > MAX_NAME_BYTES) {
       throw AccountFields.bad(
           "the name of a "
               + kind
               + " must have 1 to "
-              + MOST_NAME_BYTES
+              + MAX_NAME_BYTES
               + " bytes and no null character");
     }
     if (name.database().equals("local")) {

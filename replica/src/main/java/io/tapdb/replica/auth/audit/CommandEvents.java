@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * copied.
  */
 final class CommandEvents {
-  private static final int MOST_METADATA_BYTES = 1024;
+  private static final int MAX_METADATA_BYTES = 1024;
   private static final String RESTRICTIONS = "authenticationRestrictions";
   private static final Set<String> ACCOUNTS = Set.of("admin.system.users", "admin.system.roles");
 
@@ -94,8 +94,7 @@ final class CommandEvents {
           new AuditEvent("replSetReconfig", new DocWriter().put("new", first));
       case "rotateCertificates" -> new AuditEvent(name, copy(new DocWriter(), "message"));
       case "hello" ->
-          command.get("client").isDocument()
-                  && command.get("client").length() <= MOST_METADATA_BYTES
+          command.get("client").isDocument() && command.get("client").length() <= MAX_METADATA_BYTES
               ? new AuditEvent(
                   "clientMetadata", new DocWriter().put("clientMetadata", command.get("client")))
               : null;

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * replies. The keys are tried in turn, so two members get along if they share one. Thread-safe.
  */
 public final class MemberLogin {
-  private static final int MOST_REMEMBERED = 256;
+  private static final int MAX_REMEMBERED = 256;
 
   private final Supplier<List<String>> keys;
   private final RandomGenerator random;
@@ -39,7 +39,7 @@ public final class MemberLogin {
   }
 
   private byte[] salted(String key, int iterations, byte[] salt) {
-    if (salted.size() >= MOST_REMEMBERED) {
+    if (salted.size() >= MAX_REMEMBERED) {
       salted.clear();
     }
     return salted.computeIfAbsent(

@@ -23,7 +23,7 @@ public enum Scram {
   private static final int BLOCK_INDEX_BYTES = 4;
 
   /** The most iterations that a node stores, and so the most that a client computes. */
-  public static final int MOST_ITERATIONS = 10_000_000;
+  public static final int MAX_ITERATIONS = 10_000_000;
 
   private final Mechanism mechanism;
   private final int keyBytes;

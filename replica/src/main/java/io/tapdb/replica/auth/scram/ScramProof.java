@@ -57,7 +57,7 @@ public final class ScramProof {
     if (!both.startsWith(nonce)
         || salt.length == 0
         || iterations < FEWEST_ITERATIONS
-        || iterations > Scram.MOST_ITERATIONS) {
+        || iterations > Scram.MAX_ITERATIONS) {
       throw ScramText.malformed("the nonce, the salt or the iteration count is not acceptable");
     }
     byte[] salted = salting.salted(iterations, salt);

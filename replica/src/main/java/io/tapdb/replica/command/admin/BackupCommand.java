@@ -88,10 +88,10 @@ public final class BackupCommand extends Command {
     }
     long bytes = arguments.count(BackupRequests.BYTES, 0);
     long offset = arguments.count(BackupRequests.OFFSET, 0);
-    if (bytes > BackupRequests.MOST_BYTES || offset > Long.MAX_VALUE - bytes) {
+    if (bytes > BackupRequests.MAX_BYTES || offset > Long.MAX_VALUE - bytes) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
-          "at most " + BackupRequests.MOST_BYTES + " bytes of a file can be read at once");
+          "at most " + BackupRequests.MAX_BYTES + " bytes of a file can be read at once");
     }
     long id = arguments.require(BackupRequests.READ).number(BackupRequests.READ, 0);
     return source.read(id, part, file, offset, (int) bytes);

@@ -26,12 +26,12 @@ final class ReplicationMetrics {
         .close()
         .close()
         .open("buffer");
-    buffer(into.open("write"), moved.entriesWaiting, moved.bytesWaiting, DataMetrics.MOST_WAITING);
+    buffer(into.open("write"), moved.entriesWaiting, moved.bytesWaiting, DataMetrics.MAX_WAITING);
     buffer(
         into.open("apply"),
         moved.entriesUnapplied,
         moved.bytesUnapplied,
-        DataMetrics.MOST_UNAPPLIED);
+        DataMetrics.MAX_UNAPPLIED);
     into.close()
         .open("apply")
         .put("attemptsToBecomeSecondary", moved.becameSecondary.sum())

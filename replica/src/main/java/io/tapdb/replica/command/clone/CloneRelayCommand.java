@@ -37,7 +37,7 @@ final class CloneRelayCommand extends Command {
           .withoutTicket()
           .build();
   private static final Set<String> FIELDS = Set.of("relay", "begun", "round", "answer", "cancel");
-  private static final int MOST_NAME_CHARS = 100;
+  private static final int MAX_NAME_CHARS = 100;
 
   private final NodeContext node;
   private final Relays relays;
@@ -53,8 +53,8 @@ final class CloneRelayCommand extends Command {
   private static CloneRequest parse(Doc command) {
     Fields fields = new Fields(command.firstName(), command);
     String relay = fields.string("relay");
-    if (relay.isEmpty() || relay.length() > MOST_NAME_CHARS) {
-      throw fields.bad("relay", "must have 1 to " + MOST_NAME_CHARS + " characters");
+    if (relay.isEmpty() || relay.length() > MAX_NAME_CHARS) {
+      throw fields.bad("relay", "must have 1 to " + MAX_NAME_CHARS + " characters");
     }
     return CloneRequest.parseRelayed(
         command, name -> FIELDS.contains(name) || Arguments.isGeneric(name), relay);

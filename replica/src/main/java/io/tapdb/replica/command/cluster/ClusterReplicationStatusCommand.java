@@ -24,7 +24,7 @@ final class ClusterReplicationStatusCommand extends Command {
           .build();
 
   private static final Set<String> FIELDS = Set.of("tasks", "seconds");
-  private static final int MOST_TASKS = 1000;
+  private static final int MAX_TASKS = 1000;
 
   private final ClusterReplication replication;
 
@@ -36,7 +36,7 @@ final class ClusterReplicationStatusCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    long tasks = Math.min(arguments.count("tasks", 100), MOST_TASKS);
+    long tasks = Math.min(arguments.count("tasks", 100), MAX_TASKS);
     long seconds = arguments.number("seconds", 30);
     if (seconds < -1 || seconds == 0) {
       throw new TapdbException(

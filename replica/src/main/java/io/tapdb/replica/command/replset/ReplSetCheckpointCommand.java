@@ -80,13 +80,13 @@ public final class ReplSetCheckpointCommand extends Command {
   private byte[] read(Arguments arguments) throws IOException {
     return checkpoints.read(
         arguments.number(CheckpointRequests.READ, 0),
-        part(arguments, CheckpointRequests.MOST_BYTES, "read at once"));
+        part(arguments, CheckpointRequests.MAX_BYTES, "read at once"));
   }
 
   private byte[] digest(Arguments arguments) throws IOException {
     return checkpoints.digest(
         arguments.number(CheckpointRequests.DIGEST, 0),
-        part(arguments, CheckpointRequests.MOST_DIGESTED_BYTES, "checksummed at once"));
+        part(arguments, CheckpointRequests.MAX_DIGESTED_BYTES, "checksummed at once"));
   }
 
   private static CheckpointRequests.Part part(Arguments arguments, int most, String what) {

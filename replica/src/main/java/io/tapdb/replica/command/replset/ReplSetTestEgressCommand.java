@@ -18,7 +18,7 @@ import java.util.Set;
 public final class ReplSetTestEgressCommand extends SetCommand {
   private static final Set<String> FIELDS = Set.of("target", "timeoutSecs");
   private static final long DEFAULT_SECONDS = 5;
-  private static final long MOST_SECONDS = 3600;
+  private static final long MAX_SECONDS = 3600;
 
   public ReplSetTestEgressCommand(Membership member) {
     super(
@@ -43,9 +43,9 @@ public final class ReplSetTestEgressCommand extends SetCommand {
                         new TapdbException(
                             ErrorCode.NODE_NOT_FOUND, "this member is the only one of its set"));
     long seconds = arguments.number("timeoutSecs", DEFAULT_SECONDS);
-    if (seconds < 1 || seconds > MOST_SECONDS) {
+    if (seconds < 1 || seconds > MAX_SECONDS) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE, "'timeoutSecs' must be from 1 to " + MOST_SECONDS);
+          ErrorCode.BAD_VALUE, "'timeoutSecs' must be from 1 to " + MAX_SECONDS);
     }
     member()
         .testConnection(

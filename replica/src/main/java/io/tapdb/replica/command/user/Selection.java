@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
  */
 record Selection(boolean isAll, String database, List<QualifiedName> names) {
   /** The most that the rows of a reply may take. */
-  private static final int MOST_BYTES = 16 << 20;
+  private static final int MAX_BYTES = 16 << 20;
 
   static Selection of(Doc command, String kind, String database) {
     Value asked = Arguments.lenient(command).first();
@@ -83,7 +83,7 @@ record Selection(boolean isAll, String database, List<QualifiedName> names) {
   }
 
   static void checkSize(long bytes) {
-    if (bytes > MOST_BYTES) {
+    if (bytes > MAX_BYTES) {
       throw new TapdbException(
           ErrorCode.BSON_OBJECT_TOO_LARGE,
           "the reply would be larger than 16 MB; ask for fewer at a time");

@@ -36,7 +36,7 @@ final class UserFields {
       Set.of(
           PASSWORD, MECHANISMS, CUSTOM_DATA, ROLES, AccountFields.RESTRICTIONS, "digestPassword");
 
-  private static final int MOST_PASSWORD_BYTES = 10_000;
+  private static final int MAX_PASSWORD_BYTES = 10_000;
 
   private final AccessControl access;
   private final Arguments arguments;
@@ -98,8 +98,8 @@ final class UserFields {
 
   private Doc credentials() {
     String password = arguments.requiredString(PASSWORD);
-    if (password.isEmpty() || password.getBytes(UTF_8).length > MOST_PASSWORD_BYTES) {
-      throw bad("a password must have 1 to " + MOST_PASSWORD_BYTES + " bytes");
+    if (password.isEmpty() || password.getBytes(UTF_8).length > MAX_PASSWORD_BYTES) {
+      throw bad("a password must have 1 to " + MAX_PASSWORD_BYTES + " bytes");
     }
     boolean isPlain = arguments.flag("digestPassword", true);
     Map<Scram, Credential> credentials = new TreeMap<>();

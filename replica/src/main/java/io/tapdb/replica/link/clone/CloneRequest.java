@@ -50,7 +50,7 @@ public record CloneRequest(
   private static final String COLLECTION = "cloneCollection";
   private static final String DATABASE = "cloneDatabase";
   private static final String ANY_COLLECTION = "_";
-  private static final int MOST_BYTES = 256 << 10;
+  private static final int MAX_BYTES = 256 << 10;
   private static final Pattern HOST = Pattern.compile("[\\w.-]+:\\d{1,5}");
   private static final Pattern URI = Pattern.compile("(?s)(\\w+://[^/?]*)/?([^?]*)(.*)");
   private static final Set<String> FIELDS =
@@ -178,7 +178,7 @@ public record CloneRequest(
     if (origin.isRemote()) {
       var unused = originSet();
     }
-    if (query.length() + given.document().get("fields").length() > MOST_BYTES) {
+    if (query.length() + given.document().get("fields").length() > MAX_BYTES) {
       throw given.bad("query", "and 'fields' may have 256 KiB together");
     }
     for (String path : fields) {

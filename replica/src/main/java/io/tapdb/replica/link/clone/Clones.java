@@ -35,7 +35,7 @@ public final class Clones implements Cloner {
   private static final int LOG_FAILED = 60711;
   private static final long WATCH_MILLIS = 100;
   private static final long UNCLAIMED_NANOS = 300_000_000_000L;
-  private static final int MOST_AT_ONCE = 32;
+  private static final int MAX_AT_ONCE = 32;
   private static final long TURN_MILLIS = 500;
   private static final Set<AnyErrorCode> BUSY =
       Set.of(ErrorCode.RESOURCE_EXHAUSTED, ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS);
@@ -139,9 +139,9 @@ public final class Clones implements Cloner {
       CloneRequest request, RunTimes times, Waiter waiter, Supplier<FeedSource> source) {
     Running run = running.get(request.target());
     if (run == null) {
-      if (running.size() >= MOST_AT_ONCE) {
+      if (running.size() >= MAX_AT_ONCE) {
         throw new TapdbException(
-            ErrorCode.RESOURCE_EXHAUSTED, MOST_AT_ONCE + " clones are under way; try again later");
+            ErrorCode.RESOURCE_EXHAUSTED, MAX_AT_ONCE + " clones are under way; try again later");
       }
       run = new Running(request, times, source.get());
       running.put(request.target(), run);

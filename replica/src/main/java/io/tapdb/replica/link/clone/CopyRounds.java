@@ -31,7 +31,7 @@ final class CopyRounds {
   private static final int UNCOMMITTED_ROUNDS = 4;
 
   private static final long COMMIT_MILLIS = 5000;
-  private static final int MOST_PASSES = 4;
+  private static final int MAX_PASSES = 4;
 
   /** The clone as its rounds see it. */
   interface Owner {
@@ -106,7 +106,7 @@ final class CopyRounds {
 
   void refused(TapdbException why) {
     boolean fellBehind = why.code() == ErrorCode.CHANGE_STREAM_HISTORY_LOST;
-    whenIdle(fellBehind && passes++ < MOST_PASSES ? owner::restart : () -> owner.failed(why));
+    whenIdle(fellBehind && passes++ < MAX_PASSES ? owner::restart : () -> owner.failed(why));
   }
 
   private void whenIdle(Runnable step) {

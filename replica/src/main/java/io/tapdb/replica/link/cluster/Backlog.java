@@ -20,7 +20,7 @@ final class Backlog {
   private static final int TASK_OPERATIONS = 1000;
 
   /** How much of the oplog one look reads. */
-  private static final long MOST_BYTES = 32 << 20;
+  private static final long MAX_BYTES = 32 << 20;
 
   private final Predicate<String> isCarried;
   private final List<Doc> rows = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Backlog {
     try {
       OplogCursor cursor = oplog.afterTimestamp(position);
       long bytes = 0;
-      while (backlog.rows.size() < most && bytes < MOST_BYTES && cursor.next()) {
+      while (backlog.rows.size() < most && bytes < MAX_BYTES && cursor.next()) {
         if (Long.compareUnsigned(cursor.opTime().timestamp(), position) > 0) {
           bytes += cursor.entry().length;
           new ParsedLogEntry(cursor.opTime(), cursor.entry()).operations().forEach(backlog::add);

@@ -15,8 +15,8 @@ import java.util.List;
 record ReplicaNote(Doc note) {
   private static final String LAST_TASK = "lastFinishedTaskId";
   private static final String POSITION = "position";
-  private static final int MOST_TASKS = 20;
-  private static final int MOST_TASK_BYTES = 2048;
+  private static final int MAX_TASKS = 20;
+  private static final int MAX_TASK_BYTES = 2048;
 
   static Doc of(LinkStatus status, List<String> members) {
     DocWriter note =
@@ -27,8 +27,8 @@ record ReplicaNote(Doc note) {
             .putTimestamp(POSITION, status.row().position().at().timestamp())
             .put(FormerPosition.FIELD, status.row().notes().get(FormerPosition.FIELD))
             .openArray("tasks");
-    for (Doc task : TaskRows.of(status, MOST_TASKS)) {
-      note.add(task.length() > MOST_TASK_BYTES ? withoutDetails(task) : task);
+    for (Doc task : TaskRows.of(status, MAX_TASKS)) {
+      note.add(task.length() > MAX_TASK_BYTES ? withoutDetails(task) : task);
     }
     return note.close().build();
   }

@@ -45,7 +45,7 @@ final class CopyPart {
       while (records.next()) {
         if (count >= rounds * roundDocuments
             || bytes >= (long) rounds * LogPart.ROUND_BYTES
-            || readBytes >= LogPart.MOST_READ_BYTES) {
+            || readBytes >= LogPart.MAX_READ_BYTES) {
           upTo = last;
           break;
         }

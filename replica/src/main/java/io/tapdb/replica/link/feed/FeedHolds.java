@@ -35,9 +35,9 @@ public final class FeedHolds {
   static final String COMMAND = "_feedHold";
 
   /** How many links get a row, and how many named readers; one user can have half. */
-  private static final int MOST_READERS = 2000;
+  private static final int MAX_READERS = 2000;
 
-  private static final int MOST_NAMESPACES = 1000;
+  private static final int MAX_NAMESPACES = 1000;
   private static final long MOVE_MILLIS = 10_000;
   private static final long SEEN_MILLIS = 60_000;
   private static final long FORGET_MILLIS = 24 * 3_600_000;
@@ -162,7 +162,7 @@ public final class FeedHolds {
     List<String> namespaces =
         switch (request.subject()) {
           case FeedSubject.Databases databases ->
-              databases.names().stream().limit(MOST_NAMESPACES).toList();
+              databases.names().stream().limit(MAX_NAMESPACES).toList();
           case FeedSubject.OneCollection one ->
               List.of((read == null ? one.namespace() : read.namespace()).toString());
         };
@@ -204,14 +204,14 @@ public final class FeedHolds {
   synchronized Optional<String> whyNoRoom(boolean isNamedReader, String user) {
     List<Row> rows =
         readers().stream().filter(row -> row.isNamedReader() == isNamedReader).toList();
-    int free = MOST_READERS - rows.size();
+    int free = MAX_READERS - rows.size();
     long own = user.isEmpty() ? 0 : rows.stream().filter(row -> row.user().equals(user)).count();
     if (own < free) {
       return Optional.empty();
     }
     return Optional.of(
         free <= 0
-            ? "there are " + MOST_READERS + " readers already"
+            ? "there are " + MAX_READERS + " readers already"
             : user
                 + " has "
                 + own

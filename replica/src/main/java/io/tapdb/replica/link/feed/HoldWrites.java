@@ -17,7 +17,7 @@ final class HoldWrites {
   private static final long CALL_MILLIS = 10_000;
 
   /** The rest waits for the next tick: one write has to fit into a segment of a small oplog. */
-  private static final int MOST_ROWS = 500;
+  private static final int MAX_ROWS = 500;
 
   private final FeedParts parts;
   private final AtomicBoolean writing = new AtomicBoolean();
@@ -61,7 +61,7 @@ final class HoldWrites {
 
   private static boolean apply(
       DocumentEdit edit, List<FeedHolds.Row> changed, List<String> removed) {
-    for (FeedHolds.Row row : changed.subList(0, Math.min(changed.size(), MOST_ROWS))) {
+    for (FeedHolds.Row row : changed.subList(0, Math.min(changed.size(), MAX_ROWS))) {
       if (!edit.isFull()) {
         edit.put(FeedHolds.ROWS, row.toDoc());
       }

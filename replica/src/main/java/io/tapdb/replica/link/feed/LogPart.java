@@ -22,10 +22,10 @@ final class LogPart {
   static final int ROUND_BYTES = 1 << 20;
 
   /** How much is read for one round, however little of it is sent. */
-  static final int MOST_READ_BYTES = 16 << 20;
+  static final int MAX_READ_BYTES = 16 << 20;
 
   /** How large a transaction may grow when its updates are sent as whole documents. */
-  private static final int MOST_GROWN_BYTES = 32 << 20;
+  private static final int MAX_GROWN_BYTES = 32 << 20;
 
   private static final Value OF_HOLDS = Value.of(FeedHolds.ROWS.toString());
 
@@ -50,10 +50,10 @@ final class LogPart {
    * @param quietAfter the timestamp after which the sieve lets none of them through
    * @throws EntriesDroppedException if the oplog no longer has the next one
    */
-  void read(Tail tail, OpTime upTo, long quietAfter, int mostOperations) throws IOException {
+  void read(Tail tail, OpTime upTo, long quietAfter, int maxOperations) throws IOException {
     try (Tail.Reader reader = tail.open(last.timestamp())) {
       while (Long.compareUnsigned(last.timestamp(), upTo.timestamp()) < 0
-          && operations < mostOperations
+          && operations < maxOperations
           && bytes < ROUND_BYTES
           && !hasReadMuch()) {
         operation.checkForInterrupt();
@@ -96,7 +96,7 @@ final class LogPart {
 
   /** The reader goes on as after a gap in the oplog: by comparing. */
   private static void checkGrowth(int size, Doc logged) {
-    if (size > Math.max(MOST_GROWN_BYTES, logged.length())) {
+    if (size > Math.max(MAX_GROWN_BYTES, logged.length())) {
       throw new TapdbException(
           ErrorCode.CHANGE_STREAM_HISTORY_LOST,
           "a transaction has changed more than 32 MiB of documents, too many to be sent at once");
@@ -110,12 +110,12 @@ final class LogPart {
   }
 
   boolean hasReadMuch() {
-    return readBytes >= MOST_READ_BYTES;
+    return readBytes >= MAX_READ_BYTES;
   }
 
   /** Whether a message with these entries has room for the largest range. */
   boolean leavesRoom() {
-    return bytes < MOST_READ_BYTES;
+    return bytes < MAX_READ_BYTES;
   }
 
   List<FeedEntry> entries() {

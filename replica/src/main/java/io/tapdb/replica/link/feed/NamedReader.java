@@ -23,16 +23,16 @@ public record NamedReader(Namespace collection, String name) {
 
   private static final String PLACE = "resumeToken";
   private static final String PENDING = "pending";
-  private static final int MOST_CHARS = 255;
+  private static final int MAX_CHARS = 255;
 
   /** The documents with record ids in this range come before the changes after a reader's place. */
   record Pending(long after, long upTo) {}
 
   public NamedReader {
-    if (name.isEmpty() || name.length() > MOST_CHARS || name.contains("/")) {
+    if (name.isEmpty() || name.length() > MAX_CHARS || name.contains("/")) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
-          "the name of a reader must have 1 to " + MOST_CHARS + " characters, and no '/'");
+          "the name of a reader must have 1 to " + MAX_CHARS + " characters, and no '/'");
     }
   }
 

@@ -23,7 +23,7 @@ import java.util.Optional;
 public record OriginAddress(
     List<HostPort> seeds, String setName, boolean direct, OtherSets.Route route) {
   private static final String SCHEME = "tapdb://";
-  private static final int MOST_SEEDS = 50;
+  private static final int MAX_SEEDS = 50;
 
   /** That host and no other. */
   public static OriginAddress direct(HostPort host) {
@@ -68,8 +68,8 @@ public record OriginAddress(
 
   private static List<HostPort> seeds(String list) {
     String[] hosts = list.split(",", -1);
-    if (hosts.length > MOST_SEEDS) {
-      throw invalid("names more than " + MOST_SEEDS + " hosts");
+    if (hosts.length > MAX_SEEDS) {
+      throw invalid("names more than " + MAX_SEEDS + " hosts");
     }
     return Arrays.stream(hosts)
         .map(

@@ -13,9 +13,9 @@ import java.util.List;
 
 /** A {@link FeedRequest} as a command. Fields that this version does not know are ignored. */
 final class RequestFormat {
-  private static final int MOST_NAME_CHARS = 8192;
-  private static final int MOST_NOTE_BYTES = 64 << 10;
-  private static final int MOST_DATABASES = 100_000;
+  private static final int MAX_NAME_CHARS = 8192;
+  private static final int MAX_NOTE_BYTES = 64 << 10;
+  private static final int MAX_DATABASES = 100_000;
 
   private RequestFormat() {}
 
@@ -72,9 +72,9 @@ final class RequestFormat {
   }
 
   private static FeedSubject databases(Fields fields) {
-    if (fields.typed("databases", BsonTypes.ARRAY).doc().size() > MOST_DATABASES) {
+    if (fields.typed("databases", BsonTypes.ARRAY).doc().size() > MAX_DATABASES) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE, "a feed carries at most " + MOST_DATABASES + " databases");
+          ErrorCode.BAD_VALUE, "a feed carries at most " + MAX_DATABASES + " databases");
     }
     // an answer would describe a database as often as it is named
     List<String> names = fields.texts("databases").stream().distinct().toList();
@@ -109,8 +109,8 @@ final class RequestFormat {
             fields.text("target"),
             fields.in("held").opTime(),
             fields.doc("note").detached());
-    if (reader.name().length() + reader.target().length() > MOST_NAME_CHARS
-        || reader.note().length() > MOST_NOTE_BYTES) {
+    if (reader.name().length() + reader.target().length() > MAX_NAME_CHARS
+        || reader.note().length() > MAX_NOTE_BYTES) {
       throw Fields.malformed("reader");
     }
     return reader;

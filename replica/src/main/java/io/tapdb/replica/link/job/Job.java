@@ -28,11 +28,11 @@ public final class Job {
   /** The recent runs of each job. */
   public static final Namespace RUNS = new Namespace("config", "jobRuns");
 
-  private static final int MOST_NAME_CHARS = 200;
-  private static final int MOST_STEPS = 1000;
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_NAME_CHARS = 200;
+  private static final int MAX_STEPS = 1000;
+  private static final int MAX_BYTES = 1 << 20;
   private static final long DAY_MILLIS = 86_400_000;
-  private static final long MOST_DAYS = Long.MAX_VALUE / DAY_MILLIS;
+  private static final long MAX_DAYS = Long.MAX_VALUE / DAY_MILLIS;
   private static final LocalDate EARLIEST = LocalDate.of(1970, 1, 1);
   private static final LocalDate LATEST = LocalDate.of(9999, 12, 31);
   private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-3]):[0-5]\\d(:[0-5]\\d)?");
@@ -55,8 +55,8 @@ public final class Job {
   public Job(Doc document, ZoneId serverZone) {
     fields = new Fields("job", document).only(FIELDS::contains);
     name = fields.string("_id");
-    if (name.isEmpty() || name.length() > MOST_NAME_CHARS) {
-      throw fields.bad("_id", "must be a name of 1 to " + MOST_NAME_CHARS + " characters");
+    if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
+      throw fields.bad("_id", "must be a name of 1 to " + MAX_NAME_CHARS + " characters");
     }
     if (!fields
         .optional("every", BsonTypes.STRING)
@@ -65,8 +65,7 @@ public final class Job {
         .equals("day")) {
       throw fields.bad("every", "must be 'day'; there are no weekly or monthly jobs");
     }
-    if (fields.optional("description", BsonTypes.STRING).map(Value::length).orElse(0)
-        > MOST_BYTES) {
+    if (fields.optional("description", BsonTypes.STRING).map(Value::length).orElse(0) > MAX_BYTES) {
       throw fields.bad("description", "may have at most 1 MiB");
     }
     schedule = readSchedule(fields.zone().orElse(serverZone));
@@ -108,7 +107,7 @@ public final class Job {
             with(
                 job,
                 field,
-                Value.date(Math.clamp(day.toEpochDay(), -MOST_DAYS, MOST_DAYS) * DAY_MILLIS));
+                Value.date(Math.clamp(day.toEpochDay(), -MAX_DAYS, MAX_DAYS) * DAY_MILLIS));
       }
     }
     return job;
@@ -129,8 +128,8 @@ public final class Job {
     Value run = fields.required("run");
     List<Value> commands =
         run.isDocument() ? List.of(run) : fields.elements("run", BsonTypes.DOCUMENT);
-    if (commands.isEmpty() || commands.size() > MOST_STEPS || run.length() > MOST_BYTES) {
-      throw fields.bad("run", "must have 1 to " + MOST_STEPS + " commands, in at most 1 MiB");
+    if (commands.isEmpty() || commands.size() > MAX_STEPS || run.length() > MAX_BYTES) {
+      throw fields.bad("run", "must have 1 to " + MAX_STEPS + " commands, in at most 1 MiB");
     }
     return commands.stream().map(command -> readStep(command.doc())).toList();
   }

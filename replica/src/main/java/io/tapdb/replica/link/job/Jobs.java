@@ -37,7 +37,7 @@ public final class Jobs {
   private static final int LOG_ENDED = 60701;
   private static final int LOG_FAILED = 60702;
   private static final long TICK_MILLIS = 1000;
-  private static final int MOST_ERROR_CHARS = 2000;
+  private static final int MAX_ERROR_CHARS = 2000;
 
   private final NodeContext node;
   private final Clones cloner;
@@ -270,7 +270,7 @@ public final class Jobs {
         return;
       }
       String text = failure.getMessage();
-      String why = text.substring(0, Math.min(text.length(), MOST_ERROR_CHARS));
+      String why = text.substring(0, Math.min(text.length(), MAX_ERROR_CHARS));
       node.log()
           .warn(
               NodeLog.Component.COMMAND, LOG_FAILED, "A job has failed", facts().put("error", why));

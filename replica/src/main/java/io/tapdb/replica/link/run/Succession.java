@@ -33,7 +33,7 @@ record Succession(CollectionLink link) {
   /** In the notes: a {@link Reach} for the UUID of each collection, the latest first. */
   private static final String REACHED = "reached";
 
-  private static final int MOST_REACHED = 32;
+  private static final int MAX_REACHED = 32;
 
   /**
    * How far a link has come in a collection.
@@ -131,7 +131,7 @@ record Succession(CollectionLink link) {
 
   private static Value encode(Map<UUID, Reach> reached) {
     DocWriter notes = new DocWriter();
-    for (UUID collection : reached.keySet().stream().limit(MOST_REACHED).toList()) {
+    for (UUID collection : reached.keySet().stream().limit(MAX_REACHED).toList()) {
       Reach reach = reached.get(collection);
       notes
           .open(collection.toString())
