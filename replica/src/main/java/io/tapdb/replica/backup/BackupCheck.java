@@ -27,7 +27,7 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
    * @param sound whether all its files are there and undamaged
    * @param reachMillis up to when the followed oplog continues it
    */
-  public record Checked(Description backup, boolean sound, long reachMillis) {}
+  public record Checked(BackupManifest backup, boolean sound, long reachMillis) {}
 
   /** The size of what a check reads. */
   public static long bytes(BackupFolder folder) throws IOException {
@@ -94,7 +94,7 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
       }
     }
 
-    Checked backup(Description backup) throws IOException {
+    Checked backup(BackupManifest backup) throws IOException {
       boolean all = true;
       for (StoredFile file : backup.files()) {
         if (!sound.containsKey(file)) {
@@ -110,7 +110,7 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
       return new Checked(backup, all, Math.max(reach(backup), backup.end().millis()));
     }
 
-    private long reach(Description backup) throws IOException {
+    private long reach(BackupManifest backup) throws IOException {
       LogWalk walk = new LogWalk(folder, backup.end().entry(), null, (opTime, entry) -> true);
       try {
         walk.throughFollowed();

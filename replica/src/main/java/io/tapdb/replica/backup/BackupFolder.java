@@ -66,7 +66,7 @@ public final class BackupFolder {
    *
    * @throws TapdbException if there is none of that name, or its description cannot be read
    */
-  public Description description(String name) throws IOException {
+  public BackupManifest description(String name) throws IOException {
     String file = name + SUFFIX;
     try (InputStream in = NAME.matcher(file).matches() ? disk.read(file) : null) {
       if (in == null) {
@@ -74,13 +74,13 @@ public final class BackupFolder {
             ErrorCode.OPERATION_FAILED,
             disk.show("") + " has no backup '" + name + "'; it has " + names());
       }
-      return DescriptionFile.read(name, in.readAllBytes(), disk.show(file));
+      return ManifestFile.read(name, in.readAllBytes(), disk.show(file));
     }
   }
 
   /** All backups, oldest first; fails if one of their descriptions cannot be read. */
-  public List<Description> descriptions() throws IOException {
-    List<Description> all = new ArrayList<>();
+  public List<BackupManifest> descriptions() throws IOException {
+    List<BackupManifest> all = new ArrayList<>();
     for (String name : names()) {
       all.add(description(name));
     }
@@ -88,13 +88,13 @@ public final class BackupFolder {
   }
 
   /** The newest backup whose description can be read. */
-  Optional<Description> newestReadable() throws IOException {
+  Optional<BackupManifest> newestReadable() throws IOException {
     return newestReadable(1).stream().findFirst();
   }
 
   /** At most that many, newest first. */
-  private List<Description> newestReadable(int count) throws IOException {
-    List<Description> found = new ArrayList<>();
+  private List<BackupManifest> newestReadable(int count) throws IOException {
+    List<BackupManifest> found = new ArrayList<>();
     List<String> names = names();
     for (int i = names.size() - 1; i >= 0 && found.size() < count; i--) {
       try {
@@ -142,8 +142,8 @@ public final class BackupFolder {
   }
 
   /** Makes a backup exist; its files must be durable. */
-  void publish(Description description) throws IOException {
-    byte[] bytes = DescriptionFile.write(description);
+  void publish(BackupManifest description) throws IOException {
+    byte[] bytes = ManifestFile.write(description);
     try (BackupDisk.Draft draft = disk.draft()) {
       draft.write(bytes, 0, bytes.length);
       draft.finish(description.name() + SUFFIX);
@@ -161,7 +161,7 @@ public final class BackupFolder {
   int prune(int keep) throws IOException {
     disk.delete(UNFINISHED);
     List<String> names = names();
-    List<Description> newest = newestReadable(keep);
+    List<BackupManifest> newest = newestReadable(keep);
     List<String> dropped =
         names.subList(
             0,
@@ -169,7 +169,7 @@ public final class BackupFolder {
     for (String name : dropped) {
       disk.delete(name + SUFFIX);
     }
-    List<Description> kept;
+    List<BackupManifest> kept;
     try {
       kept = descriptions();
     } catch (TapdbException unreadable) {

@@ -39,11 +39,11 @@ public final class BackupRequests {
   private BackupRequests() {}
 
   /** A backup that the source keeps ready. */
-  record Opened(long id, Description description) {
+  record Opened(long id, BackupManifest description) {
     static Opened read(Doc reply) {
       return new Opened(
           reply.get("id").int64(),
-          Description.read("", reply, reply.get("details").doc().detached()));
+          BackupManifest.read("", reply, reply.get("details").doc().detached()));
     }
 
     DocWriter fields() {

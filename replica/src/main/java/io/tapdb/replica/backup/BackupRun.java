@@ -30,7 +30,7 @@ public final class BackupRun {
     default void connected() {}
 
     /** An attempt has begun; the files have no checksums yet. */
-    default void opened(Description backup) {}
+    default void opened(BackupManifest backup) {}
 
     /** That many bytes of the files of this attempt are in the folder. */
     default void moved(long bytes) {}
@@ -42,7 +42,7 @@ public final class BackupRun {
     default void retrying(String reason) {}
 
     /** The backup is complete and durable. */
-    void done(Description backup, Totals totals);
+    void done(BackupManifest backup, Totals totals);
 
     void failed(TapdbException why);
   }
@@ -71,7 +71,7 @@ public final class BackupRun {
   private BackupRequests.Opened opened;
   private String name;
   private FileFetch fetch;
-  private Description.End firstEnd;
+  private BackupManifest.End firstEnd;
   private OpTime earliest = OpTime.NULL;
 
   /** When the first attempt since the last progress failed; null if none has. */
@@ -146,12 +146,12 @@ public final class BackupRun {
 
   private void opened(Doc reply) throws IOException {
     opened = BackupRequests.Opened.read(reply);
-    Description wanted = opened.description();
+    BackupManifest wanted = opened.description();
     if (address.preference() == SourceAddress.Preference.PRIMARY && !wanted.source().primary()) {
       calls.breakOff(0, source + " is no longer the primary");
       return;
     }
-    Description previous = parts.folder().newestReadable().orElse(null);
+    BackupManifest previous = parts.folder().newestReadable().orElse(null);
     if (previous != null) {
       SameSource.check(previous, wanted.source(), partial, parts.folder().disk().show(""));
       notBefore(previous.isPartial() ? OpTime.NULL : previous.end().entry());
@@ -164,7 +164,7 @@ public final class BackupRun {
     fetch(wanted, previous);
   }
 
-  private void fetch(Description wanted, Description previous) throws IOException {
+  private void fetch(BackupManifest wanted, BackupManifest previous) throws IOException {
     firstEnd = firstEnd == null ? wanted.end() : firstEnd;
     if (!parts.rules().takesEndAgain()) {
       opened = new BackupRequests.Opened(opened.id(), wanted.withEnd(firstEnd));
@@ -199,7 +199,7 @@ public final class BackupRun {
     @Override
     public void fetched(List<StoredFile> files) throws IOException {
       BackupFolder folder = parts.folder();
-      Description backup = opened.description().completed(name, files, partial);
+      BackupManifest backup = opened.description().completed(name, files, partial);
       folder.disk().settle();
       folder.publish(backup);
       Totals totals = prune();

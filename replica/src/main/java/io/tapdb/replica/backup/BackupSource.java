@@ -128,7 +128,7 @@ public final class BackupSource {
 
     private void lookAgain() {
       if (!node.data().use(this::look)) {
-        refused.accept(NodeData.closedForNow());
+        refused.accept(NodeData.dataUnavailable());
       }
     }
 
@@ -164,8 +164,8 @@ public final class BackupSource {
         parts.put(StoredFile.MEMORY, memoryAt(base.at(), before));
       }
       OpTime end = log.end();
-      Description.End moment = log.moment(end, log.writtenMillis(end));
-      Description description = SourceContents.describe(node, source(primary), moment, parts);
+      BackupManifest.End moment = log.moment(end, log.writtenMillis(end));
+      BackupManifest description = SourceContents.describe(node, source(primary), moment, parts);
       register(id, backup.used(node.clock().nanos()));
       report(LOG_OPENED, "A backup of this node has begun", id);
       return new BackupRequests.Opened(id, description);
@@ -184,14 +184,14 @@ public final class BackupSource {
     return image;
   }
 
-  private synchronized Description.Source source(boolean primary) throws IOException {
+  private synchronized BackupManifest.Source source(boolean primary) throws IOException {
     if (storeOf != node.oplog()) {
       // the data were reopened, perhaps with the files of another member
       storeOf = node.oplog();
       store = node.random().nextLong();
     }
     SetView view = node.member().view();
-    return new Description.Source(
+    return new BackupManifest.Source(
         view.config().map(SetConfig::name).orElse(""),
         view.self().map(self -> self.host().toString()).orElse(""),
         log.history(),

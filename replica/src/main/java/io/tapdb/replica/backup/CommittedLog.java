@@ -51,11 +51,12 @@ final class CommittedLog {
   }
 
   /** The moment of an entry; up to now, if this node knows that none has followed. */
-  Description.End moment(OpTime entry, long writtenMillis) {
+  BackupManifest.End moment(OpTime entry, long writtenMillis) {
     long now = node.clock().millis();
     boolean newest = isPrimary() && node.oplog().last().equals(entry);
     // what is written during this millisecond is not known yet
-    return new Description.End(entry, writtenMillis, Math.max(writtenMillis, newest ? now - 1 : 0));
+    return new BackupManifest.End(
+        entry, writtenMillis, Math.max(writtenMillis, newest ? now - 1 : 0));
   }
 
   /** When an entry was written. */

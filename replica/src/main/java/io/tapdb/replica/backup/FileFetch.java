@@ -101,10 +101,10 @@ final class FileFetch implements Closeable {
    *
    * @param previous the newest backup in the folder, or null
    */
-  void start(Description previous) throws IOException {
+  void start(BackupManifest previous) throws IOException {
     parts.folder().disk().settle();
     present.putAll(parts.folder().disk().list(StoredFile.FOLDER));
-    Description wanted = opened.description();
+    BackupManifest wanted = opened.description();
     Map<String, StoredFile> unchanged = new HashMap<>();
     if (previous != null && previous.source().store() == wanted.source().store()) {
       previous.files().stream()

@@ -68,7 +68,7 @@ final class LogWalk {
   }
 
   /** Walks from the files of a backup to its end. */
-  void throughBackup(Description backup) throws IOException {
+  void throughBackup(BackupManifest backup) throws IOException {
     for (StoredFile file : backup.filesOf(StoredFile.LOG)) {
       through(file.path());
     }

@@ -66,7 +66,7 @@ public final class Restoration {
    * @param upTo the last entry of the source's history in it
    * @param content the users' collections, with those of the database {@code local}
    */
-  public record Result(OpTime upTo, Description.Content content) {}
+  public record Result(OpTime upTo, BackupManifest.Content content) {}
 
   private final RestorePlan plan;
   private final RestoreTarget target;
@@ -92,7 +92,7 @@ public final class Restoration {
     }
     install(StoredFile.BASE, target.stores().stableStore());
     install(StoredFile.LOCAL, target.stores().localStore());
-    Description.Content content;
+    BackupManifest.Content content;
     MemoryTables memory = memory();
     try (Engine engine = Engine.open(EngineSettings.ofHeap(target.heapBytes()), ports(), memory)) {
       replay(engine);
@@ -112,7 +112,7 @@ public final class Restoration {
 
   /** Files that the store's import has already, as hard links, are only verified. */
   private void install(String name, StableStore empty) throws IOException {
-    Description.Part part = plan.backup().parts().get(name);
+    BackupManifest.Part part = plan.backup().parts().get(name);
     if (part == null) {
       empty.close();
       return;

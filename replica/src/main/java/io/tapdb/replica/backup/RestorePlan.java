@@ -18,7 +18,7 @@ import java.util.List;
  * @param followedBytes the size of the entries after the end of the backup
  */
 public record RestorePlan(
-    BackupFolder folder, Description backup, OpTime upTo, long millis, long followedBytes) {
+    BackupFolder folder, BackupManifest backup, OpTime upTo, long millis, long followedBytes) {
 
   /** The newest backup with all of the oplog that follows it. */
   public static RestorePlan newest(BackupFolder folder) throws IOException {
@@ -31,7 +31,7 @@ public record RestorePlan(
 
   /** One backup as of its own moment. */
   public static RestorePlan of(BackupFolder folder, String name) throws IOException {
-    Description backup = folder.description(name);
+    BackupManifest backup = folder.description(name);
     checkLevel(backup, backup.source().featureLevel());
     return new RestorePlan(folder, backup, backup.end().entry(), backup.end().millis(), 0);
   }
@@ -42,9 +42,9 @@ public record RestorePlan(
    * @throws TapdbException if the folder does not cover that time; the message says what it does
    */
   public static RestorePlan until(BackupFolder folder, long millis) throws IOException {
-    Description later = null;
+    BackupManifest later = null;
     for (String name : folder.names().reversed()) {
-      Description backup = folder.description(name);
+      BackupManifest backup = folder.description(name);
       if (backup.end().writtenMillis() <= millis) {
         RestorePlan plan = reach(folder, backup, millis);
         if (plan.millis() < millis) {
@@ -59,7 +59,7 @@ public record RestorePlan(
         : notCovered(millis, "there is no backup before it", later);
   }
 
-  private static TapdbException notCovered(long millis, String before, Description later) {
+  private static TapdbException notCovered(long millis, String before, BackupManifest later) {
     return new TapdbException(
         ErrorCode.OPERATION_FAILED,
         "the backups do not cover "
@@ -74,7 +74,7 @@ public record RestorePlan(
   }
 
   /** How far a backup gets towards a time. */
-  static RestorePlan reach(BackupFolder folder, Description backup, long wanted)
+  static RestorePlan reach(BackupFolder folder, BackupManifest backup, long wanted)
       throws IOException {
     long[] written = {backup.end().writtenMillis()};
     LogWalk walk =
@@ -103,7 +103,7 @@ public record RestorePlan(
     return new RestorePlan(folder, backup, walk.at(), Math.min(covered, wanted), walk.bytes());
   }
 
-  private static void checkLevel(Description backup, int level) {
+  private static void checkLevel(BackupManifest backup, int level) {
     if (level > FeatureLevel.NEWEST) {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED,

@@ -19,7 +19,8 @@ final class SameSource {
    * @param partial what the new one selects; empty for a whole one
    * @param folder how messages refer to the folder
    */
-  static void check(Description previous, Description.Source next, Doc partial, String folder) {
+  static void check(
+      BackupManifest previous, BackupManifest.Source next, Doc partial, String folder) {
     if (previous.isPartial() == partial.isEmpty()) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
@@ -27,11 +28,12 @@ final class SameSource {
               + (previous.isPartial() ? " has partial backups" : " has whole backups")
               + "; give whole and partial ones separate folders");
     }
-    Description.Source source = previous.source();
+    BackupManifest.Source source = previous.source();
     if (previous.isPartial()) {
       // its source is a node inside the tool, a new one each time
-      Value set = previous.details().get(Description.PARTIAL).doc().get(Description.PARTIAL_SET);
-      if (set.isString() && !set.sameBytes(partial.get(Description.PARTIAL_SET))) {
+      Value set =
+          previous.details().get(BackupManifest.PARTIAL).doc().get(BackupManifest.PARTIAL_SET);
+      if (set.isString() && !set.sameBytes(partial.get(BackupManifest.PARTIAL_SET))) {
         throw refused(folder, named(set.string()));
       }
     } else if (!source.set().equals(next.set())) {

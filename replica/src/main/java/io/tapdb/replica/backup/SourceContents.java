@@ -19,16 +19,16 @@ final class SourceContents {
   private SourceContents() {}
 
   /** The description of a backup with those checkpoints. */
-  static Description describe(
+  static BackupManifest describe(
       NodeContext node,
-      Description.Source source,
-      Description.End end,
+      BackupManifest.Source source,
+      BackupManifest.End end,
       Map<String, Checkpoint> checkpoints) {
-    Map<String, Description.Part> parts = new TreeMap<>();
+    Map<String, BackupManifest.Part> parts = new TreeMap<>();
     List<StoredFile> files = new ArrayList<>();
     checkpoints.forEach(
         (part, checkpoint) -> {
-          parts.put(part, new Description.Part(checkpoint.format(), checkpoint.at()));
+          parts.put(part, new BackupManifest.Part(checkpoint.format(), checkpoint.at()));
           checkpoint
               .files()
               .forEach(file -> files.add(new StoredFile(part, file.name(), file.length(), "")));
@@ -38,7 +38,7 @@ final class SourceContents {
         .view()
         .config()
         .ifPresent(config -> details.put("configuration", BsonDocuments.bytes(config.toBson())));
-    Description.Content content = count(node.engine().listings());
+    BackupManifest.Content content = count(node.engine().listings());
     list(node.engine().listings(), details);
     List<String> omitted =
         node.member().isInSet()
@@ -54,11 +54,11 @@ final class SourceContents {
         all.add("the documents of " + each + ", which the source has lost from its memory");
       }
     }
-    return new Description("", source, end, content, parts, files, all, details.build());
+    return new BackupManifest("", source, end, content, parts, files, all, details.build());
   }
 
   /** The size of the users' collections. */
-  static Description.Content count(Listings listings) {
+  static BackupManifest.Content count(Listings listings) {
     long collections = 0;
     long documents = 0;
     long bytes = 0;
@@ -73,7 +73,7 @@ final class SourceContents {
         }
       }
     }
-    return new Description.Content(collections, documents, bytes);
+    return new BackupManifest.Content(collections, documents, bytes);
   }
 
   private static void list(Listings listings, DocWriter details) {

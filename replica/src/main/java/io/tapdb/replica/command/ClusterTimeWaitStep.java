@@ -61,7 +61,7 @@ public final class ClusterTimeWaitStep implements Step {
     }
     boolean exact = concern.doc().has("atClusterTime");
     if (!parts.data().use(() -> pushTime(timestamp, exact))) {
-      throw NodeData.closedForNow();
+      throw NodeData.dataUnavailable();
     }
     invocation.operation().checkForInterrupt();
     return new ParkedRead(invocation, rest, timestamp).isReady();
@@ -171,7 +171,7 @@ public final class ClusterTimeWaitStep implements Step {
                       come[0] =
                           isReached(timestamp, parts.data().engine().published().timestamp()));
       if (!isOpen) {
-        throw NodeData.closedForNow();
+        throw NodeData.dataUnavailable();
       }
       return come[0];
     }

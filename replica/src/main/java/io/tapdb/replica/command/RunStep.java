@@ -17,7 +17,7 @@ public final class RunStep implements Step {
     if (command.spec().has(CommandSpec.Trait.WITHOUT_DATA)) {
       command.run(invocation);
     } else if (!data.use(() -> run(command, invocation))) {
-      throw NodeData.closedForNow();
+      throw NodeData.dataUnavailable();
     }
     return false;
   }

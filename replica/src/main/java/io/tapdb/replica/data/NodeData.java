@@ -294,7 +294,7 @@ public final class NodeData {
   }
 
   /** The error for requests that arrive while the data are closed. */
-  public static TapdbException closedForNow() {
+  public static TapdbException dataUnavailable() {
     return new TapdbException(
         ErrorCode.NOT_PRIMARY_OR_SECONDARY,
         "this member is reopening its data and cannot be read; try another member");

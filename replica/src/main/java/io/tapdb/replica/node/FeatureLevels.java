@@ -131,7 +131,7 @@ public final class FeatureLevels {
         () -> {
           try {
             if (!data.use(task)) {
-              refused.accept(NodeData.closedForNow());
+              refused.accept(NodeData.dataUnavailable());
             }
           } catch (TapdbException failed) {
             refused.accept(failed);

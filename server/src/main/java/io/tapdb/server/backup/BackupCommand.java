@@ -66,8 +66,8 @@ final class BackupCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--full-speed does not go with --follow");
     }
     Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
-    Taking taking =
-        new Taking(dir, terminal).keeping(keep == null ? 0 : keep).atFullSpeed(fullSpeed);
+    TakeBackup taking =
+        new TakeBackup(dir, terminal).keeping(keep == null ? 0 : keep).atFullSpeed(fullSpeed);
     if (parts.areGiven()) {
       if (follow || (parts.areDefinitions() && (parts.filter() || keep != null))) {
         throw new ParameterException(

@@ -3,7 +3,7 @@ package io.tapdb.server.backup;
 
 import io.tapdb.replica.backup.BackupCheck;
 import io.tapdb.replica.backup.BackupFolder;
-import io.tapdb.replica.backup.Description;
+import io.tapdb.replica.backup.BackupManifest;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -50,7 +50,7 @@ final class Checking {
   }
 
   private static String line(BackupCheck.Checked checked) {
-    Description backup = checked.backup();
+    BackupManifest backup = checked.backup();
     long millis = backup.end().millis();
     return backup.name()
         + (checked.sound() ? ": complete, " : ": DAMAGED, ")

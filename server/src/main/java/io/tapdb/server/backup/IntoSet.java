@@ -7,7 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.backup.Description;
+import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.server.definitions.Definitions;
 import io.tapdb.server.definitions.Endpoint;
@@ -129,7 +129,7 @@ final class IntoSet {
     RestorePlan plan = common.planner().plan();
     // waking a large backup takes a while, so a wrong address or password should show first
     var unused = target.admin("ping");
-    Value partial = plan.backup().details().get(Description.PARTIAL);
+    Value partial = plan.backup().details().get(BackupManifest.PARTIAL);
     if (!partial.isMissing()) {
       terminal.say("The backup is a partial one: " + Json.write(partial));
     }

@@ -7,7 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.backup.Description;
+import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.server.definitions.Definitions;
 import io.tapdb.server.definitions.Endpoint;
 import io.tapdb.server.definitions.Listed;
@@ -31,7 +31,7 @@ final class PartialBackup {
     this.terminal = terminal;
   }
 
-  void run(Remote remote, Taking taking) throws IOException {
+  void run(Remote remote, TakeBackup taking) throws IOException {
     Selection selection = parts.selection();
     Doc options = parts.cloneFields();
     try (Remote.Connection connection = remote.connect()) {
@@ -44,7 +44,7 @@ final class PartialBackup {
     }
   }
 
-  private void take(Endpoint source, Selection selection, Doc given, Taking taking)
+  private void take(Endpoint source, Selection selection, Doc given, TakeBackup taking)
       throws IOException {
     List<Listed> listed = selection.list(source);
     selection.requireAllIn(listed, "The set");
@@ -61,7 +61,7 @@ final class PartialBackup {
       selection.names().forEach(partial::add);
       partial.close().copyAll(options).put("begun", begun);
       partial.put(
-          Description.PARTIAL_SET, hello.has("setName") ? hello.get("setName").string() : "");
+          BackupManifest.PARTIAL_SET, hello.has("setName") ? hello.get("setName").string() : "");
       taking.once(node.peers(), node.address(), partial.build());
     }
   }

@@ -9,7 +9,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.backup.SourceAddress;
-import io.tapdb.replica.link.clone.OwnWrites;
+import io.tapdb.replica.link.clone.BackgroundWrites;
 import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.server.definitions.Endpoint;
@@ -92,7 +92,7 @@ final class SetEndpoint implements Endpoint {
   }
 
   private static boolean isAboutMember(TapdbException failure) {
-    return OwnWrites.isLostLead(failure)
+    return BackgroundWrites.isStepDown(failure)
         || failure.code() == ErrorCode.HOST_UNREACHABLE
         || failure.code() == ErrorCode.NOT_PRIMARY_NO_SECONDARY_OK;
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
-import io.tapdb.replica.backup.Description;
+import io.tapdb.replica.backup.BackupManifest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +39,7 @@ public final class Sizes {
   }
 
   /** How the tools refer to the source of a backup. */
-  public static String source(Description backup) {
+  public static String source(BackupManifest backup) {
     if (backup.isPartial()) {
       return "a part";
     }

@@ -2,7 +2,7 @@
 package io.tapdb.server.backup;
 
 import io.tapdb.replica.backup.BackupCheck;
-import io.tapdb.replica.backup.Description;
+import io.tapdb.replica.backup.BackupManifest;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +19,7 @@ final class Timeline {
    */
   record Point(String name, boolean sound, long written, long moment, long reach) {
     static Point of(BackupCheck.Checked checked) {
-      Description backup = checked.backup();
+      BackupManifest backup = checked.backup();
       return new Point(
           backup.name(),
           checked.sound(),

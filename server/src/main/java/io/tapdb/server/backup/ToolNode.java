@@ -8,7 +8,7 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.io.DurableFolders;
 import io.tapdb.replica.ReplicaNode;
-import io.tapdb.replica.backup.Description;
+import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.SourceAddress;
 import io.tapdb.replica.backup.StoredFile;
@@ -113,7 +113,7 @@ public final class ToolNode implements Rehearsal.Stage {
   }
 
   /** Table files are never changed, so they need no room a second time. */
-  private static void link(Description backup, Path dir, Path into) {
+  private static void link(BackupManifest backup, Path dir, Path into) {
     try {
       for (StoredFile file : backup.files()) {
         if (file.isTable()) {

@@ -220,14 +220,14 @@ class BackupToolsTest {
             new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), false);
     try (ToolNode node = ToolNode.empty(part)) {
       Doc malformed = new DocWriter().open("query").put("$oid", "none").close().build();
-      new Taking(part, quiet).once(node.peers(), node.address(), malformed);
+      new TakeBackup(part, quiet).once(node.peers(), node.address(), malformed);
     }
     assertThat(Tool.fails(1, "backup", uri, "--dir", part)).contains("has partial backups");
     assertThat(Tool.ok("restore", "--dir", part, "--dbpath", folder.resolve("data")).getFirst())
         .startsWith("Starting restore of a part");
 
     try (ToolNode node = ToolNode.empty(part)) {
-      new Taking(part, quiet).once(node.peers(), node.address(), Json.parse("{set: 'rs7'}"));
+      new TakeBackup(part, quiet).once(node.peers(), node.address(), Json.parse("{set: 'rs7'}"));
     }
     assertThat(Tool.fails(1, "backup", uri, "--dir", part, "--ns", "test.capped"))
         .contains("has backups of the set 'rs7'");
@@ -340,7 +340,7 @@ class BackupToolsTest {
         new Terminal(
             new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), false);
     try (ToolNode node = ToolNode.empty(dir)) {
-      new Taking(dir, quiet).once(node.peers(), node.address(), Json.parse("{ns: 'db.c'}"));
+      new TakeBackup(dir, quiet).once(node.peers(), node.address(), Json.parse("{ns: 'db.c'}"));
     }
     assertThat(
             FolderDisk.existing(dir).descriptions().getFirst().details().get("partial").toString())

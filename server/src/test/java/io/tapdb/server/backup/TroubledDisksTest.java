@@ -106,7 +106,7 @@ class TroubledDisksTest {
     SourceAddress address =
         new SourceAddress(List.of(new HostPort("full", 1)), "", SourceAddress.Preference.DIRECT, 0);
     PrintWriter unread = new PrintWriter(new StringWriter());
-    Taking taking = new Taking(dir, new Terminal(unread, unread, false));
+    TakeBackup taking = new TakeBackup(dir, new Terminal(unread, unread, false));
 
     assertThatThrownBy(() -> taking.once(source, address, Doc.EMPTY))
         .hasMessageContainingAll("full:1", "No space left", "room on its own disk")

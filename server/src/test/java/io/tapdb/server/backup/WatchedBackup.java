@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupParts;
 import io.tapdb.replica.backup.BackupRules;
 import io.tapdb.replica.backup.BackupRun;
-import io.tapdb.replica.backup.Description;
-import io.tapdb.replica.backup.Following;
+import io.tapdb.replica.backup.OplogArchiver;
 import io.tapdb.server.RunningServer;
 import io.tapdb.server.process.SystemClock;
 import io.tapdb.server.process.WorkerPool;
@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 
 /** A backup in this process that, unlike the tool, a test can hold up and stop. */
-final class WatchedBackup implements Following.Listener, AutoCloseable {
-  private final CompletableFuture<Description> complete = new CompletableFuture<>();
+final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
+  private final CompletableFuture<BackupManifest> complete = new CompletableFuture<>();
   private final WorkerPool loop =
       new WorkerPool(1, Integer.MAX_VALUE, complete::completeExceptionally);
   private final Remote.Connection source;
@@ -51,7 +51,7 @@ final class WatchedBackup implements Following.Listener, AutoCloseable {
 
   /** Takes a backup and goes on following the oplog. */
   void follow() {
-    new Following(parts, source.address(), 0, this).start();
+    new OplogArchiver(parts, source.address(), 0, this).start();
     awaitBackup();
   }
 
@@ -65,12 +65,12 @@ final class WatchedBackup implements Following.Listener, AutoCloseable {
   }
 
   @Override
-  public void opened(Description backup) {
+  public void opened(BackupManifest backup) {
     whenOpened.run();
   }
 
   @Override
-  public void done(Description backup, BackupRun.Totals totals) {
+  public void done(BackupManifest backup, BackupRun.Totals totals) {
     complete.complete(backup);
   }
 

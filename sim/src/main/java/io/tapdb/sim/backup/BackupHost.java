@@ -7,11 +7,11 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupParts;
 import io.tapdb.replica.backup.BackupRun;
-import io.tapdb.replica.backup.Description;
-import io.tapdb.replica.backup.Following;
 import io.tapdb.replica.backup.HeapBackupDisk;
+import io.tapdb.replica.backup.OplogArchiver;
 import io.tapdb.replica.backup.SourceAddress;
 import io.tapdb.replica.backup.SourceAddress.Preference;
 import io.tapdb.replica.peer.Peers;
@@ -102,9 +102,9 @@ public final class BackupHost {
     Preference preference =
         List.of(Preference.values()).get(random.nextInt(Preference.values().length));
     if (random.nextInt(3) == 0) {
-      Following.Limits limits =
-          new Following.Limits(random.nextInt(MAX_KEPT), SEGMENT_BYTES, 4 * SEGMENT_BYTES);
-      new Following(newTool(), address(preference), limits, new Results(OpTime.NULL, false))
+      OplogArchiver.Limits limits =
+          new OplogArchiver.Limits(random.nextInt(MAX_KEPT), SEGMENT_BYTES, 4 * SEGMENT_BYTES);
+      new OplogArchiver(newTool(), address(preference), limits, new Results(OpTime.NULL, false))
           .start();
     } else {
       takeOne(preference);
@@ -156,7 +156,7 @@ public final class BackupHost {
   }
 
   /** What one run of the tool reports. */
-  private final class Results implements Following.Listener {
+  private final class Results implements OplogArchiver.Listener {
     private final OpTime promised;
     private final boolean ends;
 
@@ -173,14 +173,14 @@ public final class BackupHost {
 
     /** Fetching the files takes only a moment, which other faults would rarely hit. */
     @Override
-    public void opened(Description backup) {
+    public void opened(BackupManifest backup) {
       if (!resting && world.random().nextInt(3) == 0) {
         later(2, () -> world.hosts().forEach(host -> world.network().reset(place, host.place())));
       }
     }
 
     @Override
-    public void done(Description backup, BackupRun.Totals totals) {
+    public void done(BackupManifest backup, BackupRun.Totals totals) {
       check.reported(backup, promised);
       if (ends) {
         unfinished = "";

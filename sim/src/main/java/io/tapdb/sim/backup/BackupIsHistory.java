@@ -11,7 +11,7 @@ import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupCheck;
 import io.tapdb.replica.backup.BackupFolder;
-import io.tapdb.replica.backup.Description;
+import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.Restoration;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.RestoreTarget;
@@ -43,7 +43,7 @@ public final class BackupIsHistory {
   private final RecordHistory history;
   private final Set<String> restored = new HashSet<>();
   private final List<String> problems = new ArrayList<>();
-  private Description reported;
+  private BackupManifest reported;
 
   BackupIsHistory(BackupWorld world, BackupFolder folder) {
     this.world = world;
@@ -60,7 +60,7 @@ public final class BackupIsHistory {
    *
    * @param promised an entry that it must have
    */
-  void reported(Description backup, OpTime promised) {
+  void reported(BackupManifest backup, OpTime promised) {
     reported = backup;
     if (promised.isAfter(backup.end().entry())) {
       problems.add(

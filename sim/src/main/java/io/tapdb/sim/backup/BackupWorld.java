@@ -2,7 +2,7 @@
 package io.tapdb.sim.backup;
 
 import io.tapdb.replica.backup.BackupRules;
-import io.tapdb.sim.invariant.LogBook;
+import io.tapdb.sim.invariant.LogMatching;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
@@ -24,5 +24,5 @@ public record BackupWorld(
     RandomGenerator random,
     Coverage coverage,
     List<SimMember> hosts,
-    LogBook book,
+    LogMatching book,
     BackupRules rules) {}

@@ -9,9 +9,9 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.sim.report.Coverage;
 
 /**
- * The causally consistent session of a client: it writes its diary (see {@link DiaryBook}) on the
- * primary, reads its own and other clients' diaries on any member, and passes on the cluster times
- * it has seen.
+ * The causally consistent session of a client: it writes its diary (see {@link CausalConsistency})
+ * on the primary, reads its own and other clients' diaries on any member, and passes on the cluster
+ * times it has seen.
  */
 final class CausalSession {
   /** A document for each client. */
@@ -43,7 +43,7 @@ final class CausalSession {
 
   /** A late reply must not overwrite a larger number. */
   private void write() {
-    DiaryBook book = world.diaries();
+    CausalConsistency book = world.diaries();
     long seen = book.known(number, book.neighbour(number));
     long next = book.next(number);
     DocWriter command =

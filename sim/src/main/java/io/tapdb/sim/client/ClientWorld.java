@@ -34,8 +34,8 @@ public record ClientWorld(
     Histories histories,
     MajorityReads reads,
     ExactlyOnce once,
-    SnapshotBook snapshots,
-    DiaryBook diaries,
+    SnapshotIsolation snapshots,
+    CausalConsistency diaries,
     Doc safest,
     int padding) {
   /** The host at that place. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.client;
 
-import io.tapdb.sim.invariant.LogBook;
+import io.tapdb.sim.invariant.LogMatching;
 import io.tapdb.sim.time.ProcessRun;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,12 +21,12 @@ public final class MajorityReads {
 
   private record Seen(int place, long at) {}
 
-  private final LogBook book;
+  private final LogMatching book;
   private final Map<Place, Seen> seen = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
 
   /** Checks against these logs. */
-  public MajorityReads(LogBook book) {
+  public MajorityReads(LogMatching book) {
     this.book = book;
   }
 

@@ -43,7 +43,7 @@ final class TransactionSession {
 
   private final SimClient client;
   private final ClientWorld world;
-  private final SnapshotBook book;
+  private final SnapshotIsolation book;
   private final RandomGenerator random;
   private final Doc lsid;
   private final KnownTimes times = new KnownTimes();

@@ -17,11 +17,11 @@ import java.util.Optional;
  * what members reported in that term.
  */
 public final class CommitIsOnMajority implements Invariant {
-  private final LogBook book;
+  private final LogMatching book;
   private final SimNetwork network;
 
   /** Checks these logs. */
-  public CommitIsOnMajority(LogBook book, SimNetwork network) {
+  public CommitIsOnMajority(LogMatching book, SimNetwork network) {
     this.book = book;
     this.network = network;
   }
@@ -78,7 +78,7 @@ public final class CommitIsOnMajority implements Invariant {
    * Whether the member's copy of the entry counts. For a primary it does not if the member was in a
    * later term by then: it may have voted for a candidate without the entry.
    */
-  private static boolean holds(LogBook.Copy copy, OpTime committed, SetView view) {
+  private static boolean holds(LogMatching.Copy copy, OpTime committed, SetView view) {
     return view.state() == MemberState.PRIMARY
         ? copy.heldInTerm(committed, view.term())
         : copy.covers(committed);

@@ -14,11 +14,11 @@ import java.util.Map;
  * acknowledged by a majority (leader completeness).
  */
 public final class LeaderHasAllCommitted implements Invariant {
-  private final LogBook book;
+  private final LogMatching book;
   private final Map<Long, Integer> checked = new HashMap<>();
 
   /** Checks these logs. */
-  public LeaderHasAllCommitted(LogBook book) {
+  public LeaderHasAllCommitted(LogMatching book) {
     this.book = book;
   }
 

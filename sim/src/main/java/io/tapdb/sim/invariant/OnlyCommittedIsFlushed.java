@@ -7,10 +7,10 @@ import java.util.List;
 
 /** The store on disk holds committed entries only, because it is never rolled back. */
 public final class OnlyCommittedIsFlushed implements Invariant {
-  private final LogBook book;
+  private final LogMatching book;
 
   /** Checks these logs. */
-  public OnlyCommittedIsFlushed(LogBook book) {
+  public OnlyCommittedIsFlushed(LogMatching book) {
     this.book = book;
   }
 

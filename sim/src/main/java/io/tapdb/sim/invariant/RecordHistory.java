@@ -107,7 +107,7 @@ public final class RecordHistory {
   }
 
   /** Follows that log, which must not have committed entries yet. */
-  public RecordHistory(LogBook book) {
+  public RecordHistory(LogMatching book) {
     book.onCommit((opTime, entry) -> add(opTime.timestamp(), entry));
   }
 

@@ -16,11 +16,11 @@ import java.util.Set;
  * member, as those entries left it.
  */
 public final class RollbackFilesKeepAll implements Invariant {
-  private final LogBook book;
+  private final LogMatching book;
   private final Coverage coverage;
 
   /** Checks these logs, and counts documents in rollback files. */
-  public RollbackFilesKeepAll(LogBook book, Coverage coverage) {
+  public RollbackFilesKeepAll(LogMatching book, Coverage coverage) {
     this.book = book;
     this.coverage = coverage;
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.link;
 
-import io.tapdb.sim.invariant.LogBook;
+import io.tapdb.sim.invariant.LogMatching;
 import io.tapdb.sim.invariant.RecordHistory;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.time.ProcessRun;
@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
  */
 public record LinkedSet(
     List<SimMember> hosts,
-    LogBook book,
+    LogMatching book,
     RecordHistory history,
-    TaskBook links,
+    TasksInSequence links,
     ProcessRun operator,
     Supplier<SimMember> primary) {
   /** A set that has not started yet. */
   public static LinkedSet of(
-      List<SimMember> hosts, LogBook book, ProcessRun operator, Supplier<SimMember> primary) {
+      List<SimMember> hosts, LogMatching book, ProcessRun operator, Supplier<SimMember> primary) {
     return new LinkedSet(
-        hosts, book, new RecordHistory(book), new TaskBook(book), operator, primary);
+        hosts, book, new RecordHistory(book), new TasksInSequence(book), operator, primary);
   }
 
   /** How links name it. */

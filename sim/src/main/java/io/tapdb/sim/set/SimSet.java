@@ -7,20 +7,20 @@ import io.tapdb.election.view.CoreView;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.sim.access.Logins;
 import io.tapdb.sim.access.RightsFollowUsers;
+import io.tapdb.sim.client.CausalConsistency;
 import io.tapdb.sim.client.ClientWorld;
-import io.tapdb.sim.client.DiaryBook;
 import io.tapdb.sim.client.ExactlyOnce;
 import io.tapdb.sim.client.Histories;
 import io.tapdb.sim.client.MajorityReads;
 import io.tapdb.sim.client.SimClient;
-import io.tapdb.sim.client.SnapshotBook;
+import io.tapdb.sim.client.SnapshotIsolation;
 import io.tapdb.sim.invariant.CommitIsOnMajority;
 import io.tapdb.sim.invariant.CommitPointOnlyRises;
 import io.tapdb.sim.invariant.ConfigsOnlyRise;
 import io.tapdb.sim.invariant.DurableIsOnDisk;
 import io.tapdb.sim.invariant.Invariant;
 import io.tapdb.sim.invariant.LeaderHasAllCommitted;
-import io.tapdb.sim.invariant.LogBook;
+import io.tapdb.sim.invariant.LogMatching;
 import io.tapdb.sim.invariant.OneLeaderPerTerm;
 import io.tapdb.sim.invariant.OneVotePerTerm;
 import io.tapdb.sim.invariant.OnlyCommittedIsFlushed;
@@ -67,14 +67,14 @@ final class SimSet {
   final Set<SimMember> lost = new LinkedHashSet<>();
 
   final SimNetwork network;
-  final LogBook book;
+  final LogMatching book;
   final List<Invariant> invariants = new ArrayList<>();
   final CommittedLog committed;
   final Histories histories = new Histories();
   final MajorityReads reads;
   final ExactlyOnce once = new ExactlyOnce();
-  final SnapshotBook snapshots;
-  final DiaryBook diaries;
+  final SnapshotIsolation snapshots;
+  final CausalConsistency diaries;
   final List<SimClient> clients = new ArrayList<>();
   final Operator operator;
   final Watchers watchers;
@@ -91,16 +91,16 @@ final class SimSet {
     this.coverage = world.coverage;
     this.timeline = world.timeline;
     this.network = world.network;
-    this.book = new LogBook(coverage);
+    this.book = new LogMatching(coverage);
     this.committed = new CommittedLog(book);
     this.reads = new MajorityReads(book);
-    this.snapshots = new SnapshotBook(book.documents());
+    this.snapshots = new SnapshotIsolation(book.documents());
     MemberWorld memberWorld = world.members(nodeSettings(parameters, world.settings.auth()));
     for (int host = 0; host < plan.hosts(); host++) {
       hosts.add(new SimMember(memberWorld));
     }
     addInvariants(world.votes);
-    this.diaries = new DiaryBook(plan.clients());
+    this.diaries = new CausalConsistency(plan.clients());
     ClientWorld clientWorld =
         new ClientWorld(
             timeline,

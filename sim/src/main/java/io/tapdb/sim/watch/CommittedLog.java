@@ -6,18 +6,18 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogCursor;
 import io.tapdb.sim.invariant.Invariant;
-import io.tapdb.sim.invariant.LogBook;
+import io.tapdb.sim.invariant.LogMatching;
 import io.tapdb.sim.member.SimMember;
 import java.io.IOException;
 import java.util.List;
 
 /** Reads each entry once it is committed; checked after the invariants that find out whether. */
 public final class CommittedLog implements Invariant {
-  private final LogBook book;
+  private final LogMatching book;
   private final ChangeHistory history = new ChangeHistory();
   private OpTime last = OpTime.NULL;
 
-  public CommittedLog(LogBook book) {
+  public CommittedLog(LogMatching book) {
     this.book = book;
   }
 

@@ -30,7 +30,7 @@ public final class Watcher {
 
   private final WatchWorld world;
   private final CommittedLog log;
-  private final StreamBook book;
+  private final StreamIsHistory book;
   private final ProcessRun run;
   private Scope scope;
   private int host = NOBODY;
@@ -52,7 +52,7 @@ public final class Watcher {
   private Doc lastError;
 
   /** A watcher at its place in the network. */
-  Watcher(WatchWorld world, CommittedLog log, StreamBook book) {
+  Watcher(WatchWorld world, CommittedLog log, StreamIsHistory book) {
     this.world = world;
     this.log = log;
     this.book = book;
@@ -217,10 +217,11 @@ public final class Watcher {
     String next = StreamRequests.place(reply);
     long imagesFrom = member.isRunning() ? member.log().first().timestamp() : Long.MAX_VALUE;
     book.shown(
-        new StreamBook.Batch(this + " on " + member, scope, place, news, shown, next, imagesFrom));
+        new StreamIsHistory.Batch(
+            this + " on " + member, scope, place, news, shown, next, imagesFrom));
     place = next;
     events.clear();
-    shown.forEach(event -> events.add(StreamBook.token(event)));
+    shown.forEach(event -> events.add(StreamIsHistory.token(event)));
     cursor = reply.get("cursor").doc().get("id").int64();
     if (cursor == 0) {
       world.coverage().count(Coverage.Event.INVALIDATED);

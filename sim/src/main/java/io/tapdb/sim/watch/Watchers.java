@@ -13,13 +13,13 @@ public final class Watchers {
   /** About two events. */
   private static final int SMALL_REPLY_BYTES = 700;
 
-  private final StreamBook book;
+  private final StreamIsHistory book;
   private final WatchedWrites writes;
   private final List<Watcher> all = new ArrayList<>();
 
   /** Watchers whose streams are compared with that log. */
   public Watchers(WatchWorld world, CommittedLog log) {
-    this.book = new StreamBook(log.history());
+    this.book = new StreamIsHistory(log.history());
     this.writes = new WatchedWrites(world);
     for (int i = 0; i < COUNT; i++) {
       all.add(new Watcher(world, log, book));

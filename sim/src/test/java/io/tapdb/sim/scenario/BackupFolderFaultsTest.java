@@ -4,7 +4,7 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.replica.backup.BackupCheck;
-import io.tapdb.replica.backup.Following;
+import io.tapdb.replica.backup.OplogArchiver;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.SourceAddress.Preference;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Backups into a folder that is of another set, has lost power, or refuses to delete. */
 class BackupFolderFaultsTest {
-  private static final Following.Limits USUAL = Following.Limits.keeping(0);
+  private static final OplogArchiver.Limits USUAL = OplogArchiver.Limits.keeping(0);
 
   private final TestSet set = TestSet.of(1).initiate();
   private final BackupTool tool = new BackupTool(set);

@@ -4,7 +4,7 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.replica.backup.BackupCheck;
-import io.tapdb.replica.backup.Following;
+import io.tapdb.replica.backup.OplogArchiver;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.SourceAddress.Preference;
 import io.tapdb.replica.backup.StoredFile;
@@ -78,7 +78,7 @@ class BackupFromPoorSourceTest {
   void aFollowerDoesNotBeginAgainAtAMemberThatIsBehindItsOplog() throws IOException {
     TestMember lagging = lagging();
     tool.slow = request -> request.has("read");
-    tool.follow(Following.Limits.keeping(0), Preference.PRIMARY_PREFERRED);
+    tool.follow(OplogArchiver.Limits.keeping(0), Preference.PRIMARY_PREFERRED);
     tool.until(() -> !tool.opened.isEmpty());
     List<TestMember> others = set.members().stream().filter(each -> each != lagging).toList();
     others.forEach(TestMember::kill);

@@ -9,8 +9,8 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.backup.BackupCheck;
-import io.tapdb.replica.backup.Description;
-import io.tapdb.replica.backup.Following;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.OplogArchiver;
 import io.tapdb.replica.backup.Restoration;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.RestoredData;
@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 
 /** Backups of a set whose members, and whose backup tool, fail at chosen moments. */
 class BackupOfSetTest {
-  private static final Following.Limits USUAL = Following.Limits.keeping(0);
-  private static final Following.Limits SMALL_FILES = new Following.Limits(0, 1000, 1 << 30);
+  private static final OplogArchiver.Limits USUAL = OplogArchiver.Limits.keeping(0);
+  private static final OplogArchiver.Limits SMALL_FILES =
+      new OplogArchiver.Limits(0, 1000, 1 << 30);
 
   private final TestSet set = TestSet.of(3).initiate();
   private final BackupTool tool = new BackupTool(set);
@@ -103,7 +104,7 @@ class BackupOfSetTest {
     primary.ok("{insert: 'c', documents: [{_id: 99}], writeConcern: {w: 1}}");
 
     tool.start(primary, 0);
-    Description backup = tool.awaitBackup();
+    BackupManifest backup = tool.awaitBackup();
 
     assertThat(backup.end().entry()).isEqualTo(primary.committed());
     assertThat(backup.filesOf(StoredFile.LOG)).hasSize(1);
@@ -122,7 +123,7 @@ class BackupOfSetTest {
     set.primary().kill();
     tool.slow = request -> false;
 
-    Description backup = tool.awaitBackup();
+    BackupManifest backup = tool.awaitBackup();
 
     assertThat(backup.source().host()).isNotEqualTo(tool.opened.getFirst().source().host());
     assertThat(newest()).isEqualTo(upTo(5));
@@ -256,7 +257,7 @@ class BackupOfSetTest {
   @Test
   void anOplogThatOutgrowsItsBackupCausesANewOneAndOldOnesAreDropped() throws IOException {
     insert(1, 10);
-    tool.follow(new Following.Limits(2, 1000, 4000));
+    tool.follow(new OplogArchiver.Limits(2, 1000, 4000));
     tool.catchUp();
     String firstSegment = segments().getFirst();
     for (int round = 0; tool.done.size() < 4; round++) {
@@ -267,9 +268,9 @@ class BackupOfSetTest {
     insert(1, 10);
     tool.catchUp();
 
-    List<Description> kept = tool.folder.descriptions();
+    List<BackupManifest> kept = tool.folder.descriptions();
     assertThat(kept)
-        .extracting(Description::name)
+        .extracting(BackupManifest::name)
         .containsExactly(tool.done.get(2).name(), tool.done.get(3).name());
     assertThat(segments()).doesNotContain(firstSegment);
     assertThat(tool.disk.list("files").keySet().stream().map(name -> "files/" + name))

@@ -13,12 +13,12 @@ import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupParts;
 import io.tapdb.replica.backup.BackupRules;
 import io.tapdb.replica.backup.BackupRun;
-import io.tapdb.replica.backup.Description;
-import io.tapdb.replica.backup.Following;
 import io.tapdb.replica.backup.HeapBackupDisk;
+import io.tapdb.replica.backup.OplogArchiver;
 import io.tapdb.replica.backup.Restoration;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.RestoreTarget;
@@ -43,11 +43,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The backup tool next to a {@link TestSet}, on its time; each call takes a millisecond. */
-final class BackupTool implements Following.Listener {
+final class BackupTool implements OplogArchiver.Listener {
   final HeapBackupDisk disk;
   final BackupFolder folder;
-  final List<Description> opened = new ArrayList<>();
-  final List<Description> done = new ArrayList<>();
+  final List<BackupManifest> opened = new ArrayList<>();
+  final List<BackupManifest> done = new ArrayList<>();
   final List<OpTime> lost = new ArrayList<>();
   TapdbException failure;
   BackupRun.Totals totals;
@@ -99,25 +99,25 @@ final class BackupTool implements Following.Listener {
   }
 
   /** Takes a backup from the primary. */
-  Description backup() {
+  BackupManifest backup() {
     start(SourceAddress.Preference.PRIMARY, 0);
     return awaitBackup();
   }
 
-  Description awaitBackup() {
+  BackupManifest awaitBackup() {
     int before = done.size();
     until(() -> done.size() > before || failure != null);
     assertThat(failure).isNull();
     return done.getLast();
   }
 
-  void follow(Following.Limits limits) {
+  void follow(OplogArchiver.Limits limits) {
     follow(limits, SourceAddress.Preference.PRIMARY);
   }
 
-  void follow(Following.Limits limits, SourceAddress.Preference preference) {
+  void follow(OplogArchiver.Limits limits, SourceAddress.Preference preference) {
     failure = null;
-    new Following(parts(), address(preference), limits, this).start();
+    new OplogArchiver(parts(), address(preference), limits, this).start();
   }
 
   /** Lets time pass until the folder has a backup and covers the present, and returns that time. */
@@ -168,12 +168,12 @@ final class BackupTool implements Following.Listener {
   }
 
   @Override
-  public void opened(Description backup) {
+  public void opened(BackupManifest backup) {
     opened.add(backup);
   }
 
   @Override
-  public void done(Description backup, BackupRun.Totals all) {
+  public void done(BackupManifest backup, BackupRun.Totals all) {
     done.add(backup);
     totals = all;
   }

@@ -9,7 +9,7 @@ import static io.tapdb.sim.scenario.Clusters.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.replica.auth.account.Directory;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.port.Connection;
@@ -52,7 +52,7 @@ class LinkAuthorsInClustersTest {
         "shop",
         "{createUser: '%s', pwd: 'pw', mechanisms: ['SCRAM-SHA-256'], roles: ['dbOwner']}"
             .formatted(user));
-    Directory users = set.primary().node().access().directory().current();
+    UserDirectory users = set.primary().node().access().directory().current();
     Connection client = new Connection(9, "127.0.0.1:9");
     client.identity(users.account(new QualifiedName(user, "shop")).identity());
     Pending pending = set.primary().begin(client, "shop", json);

@@ -4,7 +4,7 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.replica.auth.account.Directory;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.port.Connection;
@@ -39,7 +39,7 @@ class LinkAuthorsInSetTest {
   }
 
   private Doc as(String user, TestMember member, String database, String json) {
-    Directory users = member.node().access().directory().current();
+    UserDirectory users = member.node().access().directory().current();
     Connection client = new Connection(9, "127.0.0.1:9");
     client.identity(users.account(new QualifiedName(user, "shop")).identity());
     Pending pending = member.begin(client, database, json);

@@ -4,7 +4,7 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.replica.auth.account.Account;
-import io.tapdb.replica.auth.account.Directory;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
@@ -35,7 +35,7 @@ class UsersInSetTest {
     set.primary().ok("shop", create("app") + concern);
   }
 
-  private static Directory directory(TestMember member) {
+  private static UserDirectory directory(TestMember member) {
     return member.node().access().directory().current();
   }
 

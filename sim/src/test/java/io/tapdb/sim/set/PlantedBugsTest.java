@@ -93,7 +93,7 @@ class PlantedBugsTest {
         },
         "CommitIsOnMajority",
         "LeaderHasAllCommitted",
-        "LogBook");
+        "LogMatching");
   }
 
   @Test
@@ -137,7 +137,7 @@ class PlantedBugsTest {
             return flushed;
           }
         },
-        "LogBook");
+        "LogMatching");
   }
 
   @Test

@@ -35,7 +35,7 @@ class PlantedLinkBugsTest {
             return false;
           }
         };
-    assertFound(SafetyRules.SOUND.with(piecemeal), "TaskBook", "CopyIsHistory");
+    assertFound(SafetyRules.SOUND.with(piecemeal), "TasksInSequence", "CopyIsHistory");
   }
 
   @Test

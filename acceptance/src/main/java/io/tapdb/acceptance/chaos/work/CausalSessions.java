@@ -7,7 +7,7 @@ import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapOptions;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.driver.TapSession;
-import io.tapdb.sim.client.DiaryBook;
+import io.tapdb.sim.client.CausalConsistency;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -23,7 +23,7 @@ public final class CausalSessions implements Workload, AutoCloseable {
 
   private final List<TapSession> sessions = new ArrayList<>();
   private final List<TapCollection<Document>> documents = new ArrayList<>();
-  private final DiaryBook book = new DiaryBook(CLIENTS);
+  private final CausalConsistency book = new CausalConsistency(CLIENTS);
 
   /** Empty diaries. */
   public CausalSessions(TapClient client) {

@@ -109,12 +109,12 @@ abstract class FolderImport implements StableStoreImport {
   abstract OpTime check(String format) throws IOException;
 
   /** Called with all entries of a file. */
-  interface Taking {
+  interface TakeBackup {
     void take(EntriesFile.Reader entries) throws IOException;
   }
 
   /** Reads a file of entries. */
-  static OpTime read(Path file, Taking taking) throws IOException {
+  static OpTime read(Path file, TakeBackup taking) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
       EntriesFile.Reader entries = new EntriesFile.Reader(in);
       taking.take(entries);

@@ -31,7 +31,7 @@ public final class AccessControl {
   private final NodeData data;
   private final Membership member;
   private final RandomGenerator random;
-  private final DirectoryCache cache;
+  private final UserDirectoryCache cache;
   private final LoginReports reports;
   private final Proofs proofs;
   private final Tokens tokens;
@@ -51,7 +51,7 @@ public final class AccessControl {
     this.data = data;
     this.member = member;
     this.random = settings.secureRandom().orElse(ports.random());
-    this.cache = new DirectoryCache(data, ports.log());
+    this.cache = new UserDirectoryCache(data, ports.log());
     this.reports = new LoginReports(ports.log());
     this.proofs = new Proofs(settings, parameters, cache, random);
     this.tokens = new Tokens(cache, proofs, ports.clock(), random);
@@ -186,7 +186,7 @@ public final class AccessControl {
     return logins;
   }
 
-  public DirectoryCache directory() {
+  public UserDirectoryCache directory() {
     return cache;
   }
 

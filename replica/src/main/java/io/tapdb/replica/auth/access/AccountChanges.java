@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 public final class AccountChanges {
   private final NodeData data;
-  private final DirectoryCache cache;
+  private final UserDirectoryCache cache;
   private final Workers workers;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private boolean busy;
@@ -35,7 +35,7 @@ public final class AccountChanges {
 
   private record Round(int dropped, boolean isLast) {}
 
-  AccountChanges(NodeData data, DirectoryCache cache, Workers workers) {
+  AccountChanges(NodeData data, UserDirectoryCache cache, Workers workers) {
     this.data = data;
     this.cache = cache;
     this.workers = workers;
@@ -109,7 +109,7 @@ public final class AccountChanges {
       try {
         if (!data.use(
             () -> data.engine().system().edit(operation, asOneEntry, this::round, this))) {
-          failed(NodeData.closedForNow());
+          failed(NodeData.dataUnavailable());
         }
       } catch (RuntimeException unforeseen) {
         // the node may survive it, and then the changes that wait must not wait for ever

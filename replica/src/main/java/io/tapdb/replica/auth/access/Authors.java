@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 public final class Authors {
   private final AccessSettings settings;
-  private final DirectoryCache users;
+  private final UserDirectoryCache users;
 
   private record OfAuthor(Identity identity) implements Rights {
     @Override
@@ -31,7 +31,7 @@ public final class Authors {
     }
   }
 
-  Authors(AccessSettings settings, DirectoryCache users) {
+  Authors(AccessSettings settings, UserDirectoryCache users) {
     this.settings = settings;
     this.users = users;
   }

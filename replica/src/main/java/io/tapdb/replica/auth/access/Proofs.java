@@ -4,9 +4,9 @@ package io.tapdb.replica.auth.access;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.replica.auth.account.Account;
-import io.tapdb.replica.auth.account.Directory;
 import io.tapdb.replica.auth.account.Subjects;
 import io.tapdb.replica.auth.account.User;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.auth.scram.Credential;
 import io.tapdb.replica.auth.scram.MemberKeys;
 import io.tapdb.replica.auth.scram.Scram;
@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
 final class Proofs {
   private final AccessSettings settings;
   private final Parameters parameters;
-  private final DirectoryCache cache;
+  private final UserDirectoryCache cache;
   private final MemberKeys memberKeys;
 
   /** A password that was proved, with the server's last message. */
@@ -38,7 +38,7 @@ final class Proofs {
   Proofs(
       AccessSettings settings,
       Parameters parameters,
-      DirectoryCache cache,
+      UserDirectoryCache cache,
       RandomGenerator random) {
     this.settings = settings;
     this.parameters = parameters;
@@ -51,7 +51,7 @@ final class Proofs {
     return accepted(cache.current(), user, scram).getFirst();
   }
 
-  private List<Credential> accepted(Directory directory, QualifiedName user, Scram scram) {
+  private List<Credential> accepted(UserDirectory directory, QualifiedName user, Scram scram) {
     List<Credential> ofMembers =
         isMember(user) && scram == Scram.SHA_256 ? memberKeys.credentials() : List.of();
     return ofMembers.isEmpty()
@@ -66,7 +66,7 @@ final class Proofs {
   /** Verifies the client's last message against the password that the user has now. */
   Proved byPassword(
       Connection connection, QualifiedName user, ScramExchange exchange, String clientFinal) {
-    Directory directory = cache.current();
+    UserDirectory directory = cache.current();
     String signature = exchange.verify(clientFinal, accepted(directory, user, exchange.scram()));
     if (isMember(user)) {
       if (signature == null || settings.memberKeys().get().isEmpty()) {
@@ -80,7 +80,7 @@ final class Proofs {
     return new Proved(admitted(directory.account(user), connection), signature);
   }
 
-  private static TapdbException whyNot(Directory directory, QualifiedName name, Scram scram) {
+  private static TapdbException whyNot(UserDirectory directory, QualifiedName name, Scram scram) {
     User user = directory.user(name);
     if (user == null) {
       List<String> elsewhere = directory.databasesOf(name.name());

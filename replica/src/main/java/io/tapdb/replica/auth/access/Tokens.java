@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.auth.account.Directory;
 import io.tapdb.replica.auth.account.User;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
@@ -33,13 +33,13 @@ final class Tokens {
   private static final int SIGNATURE_BYTES = 32;
   private static final int MAX_CHARACTERS = 16_000;
 
-  private final DirectoryCache cache;
+  private final UserDirectoryCache cache;
   private final Proofs proofs;
   private final NodeClock clock;
   private final RandomGenerator random;
   private volatile byte[] key;
 
-  Tokens(DirectoryCache cache, Proofs proofs, NodeClock clock, RandomGenerator random) {
+  Tokens(UserDirectoryCache cache, Proofs proofs, NodeClock clock, RandomGenerator random) {
     this.cache = cache;
     this.proofs = proofs;
     this.clock = clock;
@@ -71,7 +71,7 @@ final class Tokens {
       throw Proofs.refused("the token is malformed");
     }
     QualifiedName name = new QualifiedName(id.substring(dot + 1), id.substring(0, dot));
-    Directory directory = cache.current();
+    UserDirectory directory = cache.current();
     User user = directory.user(name);
     byte[] claim = Arrays.copyOfRange(token, SIGNATURE_BYTES, token.length);
     if (!MessageDigest.isEqual(sign(claim, user), Arrays.copyOf(token, SIGNATURE_BYTES))

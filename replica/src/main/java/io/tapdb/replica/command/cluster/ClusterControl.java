@@ -143,7 +143,7 @@ public record ClusterControl(
   private void onData(Invocation invocation, Runnable step) {
     try {
       if (!node.data().use(step)) {
-        invocation.fail(NodeData.closedForNow());
+        invocation.fail(NodeData.dataUnavailable());
       }
     } catch (TapdbException refused) {
       invocation.fail(refused);

@@ -59,7 +59,7 @@ public final class ChangeStreamOpening {
   private void beginLater(Invocation invocation, AggregateRequest request, int batchSize) {
     try {
       if (!node.data().use(() -> begin(invocation, request, batchSize))) {
-        throw NodeData.closedForNow();
+        throw NodeData.dataUnavailable();
       }
     } catch (RuntimeException failed) {
       invocation.fail(failed);

@@ -227,7 +227,7 @@ public final class GetMoreCommand extends Command {
       checkAgain(invocation, open);
       if (!data.use(() -> fill(invocation, open, documents, waitUntil))) {
         replies.cursors().finish(open);
-        throw NodeData.closedForNow();
+        throw NodeData.dataUnavailable();
       }
     } catch (RuntimeException failed) {
       invocation.fail(failed);

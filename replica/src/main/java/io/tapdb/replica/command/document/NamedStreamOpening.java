@@ -99,7 +99,7 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
   private void open(StreamRequest stream) {
     try {
       if (!node.data().use(() -> openOnData(stream))) {
-        throw NodeData.closedForNow();
+        throw NodeData.dataUnavailable();
       }
     } catch (RuntimeException failure) {
       failed(failure);

@@ -139,7 +139,7 @@ final class LinkDefining {
   private void resume(Runnable step) {
     try {
       if (!node.data().use(step)) {
-        invocation.fail(NodeData.closedForNow());
+        invocation.fail(NodeData.dataUnavailable());
       }
     } catch (RuntimeException failure) {
       invocation.fail(failure);

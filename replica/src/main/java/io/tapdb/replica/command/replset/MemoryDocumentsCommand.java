@@ -48,7 +48,7 @@ public final class MemoryDocumentsCommand extends Command {
             invocation.reply(
                 MemoryMessages.reply(
                     data.engine().memory().read(CollectionEntry.uuidOf(uuid), after))))) {
-      throw NodeData.closedForNow();
+      throw NodeData.dataUnavailable();
     }
   }
 }

@@ -7,10 +7,10 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.auth.account.AccountFields;
 import io.tapdb.replica.auth.account.BuiltinRoles;
-import io.tapdb.replica.auth.account.Directory;
 import io.tapdb.replica.auth.account.Inheritance;
 import io.tapdb.replica.auth.account.Restrictions;
 import io.tapdb.replica.auth.account.Role;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -50,7 +50,7 @@ final class RolesInfoCommand extends Command {
         Arguments.strict(invocation.command(), Set.of(PRIVILEGES, RESTRICTIONS, BUILTIN));
     Selection selection = Selection.of(invocation.command(), "role", invocation.database());
     access.directory().refresh();
-    Directory directory = access.directory().current();
+    UserDirectory directory = access.directory().current();
     DocWriter reply = new DocWriter().openArray("roles");
     data.engine()
         .system()
@@ -71,7 +71,7 @@ final class RolesInfoCommand extends Command {
     invocation.reply(reply.close());
   }
 
-  private static Doc row(Doc stored, Directory directory, Arguments arguments) {
+  private static Doc row(Doc stored, UserDirectory directory, Arguments arguments) {
     Role role;
     try {
       role = Role.parse(stored);
@@ -82,7 +82,7 @@ final class RolesInfoCommand extends Command {
     return row(role, directory, arguments);
   }
 
-  private static Doc row(Role role, Directory directory, Arguments arguments) {
+  private static Doc row(Role role, UserDirectory directory, Arguments arguments) {
     boolean isBuiltin = BuiltinRoles.has(role.name());
     Inheritance all = Inheritance.of(role.roles(), directory::role);
     DocWriter row = isBuiltin ? new DocWriter() : new DocWriter().put("_id", role.name().id());

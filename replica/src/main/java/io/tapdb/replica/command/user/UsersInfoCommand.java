@@ -7,9 +7,9 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.auth.account.AccountFields;
-import io.tapdb.replica.auth.account.Directory;
 import io.tapdb.replica.auth.account.Inheritance;
 import io.tapdb.replica.auth.account.User;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -53,7 +53,7 @@ final class UsersInfoCommand extends Command {
         arguments.flag("showPrivileges", false)
             || arguments.flag("showAuthenticationRestrictions", false);
     access.directory().refresh();
-    Directory directory = access.directory().current();
+    UserDirectory directory = access.directory().current();
     DocWriter reply = new DocWriter().openArray("users");
     data.engine()
         .system()
@@ -101,7 +101,7 @@ final class UsersInfoCommand extends Command {
     return row.close();
   }
 
-  private static void inherited(User user, Directory directory, DocWriter row) {
+  private static void inherited(User user, UserDirectory directory, DocWriter row) {
     Inheritance all = Inheritance.of(user.roles(), directory::role);
     row.put("inheritedRoles", AccountFields.rolesValue(all.roles()))
         .put("inheritedPrivileges", AccountFields.privilegesValue(all.grants()))

@@ -44,7 +44,7 @@ import java.util.function.Consumer;
  */
 final class Clone implements CopyRounds.Owner {
   private final NodeContext node;
-  private final OwnWrites writes;
+  private final BackgroundWrites writes;
   private final Executor serial;
   private final CloneRequest request;
   private final OriginReader origin;
@@ -70,7 +70,7 @@ final class Clone implements CopyRounds.Owner {
 
   Clone(Parts parts, CloneRequest request, RunTimes times) {
     this.node = parts.node();
-    this.writes = new OwnWrites(node);
+    this.writes = new BackgroundWrites(node);
     this.serial = parts.serial();
     this.listener = parts.listener();
     this.request = request;
@@ -327,7 +327,7 @@ final class Clone implements CopyRounds.Owner {
   @Override
   public void failed(TapdbException why) {
     end();
-    if (record == null || OwnWrites.isLostLead(why)) {
+    if (record == null || BackgroundWrites.isStepDown(why)) {
       listener.failed(why);
       return;
     }

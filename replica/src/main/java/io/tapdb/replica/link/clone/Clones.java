@@ -12,7 +12,7 @@ import io.tapdb.engine.Links;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.link.feed.FeedSource;
-import io.tapdb.replica.link.run.Turns;
+import io.tapdb.replica.link.run.SerialExecutor;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
 import java.nio.ByteBuffer;
@@ -42,7 +42,7 @@ public final class Clones implements Cloner {
 
   private final NodeContext node;
   private final CloneNeeds.OfView views;
-  private final OwnWrites writes;
+  private final BackgroundWrites writes;
   private final Map<Namespace, Running> running = new LinkedHashMap<>();
 
   /** Since when this primary has seen rows that wait for their client, by their content. */
@@ -53,7 +53,7 @@ public final class Clones implements Cloner {
   public Clones(NodeContext node, CloneNeeds.OfView views) {
     this.views = views;
     this.node = node;
-    this.writes = new OwnWrites(node);
+    this.writes = new BackgroundWrites(node);
   }
 
   static TapdbException conflict(CloneRequest other) {
@@ -206,7 +206,7 @@ public final class Clones implements Cloner {
     private final List<Waiter> waiters = new ArrayList<>();
 
     Running(CloneRequest request, RunTimes times, FeedSource source) {
-      Executor serial = new Turns(node.workers());
+      Executor serial = new SerialExecutor(node.workers());
       this.clone = new Clone(new Clone.Parts(node, serial, source, this), request, times);
     }
 

@@ -31,7 +31,7 @@ final class DatabaseClone {
 
   private final NodeContext node;
   private final CloneNeeds.OfView viewNeeds;
-  private final OwnWrites writes;
+  private final BackgroundWrites writes;
   private final Cloner cloner;
   private final CloneRequest request;
   private final RunTimes times;
@@ -50,7 +50,7 @@ final class DatabaseClone {
       Waiter waiter) {
     this.node = node;
     this.viewNeeds = viewNeeds;
-    this.writes = new OwnWrites(node);
+    this.writes = new BackgroundWrites(node);
     this.cloner = cloner;
     this.request = request;
     this.times = times;

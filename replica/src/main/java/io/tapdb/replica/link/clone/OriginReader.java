@@ -50,7 +50,7 @@ final class OriginReader {
             // the code of a member that has lost the lead would be taken for this node's
             refused.accept(
                 new TapdbException(
-                    OwnWrites.isLostLead(why) ? ErrorCode.OPERATION_FAILED : why.code(),
+                    BackgroundWrites.isStepDown(why) ? ErrorCode.OPERATION_FAILED : why.code(),
                     "cannot read " + origin + ": " + why.getMessage()));
           }
 

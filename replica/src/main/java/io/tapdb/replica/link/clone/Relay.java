@@ -171,7 +171,7 @@ public final class Relay implements FeedSource, Cloner.Outcome, Operation {
   synchronized boolean isInterrupted() {
     return failure == null
         ? result != null && term != node.member().view().term()
-        : OwnWrites.isLostLead(failure);
+        : BackgroundWrites.isStepDown(failure);
   }
 
   synchronized boolean isIdle() {

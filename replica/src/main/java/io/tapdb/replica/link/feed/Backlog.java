@@ -58,7 +58,7 @@ final class Backlog implements Rows {
         sent = pending == null ? lastBefore(from, found, view) : pending.after();
         last =
             Math.min(
-                Floors.lastRecord(view, found),
+                StartRecordIds.lastRecord(view, found),
                 pending == null ? FeedPosition.ALL : pending.upTo());
       }
     }

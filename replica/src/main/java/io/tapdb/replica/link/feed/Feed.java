@@ -65,7 +65,7 @@ public final class Feed {
     try {
       caller.operation().checkForInterrupt();
       if (!isReadable() || !parts.data().use(() -> answer[0] = round(wait))) {
-        throw NodeData.closedForNow();
+        throw NodeData.dataUnavailable();
       }
     } catch (RuntimeException failure) {
       wait.cancel();

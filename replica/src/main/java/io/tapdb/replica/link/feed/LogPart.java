@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The entries of one round: reads the stable oplog through a sieve until the round is full. */
+/** The entries of one round: reads the stable oplog through a filter until the round is full. */
 final class LogPart {
   /** What a target writes in one task. One entry or document may be larger. */
   static final int ROUND_BYTES = 1 << 20;
@@ -29,7 +29,7 @@ final class LogPart {
 
   private static final Value OF_HOLDS = Value.of(FeedHolds.ROWS.toString());
 
-  private final Sieve sieve;
+  private final EntryFilter entryFilter;
   private final Operation operation;
   private final List<FeedEntry> entries = new ArrayList<>();
   private OpTime last;
@@ -38,16 +38,16 @@ final class LogPart {
   private long readBytes;
   private int passed;
 
-  LogPart(OpTime after, Sieve sieve, Operation operation) {
+  LogPart(OpTime after, EntryFilter entryFilter, Operation operation) {
     this.last = after;
-    this.sieve = sieve;
+    this.entryFilter = entryFilter;
     this.operation = operation;
   }
 
   /**
    * Reads entries up to a stable one, or as far as the tail has come.
    *
-   * @param quietAfter the timestamp after which the sieve lets none of them through
+   * @param quietAfter the timestamp after which the filter lets none of them through
    * @throws EntriesDroppedException if the oplog no longer has the next one
    */
   void read(Tail tail, OpTime upTo, long quietAfter, int maxOperations) throws IOException {
@@ -76,7 +76,7 @@ final class LogPart {
     List<Doc> sent = new ArrayList<>(1);
     int size = 0;
     for (int number = 0; number < all.size(); number++) {
-      Doc one = sieve.sent(entry.opTime(), all.get(number).entry(), number, all.size() == 1);
+      Doc one = entryFilter.sent(entry.opTime(), all.get(number).entry(), number, all.size() == 1);
       if (one != null) {
         sent.add(one);
         size += one.length();

@@ -95,8 +95,8 @@ final class Round {
     CollectionEntry followed = followed(latest);
     Collation collation = followed == null ? Collation.SIMPLE : followed.collation();
     selection = Selection.of(request.subject(), collation, engine.reads(), caller.operation());
-    Sieve sieve = sieve(latest);
-    LogPart log = new LogPart(position.after(), sieve, caller.operation());
+    EntryFilter entryFilter = entryFilter(latest);
+    LogPart log = new LogPart(position.after(), entryFilter, caller.operation());
     log.read(
         parts.tail(),
         origin.committed(),
@@ -106,11 +106,11 @@ final class Round {
     position =
         new FeedPosition(log.last(), position.collection(), position.floor(), position.copied());
     if (log.last().timestamp() == latest.timestamp() || !parts.rules().entriesFirst()) {
-      return message(log, sieve, latest, true);
+      return message(log, entryFilter, latest, true);
     }
     boolean needsState = copies() || request.definitions();
     try (ReadView then = needsState ? engine.states().at(log.last().timestamp()) : null) {
-      return message(log, sieve, then == null ? latest : then, then != null);
+      return message(log, entryFilter, then == null ? latest : then, then != null);
     }
   }
 
@@ -135,7 +135,7 @@ final class Round {
       if (found != null && one.start().hasCome(parts.ports().clock().millis())) {
         collection = found.uuid();
         floor =
-            new Floors(parts.tail(), latest, found)
+            new StartRecordIds(parts.tail(), latest, found)
                 .of(one.start(), !position.after().equals(OpTime.NULL));
       }
     }
@@ -156,11 +156,11 @@ final class Round {
     return found;
   }
 
-  private Sieve sieve(ReadView latest) {
+  private EntryFilter entryFilter(ReadView latest) {
     return switch (request.subject()) {
-      case FeedSubject.Databases databases -> new DatabaseSieve(databases, position);
+      case FeedSubject.Databases databases -> new DatabaseFilter(databases, position);
       case FeedSubject.OneCollection one ->
-          new CollectionSieve(
+          new CollectionFilter(
               one,
               position,
               selection,
@@ -181,7 +181,7 @@ final class Round {
    *
    * @param exact whether the view is the state after the last entry that was read
    */
-  private FeedMessage message(LogPart log, Sieve sieve, ReadView view, boolean exact)
+  private FeedMessage message(LogPart log, EntryFilter entryFilter, ReadView view, boolean exact)
       throws IOException {
     CollectionEntry followed = followed(view);
     FeedRange range = null;
@@ -210,7 +210,7 @@ final class Round {
         log.entries(),
         range,
         log.passed(),
-        sieve.exactFrom(),
+        entryFilter.exactFrom(),
         definitions,
         about.build());
   }
@@ -229,7 +229,7 @@ final class Round {
         && (beginsAgain || !collection.uuid().equals(position.collection()))) {
       about.put(
           FeedMessage.FLOOR_BY_TIME,
-          new Floors(parts.tail(), view, collection).of(one.start(), true));
+          new StartRecordIds(parts.tail(), view, collection).of(one.start(), true));
     }
   }
 

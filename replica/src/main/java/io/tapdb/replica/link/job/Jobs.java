@@ -8,11 +8,11 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.replica.identity.Author;
+import io.tapdb.replica.link.clone.BackgroundWrites;
 import io.tapdb.replica.link.clone.CloneNeeds;
 import io.tapdb.replica.link.clone.Cloned;
 import io.tapdb.replica.link.clone.Cloner;
 import io.tapdb.replica.link.clone.Clones;
-import io.tapdb.replica.link.clone.OwnWrites;
 import io.tapdb.replica.link.clone.RunTimes;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
@@ -41,7 +41,7 @@ public final class Jobs {
 
   private final NodeContext node;
   private final Clones cloner;
-  private final OwnWrites writes;
+  private final BackgroundWrites writes;
 
   /** The jobs that run here, or whose document this node is changing. */
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
@@ -54,7 +54,7 @@ public final class Jobs {
   public Jobs(NodeContext node, CloneNeeds.OfView views) {
     this.node = node;
     this.cloner = new Clones(node, views);
-    this.writes = new OwnWrites(node);
+    this.writes = new BackgroundWrites(node);
   }
 
   /** The clones of the node, those of jobs and of clients. */
@@ -264,7 +264,7 @@ public final class Jobs {
 
     @Override
     public void failed(TapdbException failure) {
-      if (OwnWrites.isLostLead(failure)) {
+      if (BackgroundWrites.isStepDown(failure)) {
         busy.remove(job.name());
         outcome.failed(failure);
         return;

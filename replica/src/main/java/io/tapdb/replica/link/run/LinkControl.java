@@ -223,7 +223,7 @@ public final class LinkControl {
             () -> {
               try {
                 if (!node.data().use(step)) {
-                  listener.failed(NodeData.closedForNow());
+                  listener.failed(NodeData.dataUnavailable());
                 }
               } catch (TapdbException refused) {
                 listener.failed(refused);

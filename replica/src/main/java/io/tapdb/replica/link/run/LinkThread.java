@@ -20,7 +20,7 @@ final class LinkThread {
   private static final long RETRY_MILLIS = 100;
 
   private final NodeContext node;
-  private final Turns turns;
+  private final SerialExecutor turns;
   private final BooleanSupplier mayRun;
   private final Runnable beginning;
   private final Consumer<TapdbException> onRefusal;
@@ -41,7 +41,7 @@ final class LinkThread {
       Runnable beginning,
       Consumer<TapdbException> onRefusal) {
     this.node = node;
-    this.turns = new Turns(node.workers());
+    this.turns = new SerialExecutor(node.workers());
     this.mayRun = mayRun;
     this.beginning = beginning;
     this.onRefusal = onRefusal;

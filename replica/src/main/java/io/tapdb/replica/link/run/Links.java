@@ -24,7 +24,7 @@ public final class Links {
 
   private final NodeContext node;
   private final LinkHost host;
-  private final Turns turns;
+  private final SerialExecutor turns;
   private final List<LinkProvider> providers = new CopyOnWriteArrayList<>();
   private final Runnable onChangeOfSet = this::setChanged;
   private volatile Map<LinkId, Link> running = Map.of();
@@ -33,7 +33,7 @@ public final class Links {
   public Links(NodeContext node, LinkRules rules) {
     this.node = node;
     this.host = new LinkHost(node, rules);
-    this.turns = new Turns(node.workers());
+    this.turns = new SerialExecutor(node.workers());
     providers.add(engine -> DeclaredLink.all(host));
   }
 
@@ -99,7 +99,7 @@ public final class Links {
     }
     running = now;
     before.values().forEach(Link::close);
-    removed.values().forEach(link -> Departure.of(link.definition(), host));
+    removed.values().forEach(link -> OplogHoldRelease.of(link.definition(), host));
   }
 
   private List<LinkDefinition> definitions() {

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Goal: the book accepts what transactions may see and do, and finds what they may not. */
-class SnapshotBookTest {
+class SnapshotIsolationTest {
   private static final String A = name("a");
   private static final String B = name("b");
 
   private final DocumentHistory log = new DocumentHistory();
-  private final SnapshotBook book = new SnapshotBook(log);
+  private final SnapshotIsolation book = new SnapshotIsolation(log);
 
   private static String name(String id) {
     return DocumentHistory.document("test.strict", id);

@@ -6,12 +6,12 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 
 /** Runs tasks one at a time and in order, on the threads of another executor. */
-public final class Turns implements Executor {
+public final class SerialExecutor implements Executor {
   private final Executor threads;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private boolean running;
 
-  public Turns(Executor threads) {
+  public SerialExecutor(Executor threads) {
     this.threads = threads;
   }
 

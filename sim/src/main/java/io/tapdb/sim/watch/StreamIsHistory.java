@@ -13,11 +13,11 @@ import java.util.Map;
  * Compares what streams show with the committed log: between two places, wherever they were given
  * out, a stream shows each committed change in its scope once, in order, and nothing else.
  */
-final class StreamBook {
+final class StreamIsHistory {
   private final ChangeHistory history;
   private final List<String> problems = new ArrayList<>();
 
-  StreamBook(ChangeHistory history) {
+  StreamIsHistory(ChangeHistory history) {
     this.history = history;
   }
 

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * Lets the changes of one collection through. With a filter, an update that crosses it becomes a
  * put or a delete.
  */
-final class CollectionSieve implements Sieve {
+final class CollectionFilter implements EntryFilter {
   private final FeedSubject.OneCollection subject;
   private final FeedPosition position;
   private final Value uuid;
@@ -24,11 +24,11 @@ final class CollectionSieve implements Sieve {
   private Value checked = Value.MISSING;
 
   /**
-   * The sieve of one round.
+   * The filter of one round.
    *
    * @param rights refuses a name of the collection that the reader may not read
    */
-  CollectionSieve(
+  CollectionFilter(
       FeedSubject.OneCollection subject,
       FeedPosition position,
       Selection selection,

@@ -9,7 +9,7 @@ import io.tapdb.oplog.OpTime;
 import java.util.Set;
 
 /** Lets the operations in some databases through as they are. */
-final class DatabaseSieve implements Sieve {
+final class DatabaseFilter implements EntryFilter {
   private final boolean ofReplica;
   private final Set<String> databases;
   private final FeedPosition position;
@@ -20,7 +20,7 @@ final class DatabaseSieve implements Sieve {
 
   private boolean hasLast;
 
-  DatabaseSieve(FeedSubject.Databases subject, FeedPosition position) {
+  DatabaseFilter(FeedSubject.Databases subject, FeedPosition position) {
     this.databases = Set.copyOf(subject.names());
     this.ofReplica = subject.ofReplica();
     this.position = position;

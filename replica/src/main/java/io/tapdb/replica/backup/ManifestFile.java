@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * A description as a file: JSON with a line for each file and collection. The first field is the
  * format, the last one the checksum of all lines before it.
  */
-final class DescriptionFile {
+final class ManifestFile {
   /** The format of the folder that this version writes; it reads all earlier ones. */
   static final int FORMAT = 1;
 
@@ -27,9 +27,9 @@ final class DescriptionFile {
   private static final String DETAILS = ",\n\"details\": ";
   private static final String CHECKSUM = ",\n\"crc32c\": \"";
 
-  private DescriptionFile() {}
+  private ManifestFile() {}
 
-  static byte[] write(Description description) {
+  static byte[] write(BackupManifest description) {
     StringBuilder text = new StringBuilder("{\n\"backupFormat\": " + FORMAT + ",\n");
     lines(description.fields(), "", text);
     text.append(DETAILS).append("{\n");
@@ -66,7 +66,7 @@ final class DescriptionFile {
    * @param shown how messages refer to the file
    * @throws TapdbException if it is damaged or of a later format
    */
-  static Description read(String name, byte[] bytes, String shown) {
+  static BackupManifest read(String name, byte[] bytes, String shown) {
     String text = new String(bytes, UTF_8);
     int end = text.lastIndexOf(CHECKSUM);
     Matcher first = FIRST_LINES.matcher(text);
@@ -79,7 +79,7 @@ final class DescriptionFile {
           shown + " has format " + first.group(1) + ", which needs a later version of TapDB");
     }
     int details = text.indexOf(DETAILS);
-    return Description.read(
+    return BackupManifest.read(
         name,
         Json.parse(text.substring(0, details) + "}"),
         details(text.substring(details + DETAILS.length(), end)));
@@ -90,8 +90,8 @@ final class DescriptionFile {
     try {
       return Json.parse(json, Integer.MAX_VALUE);
     } catch (MalformedJson ambiguous) {
-      return json.startsWith("{\n  \"" + Description.PARTIAL + "\": ")
-          ? new DocWriter().put(Description.PARTIAL, Doc.EMPTY).build()
+      return json.startsWith("{\n  \"" + BackupManifest.PARTIAL + "\": ")
+          ? new DocWriter().put(BackupManifest.PARTIAL, Doc.EMPTY).build()
           : Doc.EMPTY;
     }
   }

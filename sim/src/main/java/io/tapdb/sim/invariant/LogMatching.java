@@ -25,7 +25,7 @@ import java.util.function.BiConsumer;
  * <p>As an invariant: an entry is the same on all members, byte for byte, and follows the same
  * entry everywhere, so members that share an entry share all before it (log matching).
  */
-public final class LogBook implements Invariant {
+public final class LogMatching implements Invariant {
   /**
    * An entry that was durable on some member.
    *
@@ -47,7 +47,7 @@ public final class LogBook implements Invariant {
   private final List<BiConsumer<OpTime, Doc>> onCommit = new ArrayList<>();
 
   /** Counts rollbacks in this coverage. */
-  public LogBook(Coverage coverage) {
+  public LogMatching(Coverage coverage) {
     this.coverage = coverage;
   }
 

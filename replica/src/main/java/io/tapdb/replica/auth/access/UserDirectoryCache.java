@@ -4,7 +4,7 @@ package io.tapdb.replica.auth.access;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.SystemCollections;
-import io.tapdb.replica.auth.account.Directory;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.NodeLog;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.Map;
  * another member's entry made it. A rollback and an initial sync replace the engine. Either makes
  * the cache stale, and the next {@link #refresh} reads everything again.
  */
-public final class DirectoryCache {
+public final class UserDirectoryCache {
   private static final int LOG_MALFORMED = 7310601;
 
   private final NodeData data;
@@ -26,17 +26,17 @@ public final class DirectoryCache {
   private volatile boolean hadAccounts;
 
   /** A directory, and from which state of which engine it was read. */
-  private record Loaded(Directory directory, SystemCollections source, long timestamp) {}
+  private record Loaded(UserDirectory directory, SystemCollections source, long timestamp) {}
 
   /** Reads the users and roles of data that are open. */
-  DirectoryCache(NodeData data, NodeLog log) {
+  UserDirectoryCache(NodeData data, NodeLog log) {
     this.data = data;
     this.log = log;
     load(0, Map.of());
   }
 
   /** The users and roles as they were last read. */
-  public Directory current() {
+  public UserDirectory current() {
     return loaded.directory();
   }
 
@@ -66,7 +66,7 @@ public final class DirectoryCache {
 
   private synchronized void reload(boolean always) {
     if (always || isStale()) {
-      Directory before = current();
+      UserDirectory before = current();
       var unused = data.use(() -> load(before.generation() + 1, before.malformed()));
     }
   }
@@ -76,7 +76,8 @@ public final class DirectoryCache {
     Loaded now =
         source.read(
             Operation.UNSTOPPABLE,
-            stored -> new Loaded(new Directory(stored, generation), source, stored.timestamp()));
+            stored ->
+                new Loaded(new UserDirectory(stored, generation), source, stored.timestamp()));
     if (!now.directory().isEmpty()) {
       hadAccounts = true;
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The users in memory follow the data, whatever changes those. */
-class DirectoryCacheTest {
+class UserDirectoryCacheTest {
   private final TestNode node = TestClient.secured().largeLog().start();
   private final TestClient admin = TestClient.member(node);
 

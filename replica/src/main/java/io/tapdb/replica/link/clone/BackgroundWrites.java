@@ -25,7 +25,7 @@ import java.util.function.Function;
  * Reads and writes of work that outlasts a request, so that the data may be closed or the lead lost
  * at any step. Each write ends in one callback, on a worker.
  */
-public final class OwnWrites {
+public final class BackgroundWrites {
   private static final Set<AnyErrorCode> LOST_LEAD =
       Set.of(
           ErrorCode.NOT_WRITABLE_PRIMARY,
@@ -37,12 +37,12 @@ public final class OwnWrites {
 
   private final NodeContext node;
 
-  public OwnWrites(NodeContext node) {
+  public BackgroundWrites(NodeContext node) {
     this.node = node;
   }
 
   /** Whether a failure says only that the work is now up to the next primary. */
-  public static boolean isLostLead(TapdbException failure) {
+  public static boolean isStepDown(TapdbException failure) {
     return LOST_LEAD.contains(failure.code());
   }
 
@@ -76,7 +76,7 @@ public final class OwnWrites {
           }
         };
     if (!node.data().use(read)) {
-      throw NodeData.closedForNow();
+      throw NodeData.dataUnavailable();
     }
   }
 
@@ -116,7 +116,7 @@ public final class OwnWrites {
         };
     try {
       if (!node.data().use(() -> write.accept(node.engine(), listener))) {
-        listener.failed(NodeData.closedForNow());
+        listener.failed(NodeData.dataUnavailable());
       }
     } catch (TapdbException refused) {
       listener.failed(refused);

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Goal: the book accepts what streams may show, and names each kind of violation. */
-class StreamBookTest {
+class StreamIsHistoryTest {
   private static final Scope COLLECTION = new Scope("test", "c");
   private static final Scope DATABASE = new Scope("test", null);
   private static final Scope ALL = new Scope(null, null);
 
   private final ChangeHistory history = new ChangeHistory();
-  private final StreamBook book = new StreamBook(history);
+  private final StreamIsHistory book = new StreamIsHistory(history);
 
   /** Three changes of a collection with images, and others between them. */
   @BeforeEach
@@ -80,7 +80,7 @@ class StreamBookTest {
   }
 
   private void shown(Scope scope, String from, String to, Doc... events) {
-    book.shown(new StreamBook.Batch("it", scope, from, null, List.of(events), to, 0));
+    book.shown(new StreamIsHistory.Batch("it", scope, from, null, List.of(events), to, 0));
   }
 
   private void assertFound(String problem) {
@@ -121,12 +121,13 @@ class StreamBookTest {
   @Test
   void aNewStreamMayLeaveOutWhatIsOlder() {
     List<Doc> events = List.of(replaced(), deleted());
-    book.shown(new StreamBook.Batch("it", COLLECTION, behind(1), behind(5), events, behind(6), 0));
     book.shown(
-        new StreamBook.Batch("it", COLLECTION, behind(1), behind(6), List.of(), behind(6), 0));
+        new StreamIsHistory.Batch("it", COLLECTION, behind(1), behind(5), events, behind(6), 0));
+    book.shown(
+        new StreamIsHistory.Batch("it", COLLECTION, behind(1), behind(6), List.of(), behind(6), 0));
     assertThat(book.problems()).isEmpty();
     book.shown(
-        new StreamBook.Batch("it", COLLECTION, behind(1), behind(5), List.of(), behind(6), 0));
+        new StreamIsHistory.Batch("it", COLLECTION, behind(1), behind(5), List.of(), behind(6), 0));
     assertFound("has missed delete test.c 1");
   }
 
@@ -135,7 +136,8 @@ class StreamBookTest {
     commit(8, "{op: 'c', ns: 'test.$cmd', ui: 'C', o: {drop: 'c'}}");
     commit(9, "{op: 'i', ns: 'test.c', ui: 'D', o: {_id: 1}, o2: {_id: 1}}");
     List<Doc> events = List.of(event(9, "insert", "test.c", 1, ""));
-    book.shown(new StreamBook.Batch("it", COLLECTION, behind(7), behind(8), events, behind(9), 0));
+    book.shown(
+        new StreamIsHistory.Batch("it", COLLECTION, behind(7), behind(8), events, behind(9), 0));
     assertThat(book.problems()).isEmpty();
   }
 
@@ -201,7 +203,8 @@ class StreamBookTest {
     shown(COLLECTION, behind(5), behind(6), without);
     assertThat(book.problems()).hasSize(2).allMatch(each -> each.contains("before delete"));
     book.shown(
-        new StreamBook.Batch("it", COLLECTION, behind(5), null, List.of(without), behind(6), 7));
+        new StreamIsHistory.Batch(
+            "it", COLLECTION, behind(5), null, List.of(without), behind(6), 7));
     assertThat(book.problems()).as("images may go with the log").hasSize(2);
   }
 

@@ -16,7 +16,7 @@ import java.util.List;
  * restored. It takes a backup by itself if there is none that the oplog continues, and when the
  * oplog has outgrown the newest one. Confined to the loop.
  */
-public final class Following {
+public final class OplogArchiver {
   private static final long POLL_MILLIS = 200;
   private static final long PAUSE_MILLIS = 500;
   private static final long BUSY_MILLIS = 5000;
@@ -79,11 +79,11 @@ public final class Following {
   private long movedNanos;
   private long storedMillis;
 
-  public Following(BackupParts parts, SourceAddress address, int keep, Listener listener) {
+  public OplogArchiver(BackupParts parts, SourceAddress address, int keep, Listener listener) {
     this(parts, address, Limits.keeping(keep), listener);
   }
 
-  public Following(BackupParts parts, SourceAddress address, Limits limits, Listener listener) {
+  public OplogArchiver(BackupParts parts, SourceAddress address, Limits limits, Listener listener) {
     this.parts = parts;
     this.address = address;
     this.choice = new SourceChoice(address);
@@ -119,7 +119,7 @@ public final class Following {
           "another process follows the oplog into " + folder.disk().show(""));
     }
     movedNanos = parts.clock().nanos();
-    Description newest = folder.newestReadable().orElse(null);
+    BackupManifest newest = folder.newestReadable().orElse(null);
     List<LogSegment> segments = LogSegment.list(folder.disk());
     needed = segments.isEmpty() ? OpTime.NULL : segments.getLast().after();
     history = newest == null ? "" : newest.source().history();
@@ -201,7 +201,7 @@ public final class Following {
 
   /** Restoring then takes longer for the oplog than for the files. */
   private boolean hasOutgrownBackup() throws IOException {
-    Description newest = parts.folder().newestReadable().orElse(null);
+    BackupManifest newest = parts.folder().newestReadable().orElse(null);
     if (newest == null) {
       return true;
     }
@@ -232,7 +232,7 @@ public final class Following {
     log.close();
     log = null;
     listener.lost(needed);
-    Description newest = parts.folder().newestReadable().orElse(null);
+    BackupManifest newest = parts.folder().newestReadable().orElse(null);
     if (newest != null && LogSegment.isLater(newest.end().entry(), needed)) {
       follow(newest.end().entry(), true);
     } else {
@@ -246,13 +246,13 @@ public final class Following {
     }
     wantsBackup = true;
     if (run == null) {
-      run = new BackupRun(parts, address, Doc.EMPTY, new Taking()).keeping(limits.keep());
+      run = new BackupRun(parts, address, Doc.EMPTY, new TakeBackup()).keeping(limits.keep());
       run.start();
     }
     run.notBefore(log == null ? needed : log.at());
   }
 
-  private final class Taking implements BackupRun.Listener {
+  private final class TakeBackup implements BackupRun.Listener {
     @Override
     public void connected() {
       listener.connected();
@@ -260,7 +260,7 @@ public final class Following {
 
     /** The oplog is fetched meanwhile, because the files may take longer than it reaches. */
     @Override
-    public void opened(Description backup) {
+    public void opened(BackupManifest backup) {
       established = true;
       wantsBackup = false;
       history = backup.source().history();
@@ -286,7 +286,7 @@ public final class Following {
     }
 
     @Override
-    public void done(Description backup, BackupRun.Totals totals) {
+    public void done(BackupManifest backup, BackupRun.Totals totals) {
       run = null;
       listener.done(backup, totals);
       if (wantsBackup) {

@@ -12,7 +12,7 @@ import java.util.Locale;
  * read must return no less than the reader has written, read, or learned from another diary.
  * Thread-safe.
  */
-public final class DiaryBook {
+public final class CausalConsistency {
   /** For each reader and diary, the least number that a read must return. */
   private final long[][] known;
 
@@ -20,7 +20,7 @@ public final class DiaryBook {
   private final List<String> problems = new ArrayList<>();
 
   /** Empty diaries of that many clients. */
-  public DiaryBook(int clients) {
+  public CausalConsistency(int clients) {
     this.known = new long[clients][clients];
     this.sent = new long[clients];
   }

@@ -15,7 +15,7 @@ import io.tapdb.replica.changestream.Tail;
 import java.io.IOException;
 
 /** Turns the start of a feed into the record id up to which documents are left out. */
-record Floors(Tail tail, ReadView view, CollectionEntry collection) {
+record StartRecordIds(Tail tail, ReadView view, CollectionEntry collection) {
   private static final long MILLIS = 1000;
 
   /**

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Goal: the checker accepts what a causal session may be shown, and finds what it may not. */
-class DiaryBookTest {
+class CausalConsistencyTest {
   private static final List<Long> END = List.of(2L, 2L, 0L);
 
-  private final DiaryBook book = new DiaryBook(3);
+  private final CausalConsistency book = new CausalConsistency(3);
 
   /** Two of three clients write twice each. */
   @BeforeEach

@@ -15,7 +15,7 @@ import io.tapdb.replica.link.feed.FeedSource;
  * Lets an origin in another set know that a link has been removed, so that it keeps no oplog for it
  * any longer. If that fails, the origin forgets the link after a day.
  */
-final class Departure implements FeedSource.Listener {
+final class OplogHoldRelease implements FeedSource.Listener {
   /** Outlasts the last request of the link, whose answer would list it again. */
   private static final long PAUSE_MILLIS = 3 * FeedRequest.WAIT_MILLIS;
 
@@ -26,7 +26,7 @@ final class Departure implements FeedSource.Listener {
   private final LinkHost host;
   private final LinkId id;
 
-  private Departure(LinkDefinition definition, LinkHost host) {
+  private OplogHoldRelease(LinkDefinition definition, LinkHost host) {
     this.definition = definition;
     this.host = host;
     this.id = definition.target().id();
@@ -35,7 +35,7 @@ final class Departure implements FeedSource.Listener {
   /** Begins for a link that is no longer defined. */
   static void of(LinkDefinition definition, LinkHost host) {
     if (definition.isRemote()) {
-      new Departure(definition, host).lookLater(LOOKS);
+      new OplogHoldRelease(definition, host).lookLater(LOOKS);
     }
   }
 

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * @param omitted what the source has and the backup has not
  * @param details for people: the collections, the configuration, and what a partial backup selects
  */
-public record Description(
+public record BackupManifest(
     String name,
     Source source,
     End end,
@@ -96,18 +96,18 @@ public record Description(
     return files.stream().filter(file -> file.part().equals(part)).toList();
   }
 
-  Description completed(String newName, List<StoredFile> fetched, Doc partial) {
+  BackupManifest completed(String newName, List<StoredFile> fetched, Doc partial) {
     Doc all =
         partial.isEmpty()
             ? details
             : new DocWriter().put(PARTIAL, partial).copyAll(details).build();
     List<String> lacking = partial.isEmpty() ? omitted : NOT_IN_A_PART;
-    return new Description(
+    return new BackupManifest(
         newName, source, end, content, parts, List.copyOf(fetched), lacking, all);
   }
 
-  Description withEnd(End other) {
-    return new Description(name, source, other, content, parts, files, omitted, details);
+  BackupManifest withEnd(End other) {
+    return new BackupManifest(name, source, other, content, parts, files, omitted, details);
   }
 
   /** All but the name and the details, as a document. */
@@ -131,7 +131,7 @@ public record Description(
   }
 
   /** Reads what {@link #fields} has written. */
-  static Description read(String name, Doc fields, Doc details) {
+  static BackupManifest read(String name, Doc fields, Doc details) {
     Doc source = fields.get("source").doc();
     Doc end = fields.get("end").doc();
     Doc content = fields.get("content").doc();
@@ -141,7 +141,7 @@ public record Description(
       parts.put(
           each.name(), new Part(part.get("format").string(), OpTimeField.read(part.get("at"))));
     }
-    return new Description(
+    return new BackupManifest(
         name,
         new Source(
             source.get("set").string(),

@@ -5,7 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.oplog.OpTime;
 
 /** Decides for each operation in the oplog what a feed sends of it. Used for one round. */
-interface Sieve {
+interface EntryFilter {
   /**
    * What is sent of an operation; null for nothing.
    *

@@ -24,7 +24,7 @@ import java.util.Set;
  *   <li>No read outside shows a part of a transaction, or anything before its commit.
  * </ul>
  */
-public final class SnapshotBook {
+public final class SnapshotIsolation {
   private final DocumentHistory log;
 
   /** Written by transactions that did not ask to commit. */
@@ -38,7 +38,7 @@ public final class SnapshotBook {
   private final List<String> problems = new ArrayList<>();
 
   /** Compares with this log. */
-  public SnapshotBook(DocumentHistory log) {
+  public SnapshotIsolation(DocumentHistory log) {
     this.log = log;
   }
 

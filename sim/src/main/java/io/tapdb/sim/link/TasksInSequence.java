@@ -4,7 +4,7 @@ package io.tapdb.sim.link;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.sim.invariant.Invariant;
-import io.tapdb.sim.invariant.LogBook;
+import io.tapdb.sim.invariant.LogMatching;
 import io.tapdb.sim.member.SimMember;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,13 +17,13 @@ import java.util.TreeMap;
  * changes a copy has a mark, since a log may be cut after any entry; and the numbers of a link's
  * tasks neither repeat nor jump.
  */
-public final class TaskBook implements Invariant {
+public final class TasksInSequence implements Invariant {
   private final Map<String, Long> tasks = new HashMap<>();
   private final Map<String, Long> positions = new TreeMap<>();
   private final Map<String, Long> furthest = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
 
-  TaskBook(LogBook book) {
+  TasksInSequence(LogMatching book) {
     book.onCommit(
         (opTime, entry) -> {
           if (entry.has(LinkMark.FIELD)) {

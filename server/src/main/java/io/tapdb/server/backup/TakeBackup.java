@@ -8,11 +8,11 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupParts;
 import io.tapdb.replica.backup.BackupRules;
 import io.tapdb.replica.backup.BackupRun;
-import io.tapdb.replica.backup.Description;
-import io.tapdb.replica.backup.Following;
+import io.tapdb.replica.backup.OplogArchiver;
 import io.tapdb.replica.backup.SourceAddress;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.server.process.SystemClock;
@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** Takes backups into a folder on real threads, and says what happens. */
-public final class Taking {
+public final class TakeBackup {
   private static final long REACHED_NANOS = 60_000_000_000L;
 
   private final Path dir;
@@ -32,19 +32,19 @@ public final class Taking {
   private int keep;
   private boolean fullSpeed;
 
-  public Taking(Path dir, Terminal terminal) {
+  public TakeBackup(Path dir, Terminal terminal) {
     this.dir = dir;
     this.terminal = terminal;
   }
 
   /** Has each backup drop all but the newest ones; 0 keeps all. */
-  public Taking keeping(int backups) {
+  public TakeBackup keeping(int backups) {
     keep = backups;
     return this;
   }
 
   /** Sets whether a single backup goes on without pauses while its source takes writes. */
-  Taking atFullSpeed(boolean wanted) {
+  TakeBackup atFullSpeed(boolean wanted) {
     fullSpeed = wanted;
     return this;
   }
@@ -55,7 +55,7 @@ public final class Taking {
    * @param partial what a partial backup selects; empty for a whole one
    * @throws TapdbException if it is not complete
    */
-  public Description once(Peers peers, SourceAddress address, Doc partial) throws IOException {
+  public BackupManifest once(Peers peers, SourceAddress address, Doc partial) throws IOException {
     Report report = new Report(address, false);
     return run(
         peers,
@@ -70,10 +70,10 @@ public final class Taking {
   /** Follows the oplog; returns only by an exception. */
   void follow(Peers peers, SourceAddress address) throws IOException {
     Report report = new Report(address, true);
-    run(peers, report, parts -> new Following(parts, address, keep, report).start());
+    run(peers, report, parts -> new OplogArchiver(parts, address, keep, report).start());
   }
 
-  private Description run(Peers peers, Report report, Consumer<BackupParts> start)
+  private BackupManifest run(Peers peers, Report report, Consumer<BackupParts> start)
       throws IOException {
     BackupFolder folder = FolderDisk.writable(dir, report::warn);
     WorkerPool loop = new WorkerPool(1, Integer.MAX_VALUE, report.end::completeExceptionally);
@@ -113,8 +113,8 @@ public final class Taking {
         : ". Is a node running there, and does it need --tls?";
   }
 
-  private final class Report implements Following.Listener {
-    final CompletableFuture<Description> end = new CompletableFuture<>();
+  private final class Report implements OplogArchiver.Listener {
+    final CompletableFuture<BackupManifest> end = new CompletableFuture<>();
     volatile boolean begun;
     volatile boolean wasConnected;
     private final SourceAddress address;
@@ -139,7 +139,7 @@ public final class Taking {
     }
 
     @Override
-    public void opened(Description backup) {
+    public void opened(BackupManifest backup) {
       if (follows && !begun) {
         begunNanos = System.nanoTime();
       }
@@ -178,7 +178,7 @@ public final class Taking {
     }
 
     @Override
-    public void done(Description backup, BackupRun.Totals totals) {
+    public void done(BackupManifest backup, BackupRun.Totals totals) {
       begun = false;
       bar.finish();
       if (!totals.leftOver().isEmpty()) {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** All users and roles at one moment, in memory. Thread-safe; what it shows never changes. */
-public final class Directory {
+public final class UserDirectory {
   private final long generation;
   private final Map<QualifiedName, User> users = new HashMap<>();
   private final Map<QualifiedName, Role> roles = new HashMap<>();
@@ -33,7 +33,7 @@ public final class Directory {
    *
    * @param generation differs from that of every earlier directory of the node
    */
-  public Directory(StoredDocuments stored, long generation) {
+  public UserDirectory(StoredDocuments stored, long generation) {
     this.generation = generation;
     List<Doc> first = new ArrayList<>();
     stored.forEach(
