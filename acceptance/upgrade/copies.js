@@ -5,8 +5,8 @@ const copies = db.getSiblingDB('copies');
 const origin = db.getSiblingDB('old').items;
 
 function demand(what, holds) {
-  for (let patience = 600; !holds(); patience--) {
-    if (patience === 0) {
+  for (let tries = 600; !holds(); tries--) {
+    if (tries === 0) {
       throw new Error(`waited in vain for ${what}`);
     }
     sleep(100);

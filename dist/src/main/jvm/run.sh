@@ -36,9 +36,9 @@ run_step() {
 }
 
 interrupted() {
-  local patience=20
+  local tries=20
   trap '' INT TERM HUP
-  while kill -TERM -- "-$step" 2>/dev/null && ((patience-- > 0)); do sleep 0.1; done
+  while kill -TERM -- "-$step" 2>/dev/null && ((tries-- > 0)); do sleep 0.1; done
   kill -KILL -- "-$step" 2>/dev/null || true
   [[ -z $unfinished ]] || rm -rf "$unfinished"
   say "the build was interrupted"
@@ -104,7 +104,7 @@ db.c.find()'
 
 # Starts the node whose classes are archived, and sets its port when it accepts connections.
 start_rehearsal() {
-  local folder=$1 line patience=600
+  local folder=$1 line tries=600
   class_path "$folder"
   node_flags
   with_natives "$folder"
@@ -112,7 +112,7 @@ start_rehearsal() {
     io.tapdb.server.Main --dbpath "$folder/recording/data" --port 0 --oplogSize 64 </dev/null >"$folder/node.log" 2>&1 9>&- &
   node=$!
   port=
-  until [[ -n $port ]] || ((patience-- == 0)) || ! kill -0 "$node" 2>/dev/null; do
+  until [[ -n $port ]] || ((tries-- == 0)) || ! kill -0 "$node" 2>/dev/null; do
     sleep 0.1
     line=$(grep 'Waiting for connections' "$folder/node.log" || true)
     [[ $line =~ \"port\":\ *([0-9]+) ]] && port=${BASH_REMATCH[1]}

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
  */
 final class AsyncCollecting<T> extends CompletableFuture<List<T>> {
   private final List<T> all = new ArrayList<>();
-  private volatile CompletableFuture<?> underWay;
+  private volatile CompletableFuture<?> inFlight;
   private TapAsyncCursor<T> cursor;
 
   private AsyncCollecting(CompletableFuture<?> opening) {
-    this.underWay = opening;
+    this.inFlight = opening;
   }
 
   static <T> CompletableFuture<List<T>> start(CompletableFuture<TapAsyncCursor<T>> opening) {
@@ -39,7 +39,7 @@ final class AsyncCollecting<T> extends CompletableFuture<List<T>> {
     try {
       while (!isDone() && !cursor.isExhausted()) {
         CompletableFuture<List<T>> batch = cursor.nextBatch();
-        underWay = batch;
+        inFlight = batch;
         if (!batch.isDone()) {
           var unused = batch.whenComplete(this::arrived);
           return;
@@ -65,7 +65,7 @@ final class AsyncCollecting<T> extends CompletableFuture<List<T>> {
   @Override
   public boolean cancel(boolean mayInterruptIfRunning) {
     boolean cancelled = super.cancel(mayInterruptIfRunning);
-    underWay.cancel(mayInterruptIfRunning);
+    inFlight.cancel(mayInterruptIfRunning);
     return cancelled;
   }
 }

@@ -59,12 +59,12 @@ class EndedSessionsTest {
     TapClient client = connect();
     insert(client);
     set.member(0).freeze();
-    CompletableFuture<Document> underWay =
+    CompletableFuture<Document> inFlight =
         client.database().async().runCommand(new Document("echo", 1));
     long start = System.nanoTime();
     client.close();
     assertThat(System.nanoTime() - start).isLessThan(TimeUnit.SECONDS.toNanos(10));
-    assertThat(underWay).isCompletedExceptionally();
+    assertThat(inFlight).isCompletedExceptionally();
     assertThat(set.member(0).commands("endSessions")).hasSize(1);
   }
 

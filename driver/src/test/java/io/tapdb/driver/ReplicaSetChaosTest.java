@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Threads that keep working while members are killed, frozen, restarted and elected at random. */
 class ReplicaSetChaosTest {
   private static final int EVENTS = 30;
-  private static final int PATIENCE_BETWEEN_EVENTS = 30;
+  private static final int TIMEOUT_BETWEEN_EVENTS = 30;
 
   private final Queue<CompletableFuture<?>> calls = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean over = new AtomicBoolean();
@@ -43,7 +43,7 @@ class ReplicaSetChaosTest {
               Thread.ofPlatform().start(() -> work(client)),
               Thread.ofPlatform().start(() -> work(client)));
       for (int i = 0; i < EVENTS; i++) {
-        int enough = calls.size() + PATIENCE_BETWEEN_EVENTS;
+        int enough = calls.size() + TIMEOUT_BETWEEN_EVENTS;
         Eventually.until("the workers go on", () -> calls.size() >= enough);
         anything(random, set);
       }
@@ -68,11 +68,11 @@ class ReplicaSetChaosTest {
       calls.add(read);
       calls.add(write);
       calls.add(client.database().async().runCommand(new Document("echo", 1)));
-      Eventually.until("not too many are under way", () -> underWay() < 500);
+      Eventually.until("not too many are in progress", () -> inFlight() < 500);
     }
   }
 
-  private long underWay() {
+  private long inFlight() {
     return calls.stream().filter(call -> !call.isDone()).count();
   }
 

@@ -111,7 +111,7 @@ class ReplicaSetTest {
   }
 
   @Test
-  void whatIsUnderWayOnAFrozenPrimaryFailsWhenANewOneIsSeen() throws Exception {
+  void whatIsInFlightOnAFrozenPrimaryFailsWhenANewOneIsSeen() throws Exception {
     connect("");
     untilTypes("RSPrimary", "RSSecondary", "RSSecondary");
     set.member(0).freeze();
@@ -135,12 +135,12 @@ class ReplicaSetTest {
   }
 
   @Test
-  void whatIsUnderWayOnAPrimaryThatSteppedDownIsLeftToIt() throws Exception {
+  void whatIsInFlightOnAPrimaryThatSteppedDownIsLeftToIt() throws Exception {
     connect("");
     untilTypes("RSPrimary", "RSSecondary", "RSSecondary");
     Queue<FakeCommand> held = set.member(0).hold("echo");
     Queue<FakeCommand> late = set.member(0).hold("hello");
-    CompletableFuture<Document> underWay = echo();
+    CompletableFuture<Document> inFlight = echo();
     Eventually.until("it is there", () -> held.size() == 1);
     // the client learns of the new primary first
     set.elect(1);
@@ -151,24 +151,24 @@ class ReplicaSetTest {
     untilTypes("RSSecondary", "RSPrimary", "RSSecondary");
     set.member(0).behave("echo");
     held.forEach(set.member(0)::handle);
-    assertThat(get(underWay)).containsKey("echo");
+    assertThat(get(inFlight)).containsKey("echo");
   }
 
   @Test
-  void whatIsUnderWayOnAPrimaryThatDoesNotKnowItWasOvertakenIsGivenUp() {
+  void whatIsInFlightOnAPrimaryThatDoesNotKnowItWasOvertakenIsGivenUp() {
     connect("");
     untilTypes("RSPrimary", "RSSecondary", "RSSecondary");
     Queue<FakeCommand> held = set.member(0).hold("echo");
-    CompletableFuture<Document> underWay = echo();
+    CompletableFuture<Document> inFlight = echo();
     Eventually.until("it is there", () -> held.size() == 1);
     set.elect(1);
-    assertThatThrownBy(() -> get(underWay))
+    assertThatThrownBy(() -> get(inFlight))
         .hasCauseInstanceOf(TapNetworkException.class)
         .hasMessageContaining("claims to be the primary");
   }
 
   @Test
-  void aMemberThatDoesNotAnswerInTimeIsGivenUpWithAllThatIsUnderWay() {
+  void aMemberThatDoesNotAnswerInTimeIsGivenUpWithAllThatIsInFlight() {
     connect("heartbeatFrequencyMS=500&connectTimeoutMS=500&serverSelectionTimeoutMS=2000");
     set.member(0).freeze();
     CompletableFuture<Document> lost = echo();

@@ -307,7 +307,7 @@ class TapBulkTest {
   }
 
   @Test
-  void cancellingABulkStopsTheCommandUnderWayAndSendsNoOther() {
+  void cancellingABulkStopsTheCommandInFlightAndSendsNoOther() {
     limit("{maxWriteBatchSize: 1}");
     Queue<FakeCommand> held = server.hold("insert");
     CompletableFuture<TapWriteResult> bulk = stock.async().insertMany(numbered(3));

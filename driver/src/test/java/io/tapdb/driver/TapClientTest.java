@@ -148,7 +148,7 @@ class TapClientTest {
   }
 
   @Test
-  void aCommandUnderWayWhenTheServerDiesFailsAndALaterOneWaitsForItsReturn() throws Exception {
+  void aCommandInFlightWhenTheServerDiesFailsAndALaterOneWaitsForItsReturn() throws Exception {
     try (TapClient client = TapClient.connect(server.uri(""));
         ExecutorService other = Executors.newCachedThreadPool()) {
       Queue<FakeCommand> held = server.hold("echo");

@@ -271,7 +271,7 @@ class TapCursorTest {
   }
 
   @Test
-  void cancellingAReadingStopsTheBatchUnderWayAndKillsTheCursor() {
+  void cancellingAReadingStopsTheBatchInFlightAndKillsTheCursor() {
     Queue<FakeCommand> held = server.hold("getMore");
     CompletableFuture<List<Document>> all = numbers.async().find().batchSize(3).toListAsync();
     Eventually.until("the second batch is asked for", () -> held.size() == 1);

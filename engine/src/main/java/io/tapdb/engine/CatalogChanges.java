@@ -81,12 +81,12 @@ public final class CatalogChanges {
       Namespace namespace, Doc options, Operation operation, WriteListener<Boolean> listener) {
     WriteTask<Boolean> creation = creation(namespace, options);
     WriteTask<Boolean> confirmation =
-        moment -> {
-          if (moment.catalog().find(namespace) == null) {
+        view -> {
+          if (view.catalog().find(namespace) == null) {
             throw new TapdbException(
                 ErrorCode.NAMESPACE_NOT_FOUND, namespace + " has just been dropped; try again");
           }
-          return creation.plan(moment);
+          return creation.plan(view);
         };
     submit(namespace, confirmation, operation, listener);
   }
@@ -127,8 +127,8 @@ public final class CatalogChanges {
   }
 
   private void tryOut(Namespace namespace, WriteTask<?> task) {
-    try (ReadView moment = sets.apply(namespace).readView()) {
-      var unused = task.plan(moment);
+    try (ReadView view = sets.apply(namespace).readView()) {
+      var unused = task.plan(view);
     }
   }
 
@@ -166,8 +166,8 @@ public final class CatalogChanges {
 
   private boolean hasProfile(String database) {
     Namespace profile = Namespace.profile(database);
-    try (ReadView moment = sets.apply(profile).readView()) {
-      return moment.find(profile) != null;
+    try (ReadView view = sets.apply(profile).readView()) {
+      return view.find(profile) != null;
     }
   }
 

@@ -419,9 +419,9 @@ public final class Engine implements AutoCloseable {
   public RolledBackWrites.Summary readRolledBack(
       OpTime common, RolledBackWrites.Entries entries, RolledBackWrites.Sink sink)
       throws IOException {
-    try (ReadView moment = replicated.readView();
+    try (ReadView view = replicated.readView();
         Snapshot before = replicated.store().openAt(common.timestamp())) {
-      return new RolledBackWrites(moment, before, sink).read(entries);
+      return new RolledBackWrites(view, before, sink).read(entries);
     }
   }
 

@@ -83,10 +83,10 @@ public final class Expiry {
   /** Looks at some age marks, and has those removed that have no documents left. */
   public synchronized void sweepMarks() {
     for (DataSet set : List.of(replicated, local)) {
-      try (ReadView moment = set.readView()) {
+      try (ReadView view = set.readView()) {
         Set<Integer> tables = new HashSet<>();
-        moment.catalog().all().forEach(each -> tables.add(each.recordTable()));
-        sweeps.get(set).step(moment.snapshot(), tables::contains);
+        view.catalog().all().forEach(each -> tables.add(each.recordTable()));
+        sweeps.get(set).step(view.snapshot(), tables::contains);
       }
     }
   }
@@ -125,9 +125,9 @@ public final class Expiry {
 
   /** Like {@link #countExpired} for one collection; 0 if it does not exist. */
   public long countExpiredIn(Namespace namespace, long nowMillis, Operation operation) {
-    try (ReadView moment = (namespace.isLocal() ? local : replicated).readView()) {
-      CollectionEntry collection = moment.catalog().find(namespace);
-      return collection == null ? 0 : count(collection, moment.snapshot(), nowMillis, operation);
+    try (ReadView view = (namespace.isLocal() ? local : replicated).readView()) {
+      CollectionEntry collection = view.catalog().find(namespace);
+      return collection == null ? 0 : count(collection, view.snapshot(), nowMillis, operation);
     }
   }
 

@@ -53,8 +53,8 @@ public final class Links {
 
   /** The row of a link; {@link LinkRow#fresh} if it has none. */
   public LinkRow row(LinkId id, ReadAt at) {
-    try (ReadView moment = setOf(id).readView(at)) {
-      LinkRow row = LinkRows.read(moment.snapshot(), id);
+    try (ReadView view = setOf(id).readView(at)) {
+      LinkRow row = LinkRows.read(view.snapshot(), id);
       return row == null ? LinkRow.fresh(id) : row;
     }
   }
@@ -63,8 +63,8 @@ public final class Links {
   public List<LinkRow> rows(ReadAt at) {
     List<LinkRow> rows = new ArrayList<>();
     for (DataSet set : List.of(replicated, local)) {
-      try (ReadView moment = set.readView(at)) {
-        rows.addAll(LinkRows.all(moment.snapshot(), set == local));
+      try (ReadView view = set.readView(at)) {
+        rows.addAll(LinkRows.all(view.snapshot(), set == local));
       }
     }
     return rows;

@@ -48,8 +48,10 @@ public final class Listings {
   private List<CollectionEntry> collections(String database) {
     List<CollectionEntry> all = new ArrayList<>();
     for (DataSet set : List.of(replicated, local)) {
-      try (ReadView moment = set.readView()) {
-        moment.catalog().inDatabase(database).stream().filter(Listings::isShown).forEach(all::add);
+      try (ReadView readView = set.readView()) {
+        readView.catalog().inDatabase(database).stream()
+            .filter(Listings::isShown)
+            .forEach(all::add);
       }
     }
     return all;
@@ -64,11 +66,11 @@ public final class Listings {
   public Set<String> databases() {
     Set<String> names = new TreeSet<>();
     for (DataSet set : List.of(replicated, local)) {
-      try (ReadView moment = set.readView()) {
-        moment.catalog().all().stream()
+      try (ReadView readView = set.readView()) {
+        readView.catalog().all().stream()
             .filter(Listings::isShown)
             .forEach(each -> names.add(each.namespace().database()));
-        moment.catalog().views().forEach(each -> names.add(each.namespace().database()));
+        readView.catalog().views().forEach(each -> names.add(each.namespace().database()));
       }
     }
     return names;
@@ -117,8 +119,8 @@ public final class Listings {
   }
 
   private Catalog catalog(Namespace namespace) {
-    try (ReadView moment = set(namespace).readView()) {
-      return moment.catalog();
+    try (ReadView readView = set(namespace).readView()) {
+      return readView.catalog();
     }
   }
 
@@ -190,8 +192,8 @@ public final class Listings {
     DataSet set = set(collection.namespace());
     CollectionTotals totals = set.store().published(collection.recordTable());
     CollectionTotals flushed;
-    try (ReadView moment = set.readView()) {
-      flushed = moment.snapshot().flushedTotals(collection.recordTable());
+    try (ReadView readView = set.readView()) {
+      flushed = readView.snapshot().flushedTotals(collection.recordTable());
     }
     long newBytes = totals.bytes() - flushed.bytes();
     long newKeyBytes = (totals.records() - flushed.records()) * KEY_BYTES;
@@ -260,10 +262,10 @@ public final class Listings {
 
   /** The rules of all collections that expire here. */
   public List<TtlRule> expiring() {
-    try (ReadView moment = replicated.readView()) {
-      return moment.catalog().all().stream()
+    try (ReadView readView = replicated.readView()) {
+      return readView.catalog().all().stream()
           .filter(collection -> !Retention.isExpiryOff(collection))
-          .filter(each -> !moment.catalog().cluster().isReadOnly(each.namespace().database()))
+          .filter(each -> !readView.catalog().cluster().isReadOnly(each.namespace().database()))
           .flatMap(collection -> TtlRule.of(collection).stream())
           .toList();
     }
@@ -276,12 +278,12 @@ public final class Listings {
    */
   public Doc validate(Namespace namespace, Operation operation) {
     DataSet set = set(namespace);
-    try (ReadView moment = set.readView()) {
-      CollectionEntry collection = moment.find(namespace);
-      moment.catalog().refuseView(namespace);
+    try (ReadView readView = set.readView()) {
+      CollectionEntry collection = readView.find(namespace);
+      readView.catalog().refuseView(namespace);
       return collection == null
           ? null
-          : Validation.run(collection, moment, queries.parsing(operation));
+          : Validation.run(collection, readView, queries.parsing(operation));
     }
   }
 
@@ -289,9 +291,9 @@ public final class Listings {
   public List<String> validateAll(Operation operation) {
     List<String> errors = new ArrayList<>();
     for (DataSet set : List.of(replicated, local)) {
-      try (ReadView moment = set.readView()) {
-        for (CollectionEntry each : moment.catalog().all()) {
-          errors.addAll(Validation.errors(each, moment, queries.parsing(operation)));
+      try (ReadView readView = set.readView()) {
+        for (CollectionEntry each : readView.catalog().all()) {
+          errors.addAll(Validation.errors(each, readView, queries.parsing(operation)));
         }
       }
     }
@@ -318,18 +320,18 @@ public final class Listings {
     Map<String, String> digests = new TreeMap<>();
     Map<String, Value> uuids = new TreeMap<>();
     List<String> capped = new ArrayList<>();
-    try (ReadView moment = replicated.readView()) {
-      for (CollectionEntry each : moment.catalog().inDatabase(database)) {
+    try (ReadView readView = replicated.readView()) {
+      for (CollectionEntry each : readView.catalog().inDatabase(database)) {
         String name = each.namespace().collection();
         if (isShown(each) && (names.isEmpty() || names.contains(name))) {
-          digests.put(name, CollectionDigest.of(each, moment, operation));
+          digests.put(name, CollectionDigest.of(each, readView, operation));
           uuids.put(name, each.uuidValue());
           if (each.isCapped()) {
             capped.add(name);
           }
         }
       }
-      Collection<ViewEntry> views = moment.catalog().viewsIn(database);
+      Collection<ViewEntry> views = readView.catalog().viewsIn(database);
       String list = Namespace.viewList(database).collection();
       if (!views.isEmpty() && (names.isEmpty() || names.contains(list))) {
         digests.put(list, CollectionDigest.of(views));

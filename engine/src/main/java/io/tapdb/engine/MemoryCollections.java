@@ -47,20 +47,20 @@ public final class MemoryCollections {
     this.data = data;
     this.applier = data.lane().memory();
     applier.leaveOut(lost);
-    try (ReadView moment = data.readView()) {
-      moment.catalog().all().stream()
+    try (ReadView view = data.readView()) {
+      view.catalog().all().stream()
           .filter(CollectionEntry::isInMemory)
-          .forEach(each -> recount(each, moment));
+          .forEach(each -> recount(each, view));
     }
   }
 
   /** The counts on disk are of the documents that there were before the restart. */
-  private void recount(CollectionEntry collection, ReadView moment) {
+  private void recount(CollectionEntry collection, ReadView view) {
     VersionStore store = data.store();
     CollectionTotals stored = store.totals(collection.recordTable());
     long records = 0;
     long bytes = 0;
-    try (EntryCursor all = moment.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
+    try (EntryCursor all = view.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
       for (; all.next(); records++) {
         bytes += all.value().length;
       }
@@ -99,9 +99,9 @@ public final class MemoryCollections {
 
   /** The collections of which this member lacks documents. */
   public List<UUID> incomplete() {
-    try (ReadView moment = data.readView()) {
-      return moment.catalog().all().stream()
-          .filter(each -> !moment.hasDocuments(each))
+    try (ReadView view = data.readView()) {
+      return view.catalog().all().stream()
+          .filter(each -> !view.hasDocuments(each))
           .map(CollectionEntry::uuid)
           .toList();
     }
@@ -126,23 +126,22 @@ public final class MemoryCollections {
   public MemoryPart read(UUID uuid, long after) {
     while (true) {
       OpTime at = data.store().published();
-      try (ReadView moment = data.readView()) {
+      try (ReadView view = data.readView()) {
         if (data.store().published().equals(at)) {
-          return read(moment, at, moment.catalog().find(uuid), after);
+          return read(view, at, view.catalog().find(uuid), after);
         }
       }
     }
   }
 
-  private static MemoryPart read(
-      ReadView moment, OpTime at, CollectionEntry collection, long after) {
-    if (collection == null || !collection.isInMemory() || !moment.hasDocuments(collection)) {
+  private static MemoryPart read(ReadView view, OpTime at, CollectionEntry collection, long after) {
+    if (collection == null || !collection.isInMemory() || !view.hasDocuments(collection)) {
       return null;
     }
     NavigableMap<Long, Doc> documents = new TreeMap<>();
     KeyRange rest = new KeyRange(Tables.recordKey(after + 1), null);
     long bytes = 0;
-    try (EntryCursor records = moment.snapshot().scan(collection.recordTable(), rest, false)) {
+    try (EntryCursor records = view.snapshot().scan(collection.recordTable(), rest, false)) {
       while (records.next()) {
         bytes += records.value().length;
         if (!documents.isEmpty() && (bytes > PART_BYTES || documents.size() == PART_DOCUMENTS)) {
@@ -160,11 +159,11 @@ public final class MemoryCollections {
    */
   public void giveUp(UUID uuid, WriteListener<Boolean> listener) {
     WriteTask<Boolean> task =
-        moment -> {
-          CollectionEntry collection = moment.catalog().find(uuid);
+        view -> {
+          CollectionEntry collection = view.catalog().find(uuid);
           // also in the database of a replica, which refuses other authors
-          PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
-          boolean lost = collection != null && !moment.hasDocuments(collection);
+          PlanBuilder plan = new PlanBuilder(view, Author.LINK);
+          boolean lost = collection != null && !view.hasDocuments(collection);
           if (lost) {
             LinkSteps.giveUp(plan, collection);
           }

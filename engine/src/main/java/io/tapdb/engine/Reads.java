@@ -50,8 +50,8 @@ public final class Reads {
    */
   public QueryCursor find(FindRequest request, boolean memoryOnly, Operation operation) {
     DataSet set = sets.apply(request.namespace());
-    Supplier<ReadView> moments = set.readViews(request.options().at());
-    ReadView first = moments.get();
+    Supplier<ReadView> views = set.readViews(request.options().at());
+    ReadView first = views.get();
     ResolvedView view = ResolvedView.of(first.catalog(), request.namespace());
     if (view != null) {
       first.close();
@@ -63,13 +63,13 @@ public final class Reads {
     if (memoryOnly) {
       first.snapshot().memoryOnly();
     }
-    return queries.find(request.inheriting(first.catalog()), moments, first, operation);
+    return queries.find(request.inheriting(first.catalog()), views, first, operation);
   }
 
   /** The catalog in the state that a request reads. */
   private Catalog catalog(Namespace namespace, FindRequest.Options options) {
-    try (ReadView moment = sets.apply(namespace).readView(options.at())) {
-      return moment.catalog();
+    try (ReadView readView = sets.apply(namespace).readView(options.at())) {
+      return readView.catalog();
     }
   }
 
@@ -198,9 +198,9 @@ public final class Reads {
    * @param host the name of this node
    */
   public List<Doc> indexUses(Namespace namespace, String host) {
-    try (ReadView moment = sets.apply(namespace).readView()) {
-      CollectionEntry collection = moment.find(namespace);
-      moment.catalog().refuseView(namespace);
+    try (ReadView readView = sets.apply(namespace).readView()) {
+      CollectionEntry collection = readView.find(namespace);
+      readView.catalog().refuseView(namespace);
       return collection == null ? List.of() : queries.indexUses(collection, host);
     }
   }
@@ -212,9 +212,9 @@ public final class Reads {
    * @param host the name of this node
    */
   public List<Doc> planCacheStats(Namespace namespace, String host) {
-    try (ReadView moment = sets.apply(namespace).readView()) {
-      CollectionEntry collection = moment.find(namespace);
-      moment.catalog().refuseView(namespace);
+    try (ReadView readView = sets.apply(namespace).readView()) {
+      CollectionEntry collection = readView.find(namespace);
+      readView.catalog().refuseView(namespace);
       return collection == null ? List.of() : queries.planCacheStats(collection, host);
     }
   }
@@ -225,12 +225,12 @@ public final class Reads {
    * @param like only for queries of the same shape, or null for all
    */
   public void clearPlanCache(Namespace namespace, FindRequest like, Operation operation) {
-    try (ReadView moment = sets.apply(namespace).readView()) {
-      CollectionEntry collection = moment.find(namespace);
-      moment.catalog().refuseView(namespace);
+    try (ReadView readView = sets.apply(namespace).readView()) {
+      CollectionEntry collection = readView.find(namespace);
+      readView.catalog().refuseView(namespace);
       if (collection != null) {
         queries.clearPlanCache(
-            collection, like == null ? null : like.inheriting(moment.catalog()), operation);
+            collection, like == null ? null : like.inheriting(readView.catalog()), operation);
       }
     }
   }
@@ -266,8 +266,9 @@ public final class Reads {
     if (ResolvedView.of(catalog, request.namespace()) != null) {
       return explain(request, false, verbosity, operation);
     }
-    ReadView moment = sets.apply(request.namespace()).readView(request.options().at());
-    return queries.explainDistinct(request.inheriting(catalog), path, verbosity, moment, operation);
+    ReadView readView = sets.apply(request.namespace()).readView(request.options().at());
+    return queries.explainDistinct(
+        request.inheriting(catalog), path, verbosity, readView, operation);
   }
 
   /**

@@ -38,7 +38,7 @@ public final class ReplicatedDatabases {
     replicated
         .lane()
         .submit(
-            moment -> define(moment, wanted),
+            view -> define(view, wanted),
             false,
             new WriteListener<Boolean>() {
               @Override
@@ -57,10 +57,10 @@ public final class ReplicatedDatabases {
             });
   }
 
-  private static WriteTask.Planned<Boolean> define(ReadView moment, WantedIndexes wanted) {
-    PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+  private static WriteTask.Planned<Boolean> define(ReadView view, WantedIndexes wanted) {
+    PlanBuilder plan = new PlanBuilder(view, Author.LINK);
     boolean unfinished =
-        CarriedDefinitions.isFollowed(moment.catalog(), wanted.collection()) && wanted.plan(plan);
+        CarriedDefinitions.isFollowed(view.catalog(), wanted.collection()) && wanted.plan(plan);
     return new WriteTask.Planned<>(plan.build(), unfinished);
   }
 

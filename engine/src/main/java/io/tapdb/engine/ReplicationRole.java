@@ -134,8 +134,8 @@ public final class ReplicationRole {
   private static WriteTask<Boolean> noop(Doc message) {
     return new WriteTask<>() {
       @Override
-      public Planned<Boolean> plan(ReadView moment) {
-        PlanBuilder plan = new PlanBuilder(moment);
+      public Planned<Boolean> plan(ReadView view) {
+        PlanBuilder plan = new PlanBuilder(view);
         plan.noop(message);
         return new Planned<>(plan.build(), true);
       }

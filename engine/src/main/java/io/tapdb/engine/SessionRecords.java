@@ -33,19 +33,19 @@ public final class SessionRecords {
    * @param inUse sessions to leave out
    */
   public List<SessionId> idleSince(long second, int most, Predicate<SessionId> inUse) {
-    try (ReadView moment = replicated.readView()) {
-      return SessionTable.idleSince(moment.snapshot(), second, most, inUse);
+    try (ReadView view = replicated.readView()) {
+      return SessionTable.idleSince(view.snapshot(), second, most, inUse);
     }
   }
 
   /** Removes the records of sessions, on this member and on its followers. */
   public void forget(List<SessionId> sessions, WriteListener<Integer> listener) {
     WriteTask<Integer> task =
-        moment -> {
-          PlanBuilder plan = new PlanBuilder(moment);
+        view -> {
+          PlanBuilder plan = new PlanBuilder(view);
           int found = 0;
           for (SessionId session : sessions) {
-            SessionHead head = SessionHead.read(moment.snapshot(), session);
+            SessionHead head = SessionHead.read(view.snapshot(), session);
             if (!head.isEmpty()) {
               plan.forget(head);
               found++;

@@ -34,8 +34,8 @@ public final class StoredImages {
    * @param number the operation in that entry, if it is a transaction
    */
   public Doc read(long timestamp, int number, UUID collection) {
-    try (ReadView moment = replicated.readView()) {
-      return PreImages.read(moment.snapshot(), timestamp, number, collection);
+    try (ReadView view = replicated.readView()) {
+      return PreImages.read(view.snapshot(), timestamp, number, collection);
     }
   }
 

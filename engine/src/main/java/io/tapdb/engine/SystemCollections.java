@@ -29,8 +29,8 @@ public final class SystemCollections {
 
   /** Reads them as they are now; may wait for the disk. */
   public <R> R read(Operation operation, Function<StoredDocuments, R> reader) {
-    try (ReadView moment = replicated.readView()) {
-      return reader.apply(new StoredDocuments(moment, context(operation)));
+    try (ReadView view = replicated.readView()) {
+      return reader.apply(new StoredDocuments(view, context(operation)));
     }
   }
 

@@ -141,8 +141,8 @@ public final class Writes {
   public long wouldModify(UpdateStatement statement, Operation operation) {
     UpdateTrial trial = new UpdateTrial(statement, context(new Call(operation, false)));
     FindRequest target = statement.target();
-    try (ReadView moment = sets.apply(target.namespace()).readView(target.options().at())) {
-      return trial.modified(moment);
+    try (ReadView view = sets.apply(target.namespace()).readView(target.options().at())) {
+      return trial.modified(view);
     }
   }
 

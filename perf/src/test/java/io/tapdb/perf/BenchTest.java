@@ -183,7 +183,7 @@ class BenchTest {
     assertThat(findings)
         .extracting(finding -> finding.getString("name"))
         .contains(
-            "two updates, in a transaction / alone: processor time",
+            "two updates, in a transaction / alone: CPU time",
             "an update, with 1,000 open transactions / without",
             "other writes wait for a commit of 40 MB");
   }
@@ -194,9 +194,9 @@ class BenchTest {
     assertThat(run("access", "--trial", "--warm-up=0.2", "--pairs=2", "--seconds=0.3"))
         .extracting(finding -> finding.getString("name"))
         .contains(
-            "point reads with login and rights: by processor time",
+            "point reads with login and rights: by CPU time",
             "point reads with login, rights and TLS: by rate",
-            "writes next to logins: by processor time");
+            "writes next to logins: by CPU time");
   }
 
   @Test
@@ -216,7 +216,7 @@ class BenchTest {
     assertThat(findings)
         .extracting(finding -> finding.getString("name"))
         .contains(
-            "an update, with 1,000 idle streams / without: processor time",
+            "an update, with 1,000 idle streams / without: CPU time",
             "event of a write, half load: median",
             "resumed on another member");
   }

@@ -334,7 +334,7 @@ public final class ReplicaNode implements AutoCloseable {
   }
 
   /** The number of requests in progress. */
-  public int requestsUnderWay() {
+  public int requestsInFlight() {
     return context.operations().all().size();
   }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A request of a test, and its reply once there is one. */
 public final class Pending implements ReplySink {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile RunningOperation operation;
@@ -56,7 +56,7 @@ public final class Pending implements ReplySink {
   /** Waits for the reply of a node with real threads. */
   public Doc await() {
     try {
-      assertThat(ended.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("reply in time").isTrue();
+      assertThat(ended.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("reply in time").isTrue();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -68,7 +68,7 @@ class FullCopyingDiskTest {
   }
 
   @Test
-  void theWriteUnderWayEndsWhenThereIsRoomAndLasts() throws IOException {
+  void theWriteInFlightEndsWhenThereIsRoomAndLasts() throws IOException {
     node.fillDisks(false);
     passSeconds(2);
     assertThat(replies).hasSize(1);

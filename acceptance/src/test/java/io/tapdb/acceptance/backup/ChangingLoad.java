@@ -51,7 +51,7 @@ final class ChangingLoad implements AutoCloseable {
     void run() throws Exception;
   }
 
-  /** Waits for the writes that are under way, and runs a task while there are none. */
+  /** Waits for the writes that are in progress, and runs a task while there are none. */
   void pausedFor(Task task) throws Exception {
     running.writeLock().lock();
     try {

@@ -26,7 +26,7 @@ final class Breakpoint {
   /** Lets a debugger attach to a JVM. */
   static final String FLAG = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y";
 
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
 
   private final VirtualMachine process;
 
@@ -64,7 +64,7 @@ final class Breakpoint {
   /** Waits until a thread has arrived; all threads of the process then stand still. */
   void awaitArrival() throws InterruptedException {
     while (true) {
-      EventSet events = process.eventQueue().remove(PATIENCE_MILLIS);
+      EventSet events = process.eventQueue().remove(TIMEOUT_MILLIS);
       assertThat(events).as("the breakpoint is never reached").isNotNull();
       for (Event event : events) {
         if (event instanceof BreakpointEvent) {

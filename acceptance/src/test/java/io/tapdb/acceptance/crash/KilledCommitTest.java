@@ -37,7 +37,7 @@ class KilledCommitTest {
           .withSetting("heartbeatIntervalMillis", 500)
           .withJvmFlag(Breakpoint.FLAG);
   private static final Document COUNTER = new Document("_id", 1);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private static Path folder;
 
@@ -95,7 +95,7 @@ class KilledCommitTest {
     CommandTransaction transaction = write(counters, entries);
     int primary = set.primary();
     killAt(point, primary, transaction.through(set.direct(primary)));
-    boolean isDone = transaction.commitSurely(PATIENCE);
+    boolean isDone = transaction.commitSurely(TIMEOUT);
     switch (point) {
       case PLANNED -> assertThat(isDone).isFalse();
       case COMMITTED, ANSWERED -> assertThat(isDone).isTrue();
@@ -105,7 +105,7 @@ class KilledCommitTest {
     }
     if (!isDone) {
       transaction = write(counters, entries);
-      assertThat(transaction.commitSurely(PATIENCE)).isTrue();
+      assertThat(transaction.commitSurely(TIMEOUT)).isTrue();
     }
     assertDoneOnce(counters, entries);
 
@@ -137,7 +137,7 @@ class KilledCommitTest {
     set.process(member).kill();
     // the others may have made it durable, and the client have its answer, before the primary
     assertThat(commit.handle((done, failed) -> failed))
-        .succeedsWithin(PATIENCE)
+        .succeedsWithin(TIMEOUT)
         .matches(failed -> failed != null || point == Point.FORCED);
   }
 

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 final class NodeInChild implements AutoCloseable {
   private static final String READY = "Waiting for connections";
   private static final Pattern PORT = Pattern.compile("\"port\": ?(\\d+)");
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final Process process;
   private final long begun = System.nanoTime();
@@ -68,7 +68,7 @@ final class NodeInChild implements AutoCloseable {
   static NodeInChild start(Setup setup) throws IOException {
     NodeInChild node = begin(setup);
     try {
-      node.port.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      node.port.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException | InterruptedException failed) {
       node.kill();
       List<String> lines = Files.readAllLines(setup.log());
@@ -137,7 +137,7 @@ final class NodeInChild implements AutoCloseable {
 
   private int awaitEnd() {
     try {
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new AssertionError("the process does not end");
       }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * member are compared with the amount of data that it copies after the restart.
  */
 class ResumedCopyTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final int MEGABYTE = 1 << 20;
   private static final int DOCUMENT_BYTES = 4096;
   private static final int BATCH = 512;
@@ -78,7 +78,7 @@ class ResumedCopyTest {
       client = set.connect("&serverSelectionTimeoutMS=60000");
       load(megabytes, collections);
       TestCluster.await(
-          "the data to be on disk", PATIENCE, () -> size("base", 0) > megabytes * 0.9 * MEGABYTE);
+          "the data to be on disk", TIMEOUT, () -> size("base", 0) > megabytes * 0.9 * MEGABYTE);
       writer = new SteadyWriter(client, "w");
       SetChecks.awaitMore(writer);
     }
@@ -139,7 +139,7 @@ class ResumedCopyTest {
     private void awaitShare(double share) {
       TestCluster.await(
           "so much to be copied",
-          PATIENCE,
+          TIMEOUT,
           () -> {
             Document copy = copy();
             assertThat(copy.containsKey("initialSyncEnd")).as("it was over too soon").isFalse();
@@ -153,7 +153,7 @@ class ResumedCopyTest {
       set.process(newcomer).kill();
       long there = size("base.import", newcomer);
       set.startMember(newcomer);
-      TestCluster.await("it to go on", PATIENCE, () -> bytes("filesCopied", 0) > 0 || isDone());
+      TestCluster.await("it to go on", TIMEOUT, () -> bytes("filesCopied", 0) > 0 || isDone());
       long kept = bytes("approxTotalBytesKept");
       tell("newcomer killed", there, there - kept);
       assertThat(there - kept).isLessThan((long) (there * MAX_RESENT) + 1);
@@ -193,7 +193,7 @@ class ResumedCopyTest {
 
     void complete() {
       TestCluster.await(
-          "the copy to end", PATIENCE, () -> set.state(newcomer).equals("SECONDARY") && isDone());
+          "the copy to end", TIMEOUT, () -> set.state(newcomer).equals("SECONDARY") && isDone());
     }
 
     void wipe() throws IOException {

@@ -20,7 +20,7 @@ public final class FakeSession implements StreamObserver<SessionRequest> {
 
   private final FakeServer server;
   private final ServerCallStreamObserver<SessionReply> out;
-  private final Map<Long, FakeCommand> underWay = new ConcurrentHashMap<>();
+  private final Map<Long, FakeCommand> inFlight = new ConcurrentHashMap<>();
   private boolean ended;
 
   FakeSession(FakeServer server, ServerCallStreamObserver<SessionReply> out) {
@@ -35,7 +35,7 @@ public final class FakeSession implements StreamObserver<SessionRequest> {
     switch (request.getActionCase()) {
       case RUN -> run(request);
       case CANCEL -> {
-        FakeCommand command = underWay.get(request.getId());
+        FakeCommand command = inFlight.get(request.getId());
         if (command != null) {
           command.cancel();
         }
@@ -50,7 +50,7 @@ public final class FakeSession implements StreamObserver<SessionRequest> {
     RawBsonDocument raw = new RawBsonDocument(request.getRun().getBson().toByteArray());
     FakeCommand command =
         new FakeCommand(this, request.getId(), request.getRun().getDatabase(), raw.decode(CODEC));
-    if (underWay.putIfAbsent(request.getId(), command) != null) {
+    if (inFlight.putIfAbsent(request.getId(), command) != null) {
       end(Status.INVALID_ARGUMENT.withDescription("the id " + request.getId() + " is taken"));
       return;
     }
@@ -62,7 +62,7 @@ public final class FakeSession implements StreamObserver<SessionRequest> {
   }
 
   synchronized void reply(long id, BsonDocument reply) {
-    underWay.remove(id);
+    inFlight.remove(id);
     if (!ended) {
       RawBsonDocument raw = new RawBsonDocument(reply, CODEC);
       ByteString bytes = ByteString.copyFrom(raw.getBackingArray(), 0, raw.getByteLength());

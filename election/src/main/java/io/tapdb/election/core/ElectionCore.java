@@ -138,7 +138,7 @@ public final class ElectionCore {
     Peer peer = core.peers.get(received.primaryId());
     if (received.term() == core.election.term() && peer != null) {
       roles.primarySeen(received.term(), peer.id());
-      if (!peer.isUp() && !peer.heartbeat.isUnderWay()) {
+      if (!peer.isUp() && !peer.heartbeat.isInFlight()) {
         peer.heartbeat.makeDue();
       }
     }

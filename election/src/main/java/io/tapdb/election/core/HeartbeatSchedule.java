@@ -9,43 +9,43 @@ final class HeartbeatSchedule {
   /** How long after its timeout a heartbeat counts as failed if no failure was reported. */
   private static final long GRACE_MILLIS = 1000;
 
-  private static final long NOT_UNDER_WAY = -1;
+  private static final long NOT_IN_FLIGHT = -1;
 
   private long due;
   private long sent;
-  private long begun = NOT_UNDER_WAY;
+  private long begun = NOT_IN_FLIGHT;
   private int tries;
 
   long sent() {
     return sent;
   }
 
-  /** Makes the next heartbeat due at once, even if one is still under way. */
+  /** Makes the next heartbeat due at once, even if one is still in progress. */
   void makeDue() {
     due = Long.MIN_VALUE;
-    begun = NOT_UNDER_WAY;
+    begun = NOT_IN_FLIGHT;
   }
 
-  boolean isUnderWay() {
-    return begun != NOT_UNDER_WAY;
+  boolean isInFlight() {
+    return begun != NOT_IN_FLIGHT;
   }
 
   boolean isDue(long now) {
-    return !isUnderWay() && due <= now;
+    return !isInFlight() && due <= now;
   }
 
   boolean isLost(long now, long timeout) {
-    return isUnderWay() && now >= begun + timeout + GRACE_MILLIS;
+    return isInFlight() && now >= begun + timeout + GRACE_MILLIS;
   }
 
   long wakeUp(long timeout) {
-    return isUnderWay() ? begun + timeout + GRACE_MILLIS : due;
+    return isInFlight() ? begun + timeout + GRACE_MILLIS : due;
   }
 
   /** Records that a heartbeat is sent; returns its timeout. */
   long send(long now, long timeout) {
     sent = now;
-    if (!isUnderWay()) {
+    if (!isInFlight()) {
       begun = now;
       tries = 0;
     }
@@ -55,12 +55,12 @@ final class HeartbeatSchedule {
   }
 
   boolean mayTryAgain(long now, long timeout) {
-    return isUnderWay() && tries <= RETRIES && now < begun + timeout;
+    return isInFlight() && tries <= RETRIES && now < begun + timeout;
   }
 
   /** Records that the heartbeat was answered or has failed, and schedules the next one. */
   void finished(long now, long interval) {
-    begun = NOT_UNDER_WAY;
+    begun = NOT_IN_FLIGHT;
     due = Math.max(now, sent) + interval;
   }
 }

@@ -68,7 +68,7 @@ final class Heartbeats {
     boolean isNews = !peer.isUp() || !peer.config().equals(request.config());
     peer.heartbeatReceived(request.config(), core.now());
     boolean waits =
-        peer.heartbeat.isUnderWay() && core.now() < peer.heartbeat.sent() + AGAIN_MILLIS;
+        peer.heartbeat.isInFlight() && core.now() < peer.heartbeat.sent() + AGAIN_MILLIS;
     if (isNews && !waits) {
       peer.heartbeat.makeDue();
     }
@@ -79,7 +79,7 @@ final class Heartbeats {
       roles.primarySeen(request.term(), peer.id());
     } else if (core.election.primaryId() < 0) {
       Peer named = core.peers.get(request.primaryId());
-      if (named != null && !named.heartbeat.isUnderWay() && named.isUp()) {
+      if (named != null && !named.heartbeat.isInFlight() && named.isUp()) {
         named.heartbeat.makeDue();
       }
     }
@@ -192,7 +192,7 @@ final class Heartbeats {
 
   void failed(Event.HeartbeatFailed event) {
     Peer peer = core.peers.get(event.memberId());
-    if (peer == null || !peer.heartbeat.isUnderWay()) {
+    if (peer == null || !peer.heartbeat.isInFlight()) {
       // it has answered a later one, or counts as down already
       return;
     }

@@ -118,7 +118,7 @@ class HeartbeatTest {
     SingleCore bench = SingleCore.of(3).met().after(500).fails(1).fails(1).fails(1);
     assertThat(sent(bench.asked(1, 0, -1))).isEqualTo(1);
     assertThat(view(bench, 1).contact().asked()).isEqualTo(bench.now);
-    assertThat(sent(bench.asked(1, 0, -1))).as("one is under way").isZero();
+    assertThat(sent(bench.asked(1, 0, -1))).as("one is in progress").isZero();
   }
 
   @Test

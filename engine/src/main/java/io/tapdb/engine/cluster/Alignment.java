@@ -58,16 +58,16 @@ public final class Alignment {
   public record Done() implements Next {}
 
   private final PlanBuilder plan;
-  private final ReadView moment;
+  private final ReadView readView;
   private final Catalog before;
   private final Offers offers;
   private final Map<UUID, Defined> collections = new LinkedHashMap<>();
   private final Map<Namespace, ViewEntry> views = new LinkedHashMap<>();
   private More steps = new More(null, null, 0);
 
-  private Alignment(PlanBuilder plan, ReadView moment, OriginCatalog origin) {
+  private Alignment(PlanBuilder plan, ReadView readView, OriginCatalog origin) {
     this.plan = plan;
-    this.moment = moment;
+    this.readView = readView;
     this.before = plan.catalog();
     this.offers = new Offers(before, origin);
     origin.collections().stream()
@@ -84,8 +84,8 @@ public final class Alignment {
    * @param saved the collections whose documents have been saved
    * @throws TapdbException when all else is done, if a database cannot be followed
    */
-  static Next plan(PlanBuilder plan, ReadView moment, OriginCatalog origin, Set<UUID> saved) {
-    return new Alignment(plan, moment, origin).next(saved);
+  static Next plan(PlanBuilder plan, ReadView readView, OriginCatalog origin, Set<UUID> saved) {
+    return new Alignment(plan, readView, origin).next(saved);
   }
 
   private Next next(Set<UUID> saved) {
@@ -258,7 +258,7 @@ public final class Alignment {
 
   private void listForCopying(CollectionEntry present, RoleChange change) {
     if (collections.get(present.uuid()).documents() > 0
-        || moment.snapshot().totals(present.recordTable()).records() > 0) {
+        || readView.snapshot().totals(present.recordTable()).records() > 0) {
       change.toCopy(present.uuid());
     } else {
       change.copied(present.uuid());

@@ -94,15 +94,15 @@ public final class CarriedDefinitions {
    * The indexes that have to be built before the operation counts as done, or null if there are
    * none.
    */
-  public WantedIndexes awaited(ReadView moment) {
-    if (!(command instanceof OfCollection about) || !isComplete(moment.catalog(), about.uuid())) {
+  public WantedIndexes awaited(ReadView readView) {
+    if (!(command instanceof OfCollection about) || !isComplete(readView.catalog(), about.uuid())) {
       return null;
     }
-    CollectionEntry present = moment.catalog().find(about.uuid());
+    CollectionEntry present = readView.catalog().find(about.uuid());
     List<Doc> specs =
         switch (about) {
           case EndBuild end -> end.specs();
-          case AddIndex add -> isEmpty(moment, present) ? List.of() : List.of(add.spec());
+          case AddIndex add -> isEmpty(readView, present) ? List.of() : List.of(add.spec());
           default -> List.of();
         };
     WantedIndexes wanted = new WantedIndexes(about.uuid(), specs);
@@ -134,7 +134,7 @@ public final class CarriedDefinitions {
    *
    * @throws TapdbException if it does not fit what is here; the plan is unchanged then
    */
-  public void plan(PlanBuilder plan, ReadView moment) {
+  public void plan(PlanBuilder plan, ReadView readView) {
     Catalog catalog = plan.catalog();
     switch (command) {
       case SetRoles set -> holdWithdrawn(plan, set.roles());
@@ -162,7 +162,7 @@ public final class CarriedDefinitions {
       }
       case OfCollection change -> {
         if (isFollowed(catalog, change.uuid())) {
-          change(plan, moment, change);
+          change(plan, readView, change);
         }
       }
     }
@@ -200,7 +200,7 @@ public final class CarriedDefinitions {
     }
   }
 
-  private static void change(PlanBuilder plan, ReadView moment, OfCollection change) {
+  private static void change(PlanBuilder plan, ReadView readView, OfCollection change) {
     CollectionEntry present = plan.catalog().find(change.uuid());
     boolean complete = isComplete(plan.catalog(), change.uuid());
     switch (change) {
@@ -212,7 +212,7 @@ public final class CarriedDefinitions {
         DefinitionSteps.empty(plan, present);
       }
       case AddIndex add -> {
-        if (complete && isEmpty(moment, present) && isMissing(present, add.spec())) {
+        if (complete && isEmpty(readView, present) && isMissing(present, add.spec())) {
           DefinitionSteps.addIndex(plan, present, add.spec());
         }
       }
@@ -254,7 +254,7 @@ public final class CarriedDefinitions {
     return present.index(WantedIndexes.name(spec)) == null;
   }
 
-  private static boolean isEmpty(ReadView moment, CollectionEntry present) {
-    return moment.snapshot().totals(present.recordTable()).records() == 0;
+  private static boolean isEmpty(ReadView readView, CollectionEntry present) {
+    return readView.snapshot().totals(present.recordTable()).records() == 0;
   }
 }

@@ -36,16 +36,16 @@ public final class LinkSteps {
 
   /** What has to be done next for the catalogs to become equal; changes nothing. */
   public static Alignment.Next nextOfAlignment(
-      ReadView moment, OriginCatalog origin, Set<UUID> saved) {
-    return Alignment.plan(new PlanBuilder(moment, Author.LINK), moment, origin, saved);
+      ReadView view, OriginCatalog origin, Set<UUID> saved) {
+    return Alignment.plan(new PlanBuilder(view, Author.LINK), view, origin, saved);
   }
 
   /** The next steps of an alignment; they count as a task unless only roles change. */
   public static WriteTask<TaskOutcome> align(LinkRow row, OriginCatalog origin, Set<UUID> saved) {
     return step(
         row,
-        (plan, moment) ->
-            Alignment.plan(plan, moment, origin, saved) instanceof Alignment.More more
+        (plan, view) ->
+            Alignment.plan(plan, view, origin, saved) instanceof Alignment.More more
                     && more.command() != null
                 ? new TaskOutcome(
                     TaskOutcome.Status.DONE,
@@ -61,7 +61,7 @@ public final class LinkSteps {
   public static WriteTask<TaskOutcome> holdAll(LinkRow row) {
     return step(
         row,
-        (plan, moment) -> {
+        (plan, view) -> {
           RoleChange change = new RoleChange();
           plan.catalog().cluster().all(FOLLOWED).forEach(role -> change.set(role.as(HELD)));
           DefinitionSteps.changeRoles(plan, change);
@@ -73,7 +73,7 @@ public final class LinkSteps {
   public static WriteTask<TaskOutcome> diverge(LinkRow row, LinkRow changed) {
     return step(
         row,
-        (plan, moment) -> {
+        (plan, view) -> {
           RoleChange change = new RoleChange();
           plan.catalog().cluster().all().stream()
               .filter(role -> role.isReadOnly() && !role.diverged())
@@ -92,7 +92,7 @@ public final class LinkSteps {
       LinkRow row, List<DatabaseRole> roles, boolean isSaved) {
     return step(
         row,
-        (plan, moment) -> {
+        (plan, view) -> {
           RoleChange change = new RoleChange();
           roles.stream()
               .filter(role -> role.equals(plan.catalog().cluster().of(role.database())))
@@ -106,7 +106,7 @@ public final class LinkSteps {
   public static WriteTask<TaskOutcome> endCopy(LinkRow row) {
     return step(
         row,
-        (plan, moment) -> {
+        (plan, view) -> {
           DefinitionSteps.changeRoles(plan, new RoleChange().copied(row.origin()));
           return noTask(row.withOrigin(null, 0));
         });
@@ -122,7 +122,7 @@ public final class LinkSteps {
       List<Doc> indexes = lost.indexes().stream().skip(1).map(IndexEntry::spec).toList();
       new WantedIndexes(lost.uuid(), indexes).prepareCopying(plan);
     } else if (CarriedDefinitions.isFollowed(plan.catalog(), lost.uuid())) {
-      // a copy that is under way would go on after the part that is lost
+      // a copy that is in progress would go on after the part that is lost
       DatabaseRole role = plan.catalog().cluster().of(lost.namespace().database());
       DefinitionSteps.changeRoles(plan, new RoleChange().set(role.as(HELD)));
     }
@@ -131,19 +131,19 @@ public final class LinkSteps {
 
   /** Replaces the row. */
   public static WriteTask<TaskOutcome> replace(LinkRow row, LinkRow changed) {
-    return step(row, (plan, moment) -> noTask(changed));
+    return step(row, (plan, view) -> noTask(changed));
   }
 
   private static WriteTask<TaskOutcome> step(
       LinkRow row, BiFunction<PlanBuilder, ReadView, TaskOutcome> steps) {
-    return moment -> {
-      LinkRow stored = LinkRows.read(moment.snapshot(), LINK);
+    return view -> {
+      LinkRow stored = LinkRows.read(view.snapshot(), LINK);
       LinkRow present = stored == null ? LinkRow.fresh(LINK) : stored;
       if (!present.encode().sameBytes(row.encode())) {
-        return new WriteTask.Planned<>(PlanBuilder.nothing(moment), noTask(present));
+        return new WriteTask.Planned<>(PlanBuilder.nothing(view), noTask(present));
       }
-      PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
-      TaskOutcome outcome = steps.apply(plan, moment);
+      PlanBuilder plan = new PlanBuilder(view, Author.LINK);
+      TaskOutcome outcome = steps.apply(plan, view);
       plan.advance(LinkMark.between(stored, outcome.row()));
       return new WriteTask.Planned<>(plan.build(), outcome);
     };

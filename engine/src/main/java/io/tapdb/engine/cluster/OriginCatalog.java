@@ -40,7 +40,7 @@ public record OriginCatalog(
       List<String> building,
       long documents) {
 
-    private static Defined of(CollectionEntry collection, ReadView moment) {
+    private static Defined of(CollectionEntry collection, ReadView readView) {
       List<IndexEntry> indexes = collection.indexes().stream().skip(1).toList();
       return new Defined(
           collection.namespace(),
@@ -48,7 +48,7 @@ public record OriginCatalog(
           collection.options(),
           indexes.stream().filter(index -> !index.building()).map(IndexEntry::spec).toList(),
           indexes.stream().filter(IndexEntry::building).map(IndexEntry::name).toList(),
-          moment.snapshot().totals(collection.recordTable()).records());
+          readView.snapshot().totals(collection.recordTable()).records());
     }
 
     private Defined unsigned() {
@@ -82,15 +82,15 @@ public record OriginCatalog(
   }
 
   /** What this set offers at that moment. */
-  public static OriginCatalog of(ReadView moment) {
-    List<DatabaseRole> databases = moment.catalog().cluster().all(DatabaseRole.Kind.CARRIED);
+  public static OriginCatalog of(ReadView readView) {
+    List<DatabaseRole> databases = readView.catalog().cluster().all(DatabaseRole.Kind.CARRIED);
     List<Defined> collections = new ArrayList<>();
     List<ViewEntry> views = new ArrayList<>();
     for (DatabaseRole role : databases) {
-      for (CollectionEntry collection : moment.catalog().inDatabase(role.database())) {
-        collections.add(Defined.of(collection, moment));
+      for (CollectionEntry collection : readView.catalog().inDatabase(role.database())) {
+        collections.add(Defined.of(collection, readView));
       }
-      views.addAll(moment.catalog().viewsIn(role.database()));
+      views.addAll(readView.catalog().viewsIn(role.database()));
     }
     return new OriginCatalog(databases, collections, views);
   }

@@ -74,9 +74,9 @@ public record RoleSwitch(
 
   /** Makes the replicas of this set wait, or lets them go on. */
   public static WriteTask<Boolean> pause(boolean pause) {
-    return moment -> {
-      PlanBuilder plan = new PlanBuilder(moment);
-      boolean changes = moment.catalog().cluster().isPaused() != pause;
+    return view -> {
+      PlanBuilder plan = new PlanBuilder(view);
+      boolean changes = view.catalog().cluster().isPaused() != pause;
       if (changes) {
         DefinitionSteps.changeRoles(plan, new RoleChange().pause(pause));
       }
@@ -85,8 +85,8 @@ public record RoleSwitch(
   }
 
   @Override
-  public Planned<Outcome> plan(ReadView moment) {
-    Catalog catalog = moment.catalog();
+  public Planned<Outcome> plan(ReadView view) {
+    Catalog catalog = view.catalog();
     List<DatabaseRole> takenOver =
         catalog.cluster().all().stream()
             .filter(role -> !enabled && role.isReadOnly())
@@ -94,13 +94,13 @@ public record RoleSwitch(
             .toList();
     RoleChange change = new RoleChange();
     List<Namespace> incomplete = new ArrayList<>();
-    LinkRow link = LinkRows.read(moment.snapshot(), LinkSteps.LINK);
+    LinkRow link = LinkRows.read(view.snapshot(), LinkSteps.LINK);
     takenOver.forEach(
-        role -> takeOver(catalog, role, handover(moment, role, link), change, incomplete));
+        role -> takeOver(catalog, role, handover(view, role, link), change, incomplete));
     if (takenOver.isEmpty()) {
       changeOwn(catalog, change);
     }
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(view);
     DefinitionSteps.changeRoles(plan, change);
     if (link != null && !takenOver.isEmpty()) {
       // no task can come between the position that is reported and the takeover
@@ -110,8 +110,8 @@ public record RoleSwitch(
   }
 
   /** Null unless the database is the origin's as of the position of the link. */
-  private static Handover handover(ReadView moment, DatabaseRole role, LinkRow link) {
-    Catalog catalog = moment.catalog();
+  private static Handover handover(ReadView view, DatabaseRole role, LinkRow link) {
+    Catalog catalog = view.catalog();
     boolean isExact =
         link != null
             && !link.position().at().equals(OpTime.NULL)
@@ -120,9 +120,7 @@ public record RoleSwitch(
                 .noneMatch(change -> change.namespace().startsWith(role.database() + "."))
             && catalog.inDatabase(role.database()).stream()
                 .noneMatch(each -> catalog.cluster().incomplete().contains(each.uuid()));
-    return isExact
-        ? new Handover(moment.timestamp(), link.position().at().timestamp(), false)
-        : null;
+    return isExact ? new Handover(view.timestamp(), link.position().at().timestamp(), false) : null;
   }
 
   /**

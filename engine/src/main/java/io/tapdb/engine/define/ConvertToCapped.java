@@ -29,14 +29,14 @@ public final class ConvertToCapped implements WriteTask<Boolean> {
   }
 
   @Override
-  public Planned<Boolean> plan(ReadView moment) {
-    CollectionEntry collection = moment.find(namespace);
+  public Planned<Boolean> plan(ReadView view) {
+    CollectionEntry collection = view.find(namespace);
     if (collection == null) {
-      moment.catalog().refuseView(namespace);
+      view.catalog().refuseView(namespace);
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "source collection " + namespace + " does not exist");
     }
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(view);
     Doc command =
         new DocWriter()
             .put("collMod", namespace.collection())

@@ -54,15 +54,15 @@ public final class CreateCollection implements WriteTask<Boolean> {
   }
 
   @Override
-  public Planned<Boolean> plan(ReadView moment) {
-    CollectionEntry present = moment.catalog().find(namespace);
+  public Planned<Boolean> plan(ReadView readView) {
+    CollectionEntry present = readView.catalog().find(namespace);
     if (present == null) {
-      ViewEntry view = moment.catalog().view(namespace);
+      ViewEntry view = readView.catalog().view(namespace);
       if (view != null) {
         throw CreateView.exists(view);
       }
-      LinkGraph.checkNoCycle(moment.catalog(), namespace, options);
-      PlanBuilder plan = new PlanBuilder(moment);
+      LinkGraph.checkNoCycle(readView.catalog(), namespace, options);
+      PlanBuilder plan = new PlanBuilder(readView);
       create(plan, namespace, options, uuid);
       return new Planned<>(plan.build(), true);
     }
@@ -72,7 +72,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
           ErrorCode.NAMESPACE_EXISTS,
           "namespace " + namespace + " already exists, but with different options: " + existing);
     }
-    return new Planned<>(PlanBuilder.nothing(moment), false);
+    return new Planned<>(PlanBuilder.nothing(readView), false);
   }
 
   /** Adds the step that creates a collection, and returns the collection as later steps see it. */

@@ -87,9 +87,9 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
   }
 
   @Override
-  public Planned<Begun> plan(ReadView moment) {
-    PlanBuilder plan = new PlanBuilder(moment);
-    CollectionEntry collection = moment.find(namespace);
+  public Planned<Begun> plan(ReadView view) {
+    PlanBuilder plan = new PlanBuilder(view);
+    CollectionEntry collection = view.find(namespace);
     boolean creates = collection == null;
     if (creates) {
       collection = CreateCollection.create(plan, namespace, Doc.EMPTY, newCollection);
@@ -101,7 +101,7 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     List<Doc> missing = missing(collection);
     List<String> joined = creates ? List.of() : joined(collection);
     List<String> building = List.of();
-    if (creates || isEmpty(moment, collection)) {
+    if (creates || isEmpty(view, collection)) {
       plan.relyOnEmpty(collection);
       addAtOnce(plan, collection, missing);
     } else if (!missing.isEmpty()) {
@@ -149,9 +149,9 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     return joined;
   }
 
-  private static boolean isEmpty(ReadView moment, CollectionEntry collection) {
+  private static boolean isEmpty(ReadView view, CollectionEntry collection) {
     try (EntryCursor records =
-        moment.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
+        view.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
       return !records.next();
     }
   }

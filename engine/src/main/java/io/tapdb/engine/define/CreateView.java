@@ -39,19 +39,19 @@ public final class CreateView implements WriteTask<Boolean> {
   }
 
   @Override
-  public Planned<Boolean> plan(ReadView moment) {
-    if (moment.find(namespace) != null) {
+  public Planned<Boolean> plan(ReadView readView) {
+    if (readView.find(namespace) != null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS, "namespace " + namespace + " already exists as a collection");
     }
-    ViewEntry present = moment.catalog().view(namespace);
+    ViewEntry present = readView.catalog().view(namespace);
     if (present == null) {
-      return new Planned<>(define(moment, "create", namespace, options), true);
+      return new Planned<>(define(readView, "create", namespace, options), true);
     }
     if (BsonOrder.compare(present.options(), options) != 0) {
       throw exists(present);
     }
-    return new Planned<>(PlanBuilder.nothing(moment), false);
+    return new Planned<>(PlanBuilder.nothing(readView), false);
   }
 
   static TapdbException exists(ViewEntry view) {
@@ -68,8 +68,8 @@ public final class CreateView implements WriteTask<Boolean> {
    *
    * @param command {@code create} or {@code collMod}
    */
-  static WritePlan define(ReadView moment, String command, Namespace view, Doc options) {
-    PlanBuilder plan = new PlanBuilder(moment);
+  static WritePlan define(ReadView readView, String command, Namespace view, Doc options) {
+    PlanBuilder plan = new PlanBuilder(readView);
     Doc logged = new DocWriter().put(command, view.collection()).copyAll(options).build();
     plan.define(view.database(), null, logged);
     ViewGraph.check(plan.catalog(), view);

@@ -24,23 +24,23 @@ public final class DropCollection implements WriteTask<Integer> {
   }
 
   @Override
-  public Planned<Integer> plan(ReadView moment) {
-    CollectionEntry collection = moment.catalog().find(namespace);
+  public Planned<Integer> plan(ReadView readView) {
+    CollectionEntry collection = readView.catalog().find(namespace);
     if (collection == null) {
-      return planForViews(moment);
+      return planForViews(readView);
     }
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(readView);
     drop(plan, collection);
     return new Planned<>(plan.build(), collection.indexes().size());
   }
 
-  private Planned<Integer> planForViews(ReadView moment) {
-    ViewEntry named = moment.catalog().view(namespace);
+  private Planned<Integer> planForViews(ReadView readView) {
+    ViewEntry named = readView.catalog().view(namespace);
     Collection<ViewEntry> views = named == null ? List.of() : List.of(named);
     if (namespace.isViewList()) {
-      views = moment.catalog().viewsIn(namespace.database());
+      views = readView.catalog().viewsIn(namespace.database());
     }
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(readView);
     views.forEach(view -> drop(plan, view));
     return new Planned<>(plan.build(), views.isEmpty() ? -1 : 0);
   }

@@ -25,15 +25,15 @@ public final class DropDatabase implements WriteTask<Boolean> {
   }
 
   @Override
-  public Planned<Boolean> plan(ReadView moment) {
-    PlanBuilder plan = new PlanBuilder(moment);
-    for (CollectionEntry collection : moment.catalog().inDatabase(database)) {
+  public Planned<Boolean> plan(ReadView readView) {
+    PlanBuilder plan = new PlanBuilder(readView);
+    for (CollectionEntry collection : readView.catalog().inDatabase(database)) {
       DropCollection.drop(plan, collection);
     }
-    Collection<ViewEntry> views = moment.catalog().viewsIn(database);
+    Collection<ViewEntry> views = readView.catalog().viewsIn(database);
     views.forEach(view -> DropCollection.drop(plan, view));
     boolean existed =
-        exists || !views.isEmpty() || !moment.catalog().inDatabase(database).isEmpty();
+        exists || !views.isEmpty() || !readView.catalog().inDatabase(database).isEmpty();
     if (existed) {
       plan.define(database, null, new DocWriter().put("dropDatabase", 1).build());
     }

@@ -32,14 +32,14 @@ public final class DropIndexes implements WriteTask<Integer> {
   }
 
   @Override
-  public Planned<Integer> plan(ReadView moment) {
-    CollectionEntry collection = moment.find(namespace);
+  public Planned<Integer> plan(ReadView view) {
+    CollectionEntry collection = view.find(namespace);
     if (collection == null) {
-      moment.catalog().refuseView(namespace);
+      view.catalog().refuseView(namespace);
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns not found " + namespace);
     }
     Set<String> names = names(collection);
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(view);
     if (!names.isEmpty()) {
       DocWriter command =
           new DocWriter().put("dropIndexes", namespace.collection()).openArray("names");

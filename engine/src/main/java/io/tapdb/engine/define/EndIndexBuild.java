@@ -27,8 +27,8 @@ final class EndIndexBuild implements WriteTask<Boolean> {
   }
 
   @Override
-  public Planned<Boolean> plan(ReadView moment) {
-    CollectionEntry present = moment.catalog().find(collection);
+  public Planned<Boolean> plan(ReadView view) {
+    CollectionEntry present = view.catalog().find(collection);
     List<String> building =
         present == null
             ? List.of()
@@ -41,7 +41,7 @@ final class EndIndexBuild implements WriteTask<Boolean> {
           ErrorCode.INDEX_BUILD_ABORTED,
           "the index build was aborted: the collection or the index was dropped");
     }
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(view);
     if (!building.isEmpty()) {
       DocWriter command =
           new DocWriter()

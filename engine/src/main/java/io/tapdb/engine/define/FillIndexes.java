@@ -54,13 +54,13 @@ public final class FillIndexes implements WriteTask<FillIndexes.Progress> {
   }
 
   @Override
-  public Planned<Progress> plan(ReadView moment) {
-    CollectionEntry present = moment.catalog().find(collection);
+  public Planned<Progress> plan(ReadView view) {
+    CollectionEntry present = view.catalog().find(collection);
     if (present == null) {
       throw new TapdbException(
           ErrorCode.INDEX_BUILD_ABORTED, "the index build was aborted: the collection was dropped");
     }
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(view);
     List<IndexFill> fills = new ArrayList<>();
     for (int i = 0; i < present.indexes().size(); i++) {
       IndexEntry index = present.indexes().get(i);
@@ -68,22 +68,22 @@ public final class FillIndexes implements WriteTask<FillIndexes.Progress> {
         fills.add(plan.beginFill(present, i));
       }
     }
-    Progress progress = collect(moment, present, fills);
+    Progress progress = collect(view, present, fills);
     if (progress.done()) {
       // merges the runs of keys now, rather than in the first query
-      tables.forEach(table -> moment.snapshot().scan(table, KeyRange.ALL, false).close());
+      tables.forEach(table -> view.snapshot().scan(table, KeyRange.ALL, false).close());
     } else {
       fills.forEach(plan::fill);
     }
     return new Planned<>(plan.build(), progress);
   }
 
-  private Progress collect(ReadView moment, CollectionEntry present, List<IndexFill> fills) {
+  private Progress collect(ReadView view, CollectionEntry present, List<IndexFill> fills) {
     long last = afterRecordId;
     int records = 0;
     long bytes = 0;
     KeyRange rest = new KeyRange(Tables.recordKey(afterRecordId + 1), null);
-    try (EntryCursor cursor = moment.snapshot().scan(present.recordTable(), rest, false)) {
+    try (EntryCursor cursor = view.snapshot().scan(present.recordTable(), rest, false)) {
       while (records < CHUNK_RECORDS && bytes < CHUNK_BYTES && cursor.next()) {
         last = Tables.recordId(cursor.key());
         Doc document = new Doc(cursor.value());

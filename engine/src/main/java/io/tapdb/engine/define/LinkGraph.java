@@ -78,8 +78,8 @@ final class LinkGraph {
 
   /** Checks the changed options of a collection; a new mirror has to begin empty. */
   static void checkChange(
-      ReadView moment, PlanBuilder plan, CollectionEntry collection, Doc options) {
-    checkNoCycle(moment.catalog(), collection.namespace(), options);
+      ReadView view, PlanBuilder plan, CollectionEntry collection, Doc options) {
+    checkNoCycle(view.catalog(), collection.namespace(), options);
     if (!options.has(LinkOptions.MIRROR)) {
       return;
     }
@@ -88,7 +88,7 @@ final class LinkGraph {
     if (LinkOptions.find(collection, mirror) != null) {
       return;
     }
-    CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
+    CollectionTotals totals = view.snapshot().totals(collection.recordTable());
     if (totals.records() > 0) {
       throw LinkChecks.invalid(
           collection.namespace()

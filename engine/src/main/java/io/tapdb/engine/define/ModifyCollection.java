@@ -47,12 +47,12 @@ public final class ModifyCollection implements WriteTask<Doc> {
   }
 
   @Override
-  public Planned<Doc> plan(ReadView moment) {
-    ViewEntry view = moment.catalog().view(namespace);
+  public Planned<Doc> plan(ReadView readView) {
+    ViewEntry view = readView.catalog().view(namespace);
     if (view != null) {
-      return new Planned<>(changeView(moment, view), Doc.EMPTY);
+      return new Planned<>(changeView(readView, view), Doc.EMPTY);
     }
-    CollectionEntry collection = moment.find(namespace);
+    CollectionEntry collection = readView.find(namespace);
     if (collection == null) {
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns does not exist: " + namespace);
     }
@@ -68,7 +68,7 @@ public final class ModifyCollection implements WriteTask<Doc> {
           IndexEntry index = index(collection, field.value());
           before.put("index", index.spec());
           Doc asked = field.value().doc();
-          UniqueConversion unique = new UniqueConversion(collection, index, moment, scan);
+          UniqueConversion unique = new UniqueConversion(collection, index, readView, scan);
           command.put("index", unique.apply(changed(index, asked, answer), asked, answer));
         }
         case "dryRun" -> {}
@@ -94,16 +94,16 @@ public final class ModifyCollection implements WriteTask<Doc> {
       }
     }
     Doc changed = options.build();
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(readView);
     if (!changed.isEmpty()) {
       Doc all = changedOptions(collection.options(), changed);
       RetentionOptions.checkChange(collection, all);
-      LinkGraph.checkChange(moment, plan, collection, all);
+      LinkGraph.checkChange(readView, plan, collection, all);
       command.put("options", all);
     }
     plan.define(namespace.database(), collection.uuid(), command.build(), before.build());
     return dryRun
-        ? new Planned<>(PlanBuilder.nothing(moment), Doc.EMPTY)
+        ? new Planned<>(PlanBuilder.nothing(readView), Doc.EMPTY)
         : new Planned<>(plan.build(), answer.build());
   }
 
@@ -126,10 +126,10 @@ public final class ModifyCollection implements WriteTask<Doc> {
     return options;
   }
 
-  private WritePlan changeView(ReadView moment, ViewEntry view) {
+  private WritePlan changeView(ReadView readView, ViewEntry view) {
     Doc options = ViewOptions.check(namespace, CollectionOptions.merged(view.options(), changes));
     parser.checkView(options);
-    return CreateView.define(moment, "collMod", namespace, options);
+    return CreateView.define(readView, "collMod", namespace, options);
   }
 
   private static Value capped(CollectionEntry collection, Value limit) {

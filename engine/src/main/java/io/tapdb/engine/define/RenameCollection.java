@@ -40,20 +40,20 @@ public final class RenameCollection implements WriteTask<Boolean> {
   }
 
   @Override
-  public Planned<Boolean> plan(ReadView moment) {
-    CollectionEntry source = moment.find(from);
+  public Planned<Boolean> plan(ReadView readView) {
+    CollectionEntry source = readView.find(from);
     if (source == null) {
-      moment.catalog().refuseView(from);
+      readView.catalog().refuseView(from);
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "Source collection " + from + " does not exist");
     }
     StorageOption.checkPlace(to, source.options());
     LinkGraph.checkRename(source, to);
-    if (moment.catalog().view(to) != null) {
+    if (readView.catalog().view(to) != null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS, "a view already exists with that name: " + to);
     }
-    CollectionEntry target = moment.find(to);
+    CollectionEntry target = readView.find(to);
     if (target != null && !dropTarget) {
       throw new TapdbException(ErrorCode.NAMESPACE_EXISTS, "target namespace exists: " + to);
     }
@@ -62,7 +62,7 @@ public final class RenameCollection implements WriteTask<Boolean> {
     if (target != null) {
       command.put("dropTarget", target.uuidValue());
     }
-    PlanBuilder plan = new PlanBuilder(moment);
+    PlanBuilder plan = new PlanBuilder(readView);
     plan.define(from.database(), source.uuid(), command.build());
     return new Planned<>(plan.build(), true);
   }

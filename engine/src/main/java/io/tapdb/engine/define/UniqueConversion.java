@@ -30,7 +30,7 @@ final class UniqueConversion {
 
   private final CollectionEntry collection;
   private final IndexEntry index;
-  private final ReadView moment;
+  private final ReadView view;
   private final Scan scan;
 
   /**
@@ -48,10 +48,10 @@ final class UniqueConversion {
     }
   }
 
-  UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView moment, Scan scan) {
+  UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView view, Scan scan) {
     this.collection = collection;
     this.index = index;
-    this.moment = moment;
+    this.view = view;
     this.scan = scan;
   }
 
@@ -125,7 +125,7 @@ final class UniqueConversion {
     boolean found = false;
     boolean inGroup = false;
     byte[] previous = null;
-    try (EntryCursor keys = moment.snapshot().scan(index.table(), KeyRange.ALL, false)) {
+    try (EntryCursor keys = view.snapshot().scan(index.table(), KeyRange.ALL, false)) {
       for (long seen = 1; report.size() < MAX_REPORTED_BYTES && keys.next(); seen++) {
         if (seen % CHECK_EVERY == 0) {
           scan.operation.checkForInterrupt();
@@ -159,7 +159,7 @@ final class UniqueConversion {
   }
 
   private Value idOf(byte[] key) {
-    return new Doc(moment.snapshot().record(collection.recordTable(), Tables.recordId(key)))
+    return new Doc(view.snapshot().record(collection.recordTable(), Tables.recordId(key)))
         .get("_id");
   }
 }

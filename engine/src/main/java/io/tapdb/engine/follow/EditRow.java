@@ -23,12 +23,12 @@ import java.util.function.UnaryOperator;
  */
 public record EditRow(LinkId id, UnaryOperator<LinkRow> change) implements WriteTask<LinkRow> {
   @Override
-  public Planned<LinkRow> plan(ReadView moment) {
-    LinkRow before = LinkRows.read(moment.snapshot(), id);
+  public Planned<LinkRow> plan(ReadView view) {
+    LinkRow before = LinkRows.read(view.snapshot(), id);
     LinkRow after = change.apply(before == null ? LinkRow.fresh(id) : before);
-    PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+    PlanBuilder plan = new PlanBuilder(view, Author.LINK);
     if (after != null) {
-      checkDeclared(moment);
+      checkDeclared(view);
       plan.advance(LinkMark.between(before, after));
     } else if (before != null) {
       plan.advance(LinkMark.removing(id));
@@ -37,9 +37,9 @@ public record EditRow(LinkId id, UnaryOperator<LinkRow> change) implements Write
   }
 
   /** Nothing would ever remove the row of a link that has ended. */
-  private void checkDeclared(ReadView moment) {
+  private void checkDeclared(ReadView view) {
     UUID target = CollectionLink.targetOf(id.name());
-    if (target != null && LinkOptions.find(moment.catalog().find(target), id) == null) {
+    if (target != null && LinkOptions.find(view.catalog().find(target), id) == null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "the link has been removed, or its collection dropped");
     }

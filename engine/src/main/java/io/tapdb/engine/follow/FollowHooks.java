@@ -42,7 +42,7 @@ public interface FollowHooks {
    * @param operation as the origin has sent it, and not checked yet
    * @throws io.tapdb.document.TapdbException if it cannot be done; no step may have been added then
    */
-  default void define(PlanBuilder plan, ReadView moment, Doc operation) {}
+  default void define(PlanBuilder plan, ReadView view, Doc operation) {}
 
   /**
    * Called before a task that displaces documents is committed.

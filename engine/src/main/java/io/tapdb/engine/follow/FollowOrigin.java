@@ -50,38 +50,38 @@ public final class FollowOrigin implements WriteTask<TaskOutcome> {
   }
 
   @Override
-  public Planned<TaskOutcome> plan(ReadView moment) {
-    LinkRow stored = LinkRows.read(moment.snapshot(), target.id());
+  public Planned<TaskOutcome> plan(ReadView view) {
+    LinkRow stored = LinkRows.read(view.snapshot(), target.id());
     LinkRow row = stored == null ? LinkRow.fresh(target.id()) : stored;
-    TaskOutcome.Status obstacle = obstacle(moment, row);
+    TaskOutcome.Status obstacle = obstacle(view, row);
     if (obstacle != null) {
-      return new Planned<>(PlanBuilder.nothing(moment), TaskOutcome.without(obstacle, row));
+      return new Planned<>(PlanBuilder.nothing(view), TaskOutcome.without(obstacle, row));
     }
-    LinkRow begun = begun(moment, row);
-    TaskPlan task = new TaskPlan(target, begun, moment, setting, skip);
+    LinkRow begun = begun(view, row);
+    TaskPlan task = new TaskPlan(target, begun, view, setting, skip);
     if (!task.take(batch, Integer.MAX_VALUE)) {
       int possible = task.units();
       if (possible == 0) {
-        return new Planned<>(PlanBuilder.nothing(moment), task.failure(row));
+        return new Planned<>(PlanBuilder.nothing(view), task.failure(row));
       }
       // the entry that failed may have left some of its changes in the plan
-      task = new TaskPlan(target, begun, moment, setting, skip);
+      task = new TaskPlan(target, begun, view, setting, skip);
       if (!task.take(batch, possible)) {
-        return new Planned<>(PlanBuilder.nothing(moment), task.failure(row));
+        return new Planned<>(PlanBuilder.nothing(view), task.failure(row));
       }
     }
     return task.finish(stored);
   }
 
   /** Why nothing is to be written; null if something may be. */
-  private TaskOutcome.Status obstacle(ReadView moment, LinkRow row) {
-    if (isGone(moment)) {
+  private TaskOutcome.Status obstacle(ReadView view, LinkRow row) {
+    if (isGone(view)) {
       return TaskOutcome.Status.GONE;
     }
     if (row.state() != LinkState.ENABLED && !skip) {
       return TaskOutcome.Status.HALTED;
     }
-    if (!isSameOrigin(moment, row)) {
+    if (!isSameOrigin(view, row)) {
       return TaskOutcome.Status.GAP;
     }
     if (!setting.rules().reliesOnRow()) {
@@ -94,27 +94,27 @@ public final class FollowOrigin implements WriteTask<TaskOutcome> {
     };
   }
 
-  private boolean isGone(ReadView moment) {
+  private boolean isGone(ReadView view) {
     if (target.kind() == LinkKind.CLUSTER) {
       return false;
     }
-    CollectionEntry collection = moment.catalog().find(target.collection());
+    CollectionEntry collection = view.catalog().find(target.collection());
     return collection == null
-        || moment.catalog().cluster().isReadOnly(collection.namespace().database())
+        || view.catalog().cluster().isReadOnly(collection.namespace().database())
         || (target.declared() && LinkOptions.find(collection, target.id()) == null);
   }
 
-  private boolean isSameOrigin(ReadView moment, LinkRow row) {
+  private boolean isSameOrigin(ReadView view, LinkRow row) {
     if (target.kind() == LinkKind.CLUSTER) {
       return !row.position().isCopying()
           || (Objects.equals(row.origin(), batch.origin())
-              && target.hooks().copies(moment.catalog(), row.origin()));
+              && target.hooks().copies(view.catalog(), row.origin()));
     }
     return batch.origin() != null && (row.origin() == null || row.origin().equals(batch.origin()));
   }
 
   /** The row with what the first batch of a copy says about the origin. */
-  private LinkRow begun(ReadView moment, LinkRow row) {
+  private LinkRow begun(ReadView view, LinkRow row) {
     if (target.kind() == LinkKind.CLUSTER || !row.position().at().equals(OpTime.NULL)) {
       return row;
     }
@@ -122,8 +122,8 @@ public final class FollowOrigin implements WriteTask<TaskOutcome> {
       return row;
     }
     LinkRow begun = row.withOrigin(batch.origin(), batch.floor());
-    int table = moment.catalog().find(target.collection()).recordTable();
-    CollectionTotals totals = moment.snapshot().totals(table);
+    int table = view.catalog().find(target.collection()).recordTable();
+    CollectionTotals totals = view.snapshot().totals(table);
     if (target.kind() == LinkKind.SOURCE) {
       return begun.withFound(totals.lastRecordId());
     }

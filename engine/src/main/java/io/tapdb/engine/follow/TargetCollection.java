@@ -46,15 +46,15 @@ final class TargetCollection {
 
   TargetCollection(
       CollectionEntry collection,
-      ReadView moment,
+      ReadView view,
       PlanBuilder plan,
       WriteContext context,
       boolean limited) {
-    if (moment.catalog().find(collection.uuid()) != null) {
-      moment.requireDocuments(collection);
+    if (view.catalog().find(collection.uuid()) != null) {
+      view.requireDocuments(collection);
     }
     this.collection = collection;
-    this.snapshot = moment.snapshot();
+    this.snapshot = view.snapshot();
     this.plan = plan;
     this.context = context;
     this.limited = limited;

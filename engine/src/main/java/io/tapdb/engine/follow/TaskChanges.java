@@ -23,7 +23,7 @@ import java.util.UUID;
 final class TaskChanges {
   private final LinkTarget link;
   private final LinkRow row;
-  private final ReadView moment;
+  private final ReadView view;
   private final PlanBuilder plan;
   private final FollowOrigin.Setting setting;
   private final TaskTally tally = new TaskTally();
@@ -42,13 +42,13 @@ final class TaskChanges {
   TaskChanges(
       LinkTarget link,
       LinkRow row,
-      ReadView moment,
+      ReadView view,
       PlanBuilder plan,
       FollowOrigin.Setting setting,
       boolean skip) {
     this.link = link;
     this.row = row;
-    this.moment = moment;
+    this.view = view;
     this.plan = plan;
     this.setting = setting;
 
@@ -144,7 +144,7 @@ final class TaskChanges {
                 : Namespace.of(database, collection);
 
     return attempt(
-        name, namespace, Value.MISSING, () -> link.hooks().define(plan, moment, change.body()));
+        name, namespace, Value.MISSING, () -> link.hooks().define(plan, view, change.body()));
   }
 
   /** Plans a document of the copy; false if it fails the task. */
@@ -203,8 +203,7 @@ final class TaskChanges {
       return known;
     }
     TargetCollection target =
-        new TargetCollection(
-            collection, moment, plan, setting.context(), !link.kind().isExactCopy());
+        new TargetCollection(collection, view, plan, setting.context(), !link.kind().isExactCopy());
     Placement placement =
         link.kind().keepsRecordIds()
             ? new ByRecordId(target, link.kind(), row, tally)

@@ -33,13 +33,13 @@ final class TaskPlan {
   private int maxUnits;
 
   TaskPlan(
-      LinkTarget link, LinkRow row, ReadView moment, FollowOrigin.Setting setting, boolean skip) {
+      LinkTarget link, LinkRow row, ReadView view, FollowOrigin.Setting setting, boolean skip) {
     this.link = link;
     this.row = row;
     this.setting = setting;
     this.skip = skip;
-    this.plan = new PlanBuilder(moment, Author.LINK);
-    this.changes = new TaskChanges(link, row, moment, plan, setting, skip);
+    this.plan = new PlanBuilder(view, Author.LINK);
+    this.changes = new TaskChanges(link, row, view, plan, setting, skip);
     this.tally = changes.tally();
     this.maxBytes = Math.min(MAX_BYTES, setting.maxBytesAtOnce() / 4);
     this.position = row.position();

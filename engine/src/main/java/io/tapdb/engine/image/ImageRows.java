@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 public final class ImageRows implements Rows {
   private static final int CHUNK_BYTES = 256 << 10;
 
-  private final Supplier<ReadView> moments;
+  private final Supplier<ReadView> views;
   private final boolean backward;
   private final Operation operation;
   private final Deque<Doc> read = new ArrayDeque<>();
@@ -29,10 +29,10 @@ public final class ImageRows implements Rows {
   /**
    * Rows that are read on demand.
    *
-   * @param moments opens the snapshot to read
+   * @param views opens the snapshot to read
    */
-  public ImageRows(Supplier<ReadView> moments, boolean backward, Operation operation) {
-    this.moments = moments;
+  public ImageRows(Supplier<ReadView> views, boolean backward, Operation operation) {
+    this.views = views;
     this.backward = backward;
     this.operation = operation;
   }
@@ -47,8 +47,8 @@ public final class ImageRows implements Rows {
 
   private void readMore() {
     operation.checkForInterrupt();
-    try (ReadView moment = moments.get();
-        EntryCursor rows = moment.snapshot().scan(Tables.PRE_IMAGES, rest, backward)) {
+    try (ReadView view = views.get();
+        EntryCursor rows = view.snapshot().scan(Tables.PRE_IMAGES, rest, backward)) {
       for (int bytes = 0; bytes < CHUNK_BYTES && rows.next(); bytes += read.getLast().length()) {
         byte[] key = rows.key();
         read.add(PreImages.show(key, rows.value()));

@@ -24,7 +24,7 @@ final class Capped {
   private record Added(long recordId, Doc document) {}
 
   private final CollectionEntry collection;
-  private final ReadView moment;
+  private final ReadView view;
   private final PlanBuilder plan;
   private final Deque<Added> added = new ArrayDeque<>();
   private long nextRecordId;
@@ -32,11 +32,11 @@ final class Capped {
   private long bytes;
   private long lastRemoved;
 
-  Capped(CollectionEntry collection, ReadView moment, PlanBuilder plan) {
+  Capped(CollectionEntry collection, ReadView view, PlanBuilder plan) {
     this.collection = collection;
-    this.moment = moment;
+    this.view = view;
     this.plan = plan;
-    CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
+    CollectionTotals totals = view.snapshot().totals(collection.recordTable());
     this.records = totals.records();
     this.bytes = totals.bytes();
     // the new record ids are known in advance as long as the totals do not change
@@ -73,7 +73,7 @@ final class Capped {
    */
   boolean trim(int most) {
     KeyRange all = KeyRange.ALL;
-    try (EntryCursor oldest = moment.snapshot().scan(collection.recordTable(), all, false)) {
+    try (EntryCursor oldest = view.snapshot().scan(collection.recordTable(), all, false)) {
       for (int i = 0; i < most && isOver() && oldest.next(); i++) {
         remove(Tables.recordId(oldest.key()), new Doc(oldest.value()));
       }
@@ -91,7 +91,7 @@ final class Capped {
       return;
     }
     KeyRange rest = new KeyRange(Tables.recordKey(lastRemoved + 1), null);
-    try (EntryCursor oldest = moment.snapshot().scan(collection.recordTable(), rest, false)) {
+    try (EntryCursor oldest = view.snapshot().scan(collection.recordTable(), rest, false)) {
       while (isOver() && oldest.next()) {
         lastRemoved = Tables.recordId(oldest.key());
         remove(lastRemoved, new Doc(oldest.value()));

@@ -28,9 +28,9 @@ public final class DeleteOne implements WriteTask<DeleteResult> {
   }
 
   @Override
-  public Planned<DeleteResult> plan(ReadView moment) {
-    PlanBuilder plan = new PlanBuilder(moment);
-    SessionState session = context.session(moment, plan);
+  public Planned<DeleteResult> plan(ReadView view) {
+    PlanBuilder plan = new PlanBuilder(view);
+    SessionState session = context.session(view, plan);
     SessionState.Done done = session == null ? null : session.findExecuted(0);
     if (done != null) {
       if (!done.removed()) {
@@ -39,10 +39,10 @@ public final class DeleteOne implements WriteTask<DeleteResult> {
       return new Planned<>(plan.build(), new DeleteResult(1, true));
     }
     Queries.Found found =
-        context.queries().findOne(context.queryIn(query, moment), moment, context.operation());
+        context.queries().findOne(context.queryIn(query, view), view, context.operation());
     if (found != null) {
       plan.mark(session == null ? null : session.mark(0, StatementMark.Image.NONE));
-      plan.delete(moment.find(query.request().namespace()), found.recordId(), found.document());
+      plan.delete(view.find(query.request().namespace()), found.recordId(), found.document());
     }
     return new Planned<>(plan.build(), new DeleteResult(found == null ? 0 : 1, false));
   }

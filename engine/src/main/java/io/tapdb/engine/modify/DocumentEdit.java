@@ -28,18 +28,18 @@ public final class DocumentEdit {
   /** Small enough for one entry of the smallest log. */
   private static final long FULL_BYTES = 512 << 10;
 
-  private final ReadView moment;
+  private final ReadView view;
   private final WriteContext context;
   private final StoredDocuments stored;
   private final PlanBuilder plan;
   private int changes;
   private boolean hasLeftSome;
 
-  private DocumentEdit(ReadView moment, WriteContext context) {
-    this.moment = moment;
+  private DocumentEdit(ReadView view, WriteContext context) {
+    this.view = view;
     this.context = context;
-    this.stored = new StoredDocuments(moment, context);
-    this.plan = new PlanBuilder(moment);
+    this.stored = new StoredDocuments(view, context);
+    this.plan = new PlanBuilder(view);
   }
 
   /**
@@ -53,8 +53,8 @@ public final class DocumentEdit {
       Function<DocumentEdit, R> change, boolean asOneEntry, WriteContext context) {
     return new WriteTask<>() {
       @Override
-      public Planned<R> plan(ReadView moment) {
-        DocumentEdit edit = new DocumentEdit(moment, context);
+      public Planned<R> plan(ReadView view) {
+        DocumentEdit edit = new DocumentEdit(view, context);
         R answer = change.apply(edit);
         if (asOneEntry && edit.changes > 1) {
           edit.logTogether();
@@ -71,7 +71,7 @@ public final class DocumentEdit {
 
   private void logTogether() {
     RetryableWrite number = new RetryableWrite(SessionId.of(context.uuids().get()), 0, 0);
-    plan.relyOn(SessionState.of(moment.snapshot(), number).head());
+    plan.relyOn(SessionState.of(view.snapshot(), number).head());
     plan.logTogether(number.mark(0, StatementMark.Image.NONE));
   }
 
@@ -136,7 +136,7 @@ public final class DocumentEdit {
    */
   public List<String> rebuild(Namespace collection) {
     hasLeftSome = true;
-    return Rebuild.plan(moment, moment.find(collection), plan, context.uuids().get());
+    return Rebuild.plan(view, view.find(collection), plan, context.uuids().get());
   }
 
   private CollectionEntry entry(Namespace collection) {

@@ -40,13 +40,13 @@ public record ExpireByAge(UUID collection, long from, long nowMillis)
   }
 
   @Override
-  public Planned<Outcome> plan(ReadView moment) {
-    PlanBuilder plan = new PlanBuilder(moment, Author.RETENTION);
-    CollectionEntry found = moment.catalog().find(collection);
+  public Planned<Outcome> plan(ReadView view) {
+    PlanBuilder plan = new PlanBuilder(view, Author.RETENTION);
+    CollectionEntry found = view.catalog().find(collection);
     Outcome outcome =
         found == null || Retention.maxAge(found) < 0 || Retention.isExpiryOff(found)
             ? new Outcome(0, from, 0, false)
-            : expire(found, moment.snapshot(), plan);
+            : expire(found, view.snapshot(), plan);
     return new Planned<>(plan.build(), outcome);
   }
 

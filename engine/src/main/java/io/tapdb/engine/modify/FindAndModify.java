@@ -49,30 +49,30 @@ public final class FindAndModify implements WriteTask<FindAndModifyResult> {
   }
 
   @Override
-  public Planned<FindAndModifyResult> plan(ReadView moment) {
-    UpdateStatement statement = request.statement().inheriting(moment.catalog());
+  public Planned<FindAndModifyResult> plan(ReadView view) {
+    UpdateStatement statement = request.statement().inheriting(view.catalog());
     if (statement != request.statement()) {
       // parsed again with the default collation of the collection
       return new FindAndModify(
               new FindAndModifyRequest(statement, request.projection(), request.returnNew()),
               context)
-          .plan(moment);
+          .plan(view);
     }
-    PlanBuilder plan = new PlanBuilder(moment);
-    SessionState session = context.session(moment, plan);
+    PlanBuilder plan = new PlanBuilder(view);
+    SessionState session = context.session(view, plan);
     SessionState.Done done = session == null ? null : session.findExecuted(0);
     if (done != null) {
       return new Planned<>(plan.build(), again(done));
     }
-    Queries.Found found = context.queries().findOne(query, moment, context.operation());
+    Queries.Found found = context.queries().findOne(query, view, context.operation());
     if (session != null) {
       plan.mark(session.mark(0, image(found)));
     }
     FindAndModifyResult result;
     if (found == null) {
-      result = none(moment, plan);
+      result = none(view, plan);
     } else {
-      CollectionEntry collection = moment.find(statement.target().namespace());
+      CollectionEntry collection = view.find(statement.target().namespace());
       result =
           request.removes() ? remove(plan, collection, found) : update(plan, collection, found);
     }
@@ -95,11 +95,11 @@ public final class FindAndModify implements WriteTask<FindAndModifyResult> {
     return new FindAndModifyResult(shown, 1, made ? done.insertedId() : Value.MISSING, true);
   }
 
-  private FindAndModifyResult none(ReadView moment, PlanBuilder plan) {
+  private FindAndModifyResult none(ReadView view, PlanBuilder plan) {
     if (request.removes() || !request.statement().upsert()) {
       return new FindAndModifyResult(null, 0, Value.MISSING);
     }
-    Doc made = change.upsert(moment, plan);
+    Doc made = change.upsert(view, plan);
     Doc shown = request.returnNew() ? projected(made) : null;
     return new FindAndModifyResult(shown, 1, ParsedUpdate.idOf(made));
   }

@@ -61,15 +61,15 @@ public final class Insert implements WriteTask<InsertResult> {
   }
 
   @Override
-  public Planned<InsertResult> plan(ReadView moment) {
-    PlanBuilder plan = new PlanBuilder(moment);
+  public Planned<InsertResult> plan(ReadView view) {
+    PlanBuilder plan = new PlanBuilder(view);
     List<WriteError> errors = new ArrayList<>(refused);
     if (refused.size() == documents.size()) {
       return new Planned<>(plan.build(), new InsertResult(0, List.copyOf(errors)));
     }
-    SessionState session = context.session(moment, plan);
+    SessionState session = context.session(view, plan);
     List<Integer> repeated = session == null ? List.of() : new ArrayList<>();
-    InsertTarget target = new InsertTarget(namespace, newCollection, moment, plan, context);
+    InsertTarget target = new InsertTarget(namespace, newCollection, view, plan, context);
     int inserted = 0;
     for (int i = 0; i < documents.size(); i++) {
       Doc document = documents.get(i);

@@ -13,7 +13,7 @@ import java.util.UUID;
 public final class InsertTarget {
   private final Namespace namespace;
   private final UUID newCollection;
-  private final ReadView moment;
+  private final ReadView view;
   private final PlanBuilder plan;
   private final WriteContext context;
   private CollectionEntry collection;
@@ -27,12 +27,12 @@ public final class InsertTarget {
   public InsertTarget(
       Namespace namespace,
       UUID newCollection,
-      ReadView moment,
+      ReadView view,
       PlanBuilder plan,
       WriteContext context) {
     this.namespace = namespace;
     this.newCollection = newCollection;
-    this.moment = moment;
+    this.view = view;
     this.plan = plan;
     this.context = context;
   }
@@ -55,10 +55,10 @@ public final class InsertTarget {
   }
 
   private void prepare() {
-    collection = moment.find(namespace);
+    collection = view.find(namespace);
     if (collection == null) {
       collection = CreateCollection.create(plan, namespace, Doc.EMPTY, newCollection);
     }
-    capped = collection.isCapped() ? new Capped(collection, moment, plan) : null;
+    capped = collection.isCapped() ? new Capped(collection, view, plan) : null;
   }
 }

@@ -27,13 +27,13 @@ public final class MultiDocumentWrite {
   /**
    * Where the chunks are planned and committed.
    *
-   * @param moments opens the newest snapshot, or that of the transaction
+   * @param views opens the newest snapshot, or that of the transaction
    * @param workers where chunks are planned
    */
-  public record Environment(Writer lane, Supplier<ReadView> moments, Executor workers) {
+  public record Environment(Writer lane, Supplier<ReadView> views, Executor workers) {
     Catalog catalog() {
-      try (ReadView moment = moments.get()) {
-        return moment.catalog();
+      try (ReadView view = views.get()) {
+        return view.catalog();
       }
     }
   }
@@ -90,7 +90,7 @@ public final class MultiDocumentWrite {
   }
 
   private void start() {
-    records = context.queries().select(query, environment.moments(), context.operation());
+    records = context.queries().select(query, environment.views(), context.operation());
     nextChunk();
   }
 

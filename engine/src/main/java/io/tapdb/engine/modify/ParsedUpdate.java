@@ -66,8 +66,8 @@ final class ParsedUpdate {
   }
 
   /** The update for its collection in a snapshot: parsed again if it inherits a collation there. */
-  ParsedUpdate in(ReadView moment) {
-    UpdateStatement inherited = statement.inheriting(moment.catalog());
+  ParsedUpdate in(ReadView view) {
+    UpdateStatement inherited = statement.inheriting(view.catalog());
     return inherited == statement
         ? this
         : new ParsedUpdate(inherited, context, freshId, newCollection);
@@ -101,12 +101,12 @@ final class ParsedUpdate {
   }
 
   /** Adds the document to upsert when none matched, and returns it. */
-  Doc upsert(ReadView moment, PlanBuilder plan) {
+  Doc upsert(ReadView view, PlanBuilder plan) {
     List<Upsert.Equality> equalities = new ArrayList<>();
     Filters.equalities(query.filter())
         .forEach((path, value) -> equalities.add(new Upsert.Equality(path, value)));
     Doc made = Upsert.document(equalities, update, () -> freshId, context.updating());
-    new InsertTarget(statement.target().namespace(), newCollection, moment, plan, context)
+    new InsertTarget(statement.target().namespace(), newCollection, view, plan, context)
         .insert(made);
     return made;
   }

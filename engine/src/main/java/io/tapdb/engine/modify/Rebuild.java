@@ -35,8 +35,8 @@ final class Rebuild {
   private Rebuild() {}
 
   /** Adds the steps to a plan, and returns the ids of the documents that the copy lacks. */
-  static List<String> plan(ReadView moment, CollectionEntry damaged, PlanBuilder plan, UUID uuid) {
-    Snapshot snapshot = moment.snapshot();
+  static List<String> plan(ReadView view, CollectionEntry damaged, PlanBuilder plan, UUID uuid) {
+    Snapshot snapshot = view.snapshot();
     plan.relyOnTotals(damaged, snapshot.totals(damaged.recordTable()));
     CollectionEntry copy = createCopy(damaged, plan, uuid);
     IndexEntry byId = damaged.indexes().getFirst();

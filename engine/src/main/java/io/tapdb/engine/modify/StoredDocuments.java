@@ -19,18 +19,18 @@ import java.util.function.Predicate;
 public final class StoredDocuments {
   private static final FindRequest.Options BY_ID = new FindRequest.Options(false, false, true, 0);
 
-  private final ReadView moment;
+  private final ReadView view;
   private final WriteContext context;
 
   /** Reads from a view, which stays the caller's to close. */
-  public StoredDocuments(ReadView moment, WriteContext context) {
-    this.moment = moment;
+  public StoredDocuments(ReadView view, WriteContext context) {
+    this.view = view;
     this.context = context;
   }
 
   /** The timestamp of the newest write that it shows. */
   public long timestamp() {
-    return moment.timestamp();
+    return view.timestamp();
   }
 
   /** The document with that id, or null. */
@@ -43,8 +43,7 @@ public final class StoredDocuments {
     FindRequest request =
         FindRequest.of(collection, new DocWriter().put("_id", id).build(), BY_ID).withWindow(0, 1);
     Queries queries = context.queries();
-    return queries.findOne(
-        queries.parse(request, context.operation()), moment, context.operation());
+    return queries.findOne(queries.parse(request, context.operation()), view, context.operation());
   }
 
   /** A query's filter as a test of documents. */
@@ -54,40 +53,40 @@ public final class StoredDocuments {
 
   /** The largest record id of the documents in a collection; 0 if it has none. */
   public long lastRecordId(Namespace collection) {
-    CollectionEntry entry = moment.find(collection);
+    CollectionEntry entry = view.find(collection);
     if (entry == null) {
       return 0;
     }
-    try (EntryCursor records = moment.snapshot().scan(entry.recordTable(), KeyRange.ALL, true)) {
+    try (EntryCursor records = view.snapshot().scan(entry.recordTable(), KeyRange.ALL, true)) {
       return records.next() ? Tables.recordId(records.key()) : 0;
     }
   }
 
   public boolean exists(Namespace collection) {
-    return moment.find(collection) != null;
+    return view.find(collection) != null;
   }
 
   /** Whether a collection is missing or has no documents. */
   public boolean isEmpty(Namespace collection) {
-    CollectionEntry entry = moment.find(collection);
-    return entry == null || moment.snapshot().totals(entry.recordTable()).records() == 0;
+    CollectionEntry entry = view.find(collection);
+    return entry == null || view.snapshot().totals(entry.recordTable()).records() == 0;
   }
 
   /** Whether a collection exists and {@code validate} finds errors in it. */
   public boolean isDamaged(Namespace collection) {
-    CollectionEntry entry = moment.find(collection);
+    CollectionEntry entry = view.find(collection);
     return entry != null
-        && !Validation.errors(entry, moment, context.queries().parsing(context.operation()))
+        && !Validation.errors(entry, view, context.queries().parsing(context.operation()))
             .isEmpty();
   }
 
   /** Passes on all documents of a collection, in the order in which they were inserted. */
   public void forEach(Namespace collection, Consumer<Doc> action) {
-    CollectionEntry entry = moment.find(collection);
+    CollectionEntry entry = view.find(collection);
     if (entry == null) {
       return;
     }
-    try (EntryCursor records = moment.snapshot().scan(entry.recordTable(), KeyRange.ALL, false)) {
+    try (EntryCursor records = view.snapshot().scan(entry.recordTable(), KeyRange.ALL, false)) {
       while (records.next()) {
         context.operation().checkForInterrupt();
         action.accept(new Doc(records.value()));

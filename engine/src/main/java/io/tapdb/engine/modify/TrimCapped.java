@@ -15,13 +15,13 @@ public record TrimCapped(Namespace namespace) implements WriteTask<Boolean> {
   private static final int CHUNK = 500;
 
   @Override
-  public Planned<Boolean> plan(ReadView moment) {
-    PlanBuilder plan = new PlanBuilder(moment);
-    CollectionEntry collection = moment.find(namespace);
+  public Planned<Boolean> plan(ReadView view) {
+    PlanBuilder plan = new PlanBuilder(view);
+    CollectionEntry collection = view.find(namespace);
     boolean more =
         collection != null
             && collection.isCapped()
-            && new Capped(collection, moment, plan).trim(CHUNK);
+            && new Capped(collection, view, plan).trim(CHUNK);
     return new Planned<>(plan.build(), more);
   }
 }

@@ -29,11 +29,11 @@ public final class UpdateOne implements WriteTask<UpdateResult> {
   }
 
   @Override
-  public Planned<UpdateResult> plan(ReadView moment) {
-    ParsedUpdate change = asked.in(moment);
+  public Planned<UpdateResult> plan(ReadView view) {
+    ParsedUpdate change = asked.in(view);
     UpdateStatement statement = change.statement();
-    PlanBuilder plan = new PlanBuilder(moment);
-    SessionState session = context.session(moment, plan);
+    PlanBuilder plan = new PlanBuilder(view);
+    SessionState session = context.session(view, plan);
     if (session != null) {
       SessionState.Done done = session.findExecuted(0);
       if (done != null) {
@@ -41,12 +41,12 @@ public final class UpdateOne implements WriteTask<UpdateResult> {
       }
       plan.mark(session.mark(0, StatementMark.Image.NONE));
     }
-    Queries.Found found = context.queries().findOne(change.query(), moment, context.operation());
+    Queries.Found found = context.queries().findOne(change.query(), view, context.operation());
     if (found == null) {
       if (!statement.upsert()) {
         return new Planned<>(plan.build(), UpdateResult.NONE);
       }
-      Doc made = change.upsert(moment, plan);
+      Doc made = change.upsert(view, plan);
       return new Planned<>(plan.build(), new UpdateResult(0, 0, ParsedUpdate.idOf(made)));
     }
     Doc after = change.apply(found.document());
@@ -54,7 +54,7 @@ public final class UpdateOne implements WriteTask<UpdateResult> {
     if (changed) {
       change.update(
           plan,
-          moment.find(statement.target().namespace()),
+          view.find(statement.target().namespace()),
           found.recordId(),
           found.document(),
           after);

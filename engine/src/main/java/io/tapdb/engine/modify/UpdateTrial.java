@@ -15,11 +15,11 @@ public final class UpdateTrial {
   }
 
   /** The number of documents in a snapshot that it would change. */
-  public long modified(ReadView moment) {
-    ParsedUpdate change = asked.in(moment);
+  public long modified(ReadView view) {
+    ParsedUpdate change = asked.in(view);
     return context
         .queries()
         .countFound(
-            change.query(), found -> change.apply(found) != found, moment, context.operation());
+            change.query(), found -> change.apply(found) != found, view, context.operation());
   }
 }

@@ -67,9 +67,9 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
   }
 
   @Override
-  public Planned<Outcome> plan(ReadView moment) {
-    PlanBuilder plan = new PlanBuilder(moment, author);
-    CollectionEntry collection = moment.find(query.request().namespace());
+  public Planned<Outcome> plan(ReadView view) {
+    PlanBuilder plan = new PlanBuilder(view, author);
+    CollectionEntry collection = view.find(query.request().namespace());
     UpdateResult result = UpdateResult.NONE;
     TapdbException failure = null;
     int taken = most;
@@ -81,7 +81,7 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
           break;
         }
         long recordId = recordIds[i];
-        byte[] record = moment.snapshot().record(collection.recordTable(), recordId);
+        byte[] record = view.snapshot().record(collection.recordTable(), recordId);
         if (record == null || !query.filter().matches(new Doc(record))) {
           continue;
         }

@@ -65,8 +65,8 @@ public record WriteContext(
   }
 
   /** The query for its collection in a snapshot: parsed again if it inherits a collation there. */
-  ParsedQuery queryIn(ParsedQuery query, ReadView moment) {
-    FindRequest inherited = query.request().inheriting(moment.catalog());
+  ParsedQuery queryIn(ParsedQuery query, ReadView view) {
+    FindRequest inherited = query.request().inheriting(view.catalog());
     return inherited == query.request() ? query : queries.parse(inherited, operation);
   }
 
@@ -88,11 +88,11 @@ public record WriteContext(
   /**
    * The records of this write in a snapshot; null if it is not retryable. The plan relies on them.
    */
-  SessionState session(ReadView moment, PlanBuilder plan) {
+  SessionState session(ReadView view, PlanBuilder plan) {
     if (retryable == null) {
       return null;
     }
-    SessionState state = SessionState.of(moment.snapshot(), retryable);
+    SessionState state = SessionState.of(view.snapshot(), retryable);
     plan.relyOn(state.head());
     return state;
   }

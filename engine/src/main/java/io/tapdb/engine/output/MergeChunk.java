@@ -49,13 +49,13 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
   }
 
   @Override
-  public Planned<OutputRun.Written> plan(ReadView moment) {
-    return new Attempt(moment).run();
+  public Planned<OutputRun.Written> plan(ReadView view) {
+    return new Attempt(view).run();
   }
 
   /** The plan on one snapshot. */
   private final class Attempt {
-    private final ReadView moment;
+    private final ReadView view;
     private final PlanBuilder plan;
     private final CollectionEntry collection;
     private final InsertTarget target;
@@ -64,11 +64,11 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
     private long modified;
     private boolean full;
 
-    Attempt(ReadView moment) {
-      this.moment = moment;
-      this.plan = new PlanBuilder(moment);
-      this.collection = moment.find(merger.target());
-      this.target = new InsertTarget(merger.target(), newCollection, moment, plan, context);
+    Attempt(ReadView view) {
+      this.view = view;
+      this.plan = new PlanBuilder(view);
+      this.collection = view.find(merger.target());
+      this.target = new InsertTarget(merger.target(), newCollection, view, plan, context);
       merger.checkUnique(collection);
     }
 
@@ -96,7 +96,7 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
       Queries.Found found =
           row.query() == null
               ? null
-              : context.queries().findOne(query(row), moment, context.operation());
+              : context.queries().findOne(query(row), view, context.operation());
       if (found == null) {
         insert(row);
         return true;

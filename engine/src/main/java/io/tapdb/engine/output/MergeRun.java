@@ -49,9 +49,9 @@ public final class MergeRun extends OutputRun<MergeRow> {
   }
 
   /** Refuses an unsuitable target even if there are no rows. */
-  private WriteTask.Planned<Boolean> check(ReadView moment) {
-    merger.checkUnique(moment.find(merger.target()));
-    return new WriteTask.Planned<>(PlanBuilder.nothing(moment), true);
+  private WriteTask.Planned<Boolean> check(ReadView view) {
+    merger.checkUnique(view.find(merger.target()));
+    return new WriteTask.Planned<>(PlanBuilder.nothing(view), true);
   }
 
   @Override

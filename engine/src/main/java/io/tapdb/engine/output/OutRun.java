@@ -65,9 +65,9 @@ public final class OutRun extends OutputRun<Doc> {
         });
   }
 
-  private WriteTask.Planned<TargetDefinition> create(ReadView moment) {
-    TargetDefinition wanted = TargetDefinition.of(target, moment);
-    PlanBuilder plan = new PlanBuilder(moment);
+  private WriteTask.Planned<TargetDefinition> create(ReadView view) {
+    TargetDefinition wanted = TargetDefinition.of(target, view);
+    PlanBuilder plan = new PlanBuilder(view);
     CreateCollection.createInternal(plan, collected, wanted.options(), uuid);
     for (Doc index : wanted.indexes()) {
       plan.define(
@@ -85,9 +85,9 @@ public final class OutRun extends OutputRun<Doc> {
 
   @Override
   WriteTask<Written> write(List<Doc> documents) {
-    return moment -> {
-      PlanBuilder plan = new PlanBuilder(moment);
-      CollectionEntry collection = collection(moment);
+    return view -> {
+      PlanBuilder plan = new PlanBuilder(view);
+      CollectionEntry collection = collection(view);
       int taken = 0;
       while (taken < documents.size() && !plan.isFull()) {
         insert(plan, collection, documents.get(taken++));
@@ -96,8 +96,8 @@ public final class OutRun extends OutputRun<Doc> {
     };
   }
 
-  private CollectionEntry collection(ReadView moment) {
-    CollectionEntry collection = moment.catalog().find(uuid);
+  private CollectionEntry collection(ReadView view) {
+    CollectionEntry collection = view.catalog().find(uuid);
     if (collection == null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND,
@@ -132,10 +132,10 @@ public final class OutRun extends OutputRun<Doc> {
         });
   }
 
-  private WriteTask.Planned<Boolean> replace(ReadView moment) {
-    collection(moment);
-    definition.check(target, moment);
-    return new RenameCollection(collected, target, true).plan(moment);
+  private WriteTask.Planned<Boolean> replace(ReadView view) {
+    collection(view);
+    definition.check(target, view);
+    return new RenameCollection(collected, target, true).plan(view);
   }
 
   @Override

@@ -23,10 +23,10 @@ record TargetDefinition(Doc options, List<Doc> indexes) {
   private static final TargetDefinition NONE = new TargetDefinition(Doc.EMPTY, List.of());
 
   /** The definition of a collection, which need not exist. */
-  static TargetDefinition of(Namespace target, ReadView moment) {
-    CollectionEntry present = moment.find(target);
+  static TargetDefinition of(Namespace target, ReadView view) {
+    CollectionEntry present = view.find(target);
     if (present == null) {
-      moment.catalog().refuseView(target);
+      view.catalog().refuseView(target);
       return NONE;
     }
     if (LinkOptions.areIn(present.options())) {
@@ -46,8 +46,8 @@ record TargetDefinition(Doc options, List<Doc> indexes) {
   }
 
   /** Refuses to replace a collection whose definition has changed meanwhile. */
-  void check(Namespace target, ReadView moment) {
-    TargetDefinition now = of(target, moment);
+  void check(Namespace target, ReadView view) {
+    TargetDefinition now = of(target, view);
     boolean same = options.sameBytes(now.options) && indexes.size() == now.indexes.size();
     for (int i = 0; same && i < indexes.size(); i++) {
       same = indexes.get(i).sameBytes(now.indexes.get(i));

@@ -23,11 +23,11 @@ import java.util.function.Supplier;
 public class Reader implements AutoCloseable {
   public static final int CHECK_EVERY = 128;
 
-  private final Supplier<ReadView> moments;
+  private final Supplier<ReadView> views;
   private final CollectionEntry collection;
   private final boolean pinned;
   private Operation operation = Operation.UNSTOPPABLE;
-  private ReadView moment;
+  private ReadView view;
   private CollectionEntry present;
   private int number;
   private long rows;
@@ -37,22 +37,22 @@ public class Reader implements AutoCloseable {
   /**
    * Reads a collection.
    *
-   * @param moments opens the newest snapshot
+   * @param views opens the newest snapshot
    * @param first the first snapshot; closed with this reader
    * @param pinned whether everything must be read from that snapshot
    */
   public Reader(
-      Supplier<ReadView> moments, ReadView first, CollectionEntry collection, boolean pinned) {
-    this.moments = moments;
-    this.moment = first;
+      Supplier<ReadView> views, ReadView first, CollectionEntry collection, boolean pinned) {
+    this.views = views;
+    this.view = first;
     this.collection = collection;
     this.present = collection;
     this.pinned = pinned;
   }
 
   /** A reader of one snapshot that does not close it, since it belongs to the caller. */
-  public static Reader borrowed(ReadView moment, CollectionEntry collection) {
-    return new Reader(null, moment, collection, true) {
+  public static Reader borrowed(ReadView view, CollectionEntry collection) {
+    return new Reader(null, view, collection, true) {
       @Override
       public void close() {}
     };
@@ -61,7 +61,7 @@ public class Reader implements AutoCloseable {
   /** Another reader of the current snapshot, to be used only until this one reads on. */
   public Reader lend() {
     number();
-    Reader other = borrowed(moment, collection);
+    Reader other = borrowed(view, collection);
     other.present = present;
     other.operation = operation;
     return other;
@@ -79,7 +79,7 @@ public class Reader implements AutoCloseable {
   /** About how many documents the collection has. */
   public long records() {
     number();
-    return moment.snapshot().totals(collection.recordTable()).records();
+    return view.snapshot().totals(collection.recordTable()).records();
   }
 
   /** The number of keys, or documents of a collection scan, that have been examined. */
@@ -102,7 +102,7 @@ public class Reader implements AutoCloseable {
 
   /** The number of the current snapshot, which is incremented when it is replaced. */
   public int number() {
-    if (moment == null) {
+    if (view == null) {
       attach();
     }
     return number;
@@ -111,7 +111,7 @@ public class Reader implements AutoCloseable {
   /** The timestamp of the current snapshot. */
   public long timestamp() {
     number();
-    return moment.timestamp();
+    return view.timestamp();
   }
 
   /** Must be called for each row that is examined. */
@@ -121,7 +121,7 @@ public class Reader implements AutoCloseable {
     }
     if (rows % CHECK_EVERY == 0) {
       operation.checkForInterrupt();
-      if (!pinned && moment != null && moment.snapshot().isOutdated()) {
+      if (!pinned && view != null && view.snapshot().isOutdated()) {
         detach();
       }
     }
@@ -130,7 +130,7 @@ public class Reader implements AutoCloseable {
   /** The document of a record, or null. */
   public Doc document(long recordId) {
     number();
-    byte[] record = moment.snapshot().record(collection.recordTable(), recordId);
+    byte[] record = view.snapshot().record(collection.recordTable(), recordId);
     return record == null ? null : new Doc(record);
   }
 
@@ -138,7 +138,7 @@ public class Reader implements AutoCloseable {
   public byte[] get(int table, byte[] key) {
     number();
     checkIndex(table);
-    return moment.snapshot().get(table, key);
+    return view.snapshot().get(table, key);
   }
 
   /** The entries of an index or of the records. */
@@ -147,19 +147,19 @@ public class Reader implements AutoCloseable {
     if (table != collection.recordTable()) {
       checkIndex(table);
     }
-    return moment.snapshot().scanAndCache(table, range, reverse);
+    return view.snapshot().scanAndCache(table, range, reverse);
   }
 
   /** Closes the snapshot; cursors have been closed or will not be used again. */
   public void detach() {
-    if (moment != null && !pinned) {
-      moment.close();
-      moment = null;
+    if (view != null && !pinned) {
+      view.close();
+      view = null;
     }
   }
 
   private void attach() {
-    ReadView next = moments.get();
+    ReadView next = views.get();
     CollectionEntry latest = next.catalog().find(collection.uuid());
     if (latest == null) {
       next.close();
@@ -167,7 +167,7 @@ public class Reader implements AutoCloseable {
           ErrorCode.QUERY_PLAN_KILLED,
           "collection dropped: the collection " + collection.namespace() + " was read from");
     }
-    moment = next;
+    view = next;
     present = latest;
     number++;
   }
@@ -209,9 +209,9 @@ public class Reader implements AutoCloseable {
 
   @Override
   public void close() {
-    if (moment != null) {
-      moment.close();
-      moment = null;
+    if (view != null) {
+      view.close();
+      view = null;
     }
   }
 }

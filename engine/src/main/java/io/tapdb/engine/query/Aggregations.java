@@ -57,16 +57,16 @@ public final class Aggregations {
   /**
    * Begins an aggregation.
    *
-   * @param moments opens the newest snapshot
+   * @param readViews opens the newest snapshot
    */
   public QueryCursor run(
-      AggregateRequest request, Supplier<ReadView> moments, Operation operation) {
+      AggregateRequest request, Supplier<ReadView> readViews, Operation operation) {
     CurrentOperation passed = new CurrentOperation(operation);
     Pipeline pipeline = parse(request, passed);
     if (pipeline.output() != null) {
       throw new IllegalStateException("a pipeline that writes was run as one that only reads");
     }
-    PipelineSources sources = sources(request, new BatchViews(moments), passed);
+    PipelineSources sources = sources(request, new BatchViews(readViews), passed);
     try {
       return new PipelineCursor(sources, rows(request, pipeline, sources), false);
     } catch (RuntimeException failed) {
@@ -79,16 +79,16 @@ public final class Aggregations {
    * Begins an aggregation over rows that are not from a collection.
    *
    * @param source opens the rows, given the operation that is current at the time
-   * @param moments opens the newest snapshot, for collections that stages join
+   * @param readViews opens the newest snapshot, for collections that stages join
    */
   public QueryCursor runOver(
       Function<Operation, Rows> source,
       AggregateRequest request,
-      Supplier<ReadView> moments,
+      Supplier<ReadView> readViews,
       Operation operation) {
     CurrentOperation passed = new CurrentOperation(operation);
     Pipeline pipeline = parse(request, passed);
-    PipelineSources sources = sources(request, new BatchViews(moments), passed);
+    PipelineSources sources = sources(request, new BatchViews(readViews), passed);
     Rows rows = pipeline.run(source.apply(passed), sources.context());
     return new PipelineCursor(sources, rows, request.options().tailable());
   }
@@ -97,27 +97,27 @@ public final class Aggregations {
    * Begins an aggregation whose last stage writes the results to a collection. The caller writes
    * them; what it writes does not change what is read.
    *
-   * @param moment the snapshot from which all collections are read; closed with the rows
+   * @param view the snapshot from which all collections are read; closed with the rows
    */
-  public OutputRows output(AggregateRequest request, ReadView moment, Operation operation) {
+  public OutputRows output(AggregateRequest request, ReadView view, Operation operation) {
     PipelineSources sources = null;
     try {
       CurrentOperation passed = new CurrentOperation(operation);
       Pipeline pipeline = parse(request, passed);
-      sources = sources(request, PipelineViews.pinned(moment), passed);
+      sources = sources(request, PipelineViews.pinned(view), passed);
       Rows rows = rows(request, pipeline.withoutOutput(), sources);
-      return new OutputRows(pipeline.output(), new PinnedRows(rows, sources, moment));
+      return new OutputRows(pipeline.output(), new PinnedRows(rows, sources, view));
     } catch (RuntimeException failed) {
       if (sources != null) {
         sources.close();
       }
-      moment.close();
+      view.close();
       throw failed;
     }
   }
 
   /** The results of a pipeline, closed with everything that it reads. */
-  private record PinnedRows(Rows rows, PipelineSources sources, ReadView moment) implements Rows {
+  private record PinnedRows(Rows rows, PipelineSources sources, ReadView view) implements Rows {
     @Override
     public Doc next() {
       return rows.next();
@@ -127,7 +127,7 @@ public final class Aggregations {
     public void close() {
       rows.close();
       sources.close();
-      moment.close();
+      view.close();
     }
   }
 
@@ -180,18 +180,18 @@ public final class Aggregations {
   public Doc explain(
       AggregateRequest request,
       Verbosity verbosity,
-      Supplier<ReadView> moments,
+      Supplier<ReadView> readViews,
       Operation operation) {
     CurrentOperation passed = new CurrentOperation(operation);
     Pipeline pipeline = parse(request, passed);
-    try (PipelineSources sources = sources(request, new BatchViews(moments), passed)) {
+    try (PipelineSources sources = sources(request, new BatchViews(readViews), passed)) {
       PipelineExplanation explanation = new PipelineExplanation(queries, sources, clock);
 
       if (pipeline.hasSource()) {
         return explanation.ofSource(pipeline, verbosity.runs());
       }
-      try (ReadView moment = moments.get()) {
-        return explanation.ofCollection(find(request), pipeline.findPart(), moment, verbosity);
+      try (ReadView view = readViews.get()) {
+        return explanation.ofCollection(find(request), pipeline.findPart(), view, verbosity);
       }
     }
   }

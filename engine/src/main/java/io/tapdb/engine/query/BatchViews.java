@@ -11,13 +11,13 @@ import java.util.function.Supplier;
  * their reads. Like a single {@link Reader}, a long batch moves on after a flush.
  */
 final class BatchViews implements PipelineViews {
-  private final Supplier<ReadView> moments;
+  private final Supplier<ReadView> views;
   private ReadView shared;
   private int opened;
 
-  /** Takes the state of each batch from {@code moments}. */
-  BatchViews(Supplier<ReadView> moments) {
-    this.moments = moments;
+  /** Takes the state of each batch from {@code views}. */
+  BatchViews(Supplier<ReadView> views) {
+    this.views = views;
   }
 
   @Override
@@ -35,19 +35,19 @@ final class BatchViews implements PipelineViews {
 
   private ReadView share() {
     if (shared == null) {
-      shared = moments.get();
+      shared = views.get();
     }
     return new ReadView(shared.snapshot().duplicate(), shared.catalog());
   }
 
   @Override
-  public void close(ReadView moment) {
-    moment.close();
+  public void close(ReadView view) {
+    view.close();
   }
 
   @Override
-  public Reader reader(ReadView moment, CollectionEntry collection) {
-    return new Reader(this::moveOn, moment, collection, false);
+  public Reader reader(ReadView view, CollectionEntry collection) {
+    return new Reader(this::moveOn, view, collection, false);
   }
 
   @Override

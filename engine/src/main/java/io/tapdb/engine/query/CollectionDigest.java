@@ -26,18 +26,18 @@ public final class CollectionDigest {
   private CollectionDigest() {}
 
   /** The checksum at that snapshot, in hexadecimal digits. */
-  public static String of(CollectionEntry collection, ReadView moment, Operation operation) {
-    moment.requireDocuments(collection);
+  public static String of(CollectionEntry collection, ReadView readView, Operation operation) {
+    readView.requireDocuments(collection);
     MessageDigest digest = md5();
     int table = collection.isCapped() ? collection.recordTable() : collection.idIndex().table();
     long documents = 0;
-    try (EntryCursor entries = moment.snapshot().scan(table, KeyRange.ALL, false)) {
+    try (EntryCursor entries = readView.snapshot().scan(table, KeyRange.ALL, false)) {
       while (entries.next()) {
         if (++documents % CHECK_EVERY == 0) {
           operation.checkForInterrupt();
         }
         digest.update(
-            collection.isCapped() ? entries.value() : record(collection, moment, entries));
+            collection.isCapped() ? entries.value() : record(collection, readView, entries));
       }
     }
     return HexFormat.of().formatHex(digest.digest());
@@ -50,9 +50,9 @@ public final class CollectionDigest {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  private static byte[] record(CollectionEntry collection, ReadView moment, EntryCursor ids) {
+  private static byte[] record(CollectionEntry collection, ReadView readView, EntryCursor ids) {
     long recordId = Tables.recordId(ids.value(), 0);
-    byte[] record = moment.snapshot().record(collection.recordTable(), recordId);
+    byte[] record = readView.snapshot().record(collection.recordTable(), recordId);
     if (record == null) {
       throw new IllegalStateException(
           "the _id index of " + collection.namespace() + " refers to a missing record");

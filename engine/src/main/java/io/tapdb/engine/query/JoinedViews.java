@@ -29,16 +29,16 @@ final class JoinedViews {
   }
 
   private final String database;
-  private final PipelineViews moments;
+  private final PipelineViews views;
   private final Supplier<ParseContext> parsing;
   private final Map<String, Source> known = new HashMap<>();
 
   /** That of the first join. Definitions from different moments could form a cycle. */
   private Catalog catalog;
 
-  JoinedViews(String database, PipelineViews moments, Supplier<ParseContext> parsing) {
+  JoinedViews(String database, PipelineViews views, Supplier<ParseContext> parsing) {
     this.database = database;
-    this.moments = moments;
+    this.views = views;
     this.parsing = parsing;
   }
 
@@ -49,9 +49,9 @@ final class JoinedViews {
   private Source resolve(String name) {
     Namespace namespace = new Namespace(database, name);
     if (catalog == null) {
-      ReadView moment = moments.open();
-      catalog = moment.catalog();
-      moments.close(moment);
+      ReadView readView = views.open();
+      catalog = readView.catalog();
+      views.close(readView);
     }
     ResolvedView view = ResolvedView.of(catalog, namespace);
     return view == null

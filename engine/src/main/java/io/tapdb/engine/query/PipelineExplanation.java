@@ -37,9 +37,9 @@ final class PipelineExplanation {
   }
 
   /** Explains a pipeline that begins with a collection. */
-  Doc ofCollection(FindRequest request, PushedDownFind part, ReadView moment, Verbosity verbosity) {
+  Doc ofCollection(FindRequest request, PushedDownFind part, ReadView view, Verbosity verbosity) {
     ParsedQuery query = ParsedQuery.of(request, part);
-    Reader reader = Queries.borrowed(request, moment, context.operation());
+    Reader reader = Queries.borrowed(request, view, context.operation());
     QueryPlan plan = queries.planToExplain(query, reader);
     Explanation beginning = new Explanation(query, plan, plan.root(), verbosity);
     List<Stage> rest = part.rest().stages();

@@ -122,16 +122,16 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   }
 
   private Rows documents(FindRequest request, PushedDownFind part, JoinTables joins) {
-    ReadView moment = views.open();
+    ReadView view = views.open();
     try {
-      CollectionEntry collection = moment.find(request.namespace());
+      CollectionEntry collection = view.find(request.namespace());
       if (collection == null) {
-        views.close(moment);
+        views.close(view);
         return NONE;
       }
       ParsedQuery query = ParsedQuery.of(request, part);
 
-      Reader reader = views.reader(moment, collection);
+      Reader reader = views.reader(view, collection);
       reader.operation(operation);
       long hashed = tables.scanned();
       QueryPlan plan = queries.planToRun(query, reader, joins);
@@ -141,7 +141,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
       }
       return register(new PlanRows(reader, plan.root().open(reader)));
     } catch (RuntimeException failed) {
-      views.close(moment);
+      views.close(view);
       throw failed;
     }
   }

@@ -10,10 +10,10 @@ interface PipelineViews {
   ReadView open();
 
   /** Closes a snapshot that no reader was made for. */
-  void close(ReadView moment);
+  void close(ReadView view);
 
   /** A reader of a collection in an opened snapshot, which is closed with it. */
-  Reader reader(ReadView moment, CollectionEntry collection);
+  Reader reader(ReadView view, CollectionEntry collection);
 
   /** Called after each batch and at the end. */
   default void detach() {}
@@ -27,13 +27,13 @@ interface PipelineViews {
       }
 
       @Override
-      public void close(ReadView moment) {
+      public void close(ReadView view) {
         // it may be needed for other collections
       }
 
       @Override
-      public Reader reader(ReadView moment, CollectionEntry collection) {
-        return Reader.borrowed(moment, collection);
+      public Reader reader(ReadView view, CollectionEntry collection) {
+        return Reader.borrowed(view, collection);
       }
     };
   }

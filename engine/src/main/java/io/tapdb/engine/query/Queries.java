@@ -71,11 +71,11 @@ public final class Queries {
   /**
    * Begins a query.
    *
-   * @param moments opens the newest snapshot, for later batches
+   * @param views opens the newest snapshot, for later batches
    * @param first the snapshot for the first batch; closed with the cursor
    */
   public QueryCursor find(
-      FindRequest request, Supplier<ReadView> moments, ReadView first, Operation operation) {
+      FindRequest request, Supplier<ReadView> views, ReadView first, Operation operation) {
     try {
       ParsedQuery query = ParsedQuery.of(request, parsing(operation));
       CollectionEntry collection = first.find(request.namespace());
@@ -83,7 +83,7 @@ public final class Queries {
         first.close();
         return new EmptyCursor();
       }
-      Reader reader = new Reader(moments, first, collection, false);
+      Reader reader = new Reader(views, first, collection, false);
       reader.operation(operation);
       QueryPlan plan = planToRun(query, reader);
       return new FindCursor(query, reader, plan, plan.root().open(reader));
@@ -185,13 +185,13 @@ public final class Queries {
    * @param query limited to one document
    * @return null if there is none
    */
-  public Found findOne(ParsedQuery query, ReadView moment, Operation operation) {
-    CollectionEntry collection = moment.find(query.request().namespace());
+  public Found findOne(ParsedQuery query, ReadView view, Operation operation) {
+    CollectionEntry collection = view.find(query.request().namespace());
     if (collection == null) {
-      moment.catalog().refuseView(query.request().namespace());
+      view.catalog().refuseView(query.request().namespace());
       return null;
     }
-    Reader reader = Reader.borrowed(moment, collection);
+    Reader reader = Reader.borrowed(view, collection);
     reader.operation(operation);
     QueryPlan plan = planToRun(query, reader);
     try (Stage stage = plan.root().open(reader)) {
@@ -209,17 +209,17 @@ public final class Queries {
   /**
    * All matching records, for a write of many documents.
    *
-   * @param moments opens the newest snapshot
+   * @param views opens the newest snapshot
    */
-  public RecordIds select(ParsedQuery query, Supplier<ReadView> moments, Operation operation) {
-    ReadView first = moments.get();
+  public RecordIds select(ParsedQuery query, Supplier<ReadView> views, Operation operation) {
+    ReadView first = views.get();
     CollectionEntry collection = first.find(query.request().namespace());
     if (collection == null) {
       first.close();
       first.catalog().refuseView(query.request().namespace());
       return RecordIds.none();
     }
-    Reader reader = new Reader(moments, first, collection, false);
+    Reader reader = new Reader(views, first, collection, false);
     reader.operation(operation);
     try {
       long last = first.snapshot().lastRecordId(collection.recordTable());
@@ -231,8 +231,8 @@ public final class Queries {
   }
 
   /** The number of matching documents, after skip and limit. */
-  public long count(FindRequest request, Supplier<ReadView> moments, Operation operation) {
-    ReadView first = moments.get();
+  public long count(FindRequest request, Supplier<ReadView> views, Operation operation) {
+    ReadView first = views.get();
     CollectionEntry collection = first.find(request.namespace());
     if (collection == null) {
       first.close();
@@ -245,7 +245,7 @@ public final class Queries {
       first.close();
       return window(request, all);
     }
-    try (Reader reader = new Reader(moments, first, collection, false)) {
+    try (Reader reader = new Reader(views, first, collection, false)) {
       reader.operation(operation);
       ParsedQuery query = parse(request, operation).countingOnly();
       QueryPlan plan = planToRun(query, reader);
@@ -279,9 +279,9 @@ public final class Queries {
 
   /** The distinct values at a path of the matching documents, as an array value. */
   public Value distinct(
-      FindRequest request, String path, Supplier<ReadView> moments, Operation operation) {
+      FindRequest request, String path, Supplier<ReadView> views, Operation operation) {
 
-    ReadView first = moments.get();
+    ReadView first = views.get();
     CollectionEntry collection = first.find(request.namespace());
     if (collection == null) {
       first.close();
@@ -289,7 +289,7 @@ public final class Queries {
       return Value.array(Doc.EMPTY);
     }
     FieldPath at = FieldPath.of(path);
-    try (Reader reader = new Reader(moments, first, collection, false);
+    try (Reader reader = new Reader(views, first, collection, false);
         DistinctValues values =
             new DistinctValues(request.options().effectiveCollation(), operation)) {
       reader.operation(operation);
@@ -309,18 +309,18 @@ public final class Queries {
   /**
    * Explains a query.
    *
-   * @param moment closed when done
+   * @param view closed when done
    */
   public Doc explain(
       FindRequest request,
       boolean counting,
       Verbosity verbosity,
-      ReadView moment,
+      ReadView view,
       Operation operation) {
-    try (moment) {
+    try (view) {
       ParsedQuery parsed = parse(request, operation);
       ParsedQuery query = counting ? parsed.countingOnly() : parsed;
-      Reader reader = borrowed(request, moment, operation);
+      Reader reader = borrowed(request, view, operation);
       QueryPlan plan = planToExplain(query, reader);
       PlanNode shown = counting ? new CountRows(plan.root()) : query.shown(plan.root());
       if (counting && reader.collection() != null && isCountedAlready(request)) {
@@ -332,8 +332,8 @@ public final class Queries {
 
   /** For explaining a write: how many of the documents that it finds pass a test. */
   public long countFound(
-      ParsedQuery query, Predicate<Doc> test, ReadView moment, Operation operation) {
-    Reader reader = borrowed(query.request(), moment, operation);
+      ParsedQuery query, Predicate<Doc> test, ReadView view, Operation operation) {
+    Reader reader = borrowed(query.request(), view, operation);
     try (Stage stage = planToExplain(query, reader).root().open(reader)) {
       Row row = new Row();
       long count = 0;
@@ -346,18 +346,18 @@ public final class Queries {
 
   /** Explains {@link #distinct}, and closes the snapshot. */
   public Doc explainDistinct(
-      FindRequest request, String path, Verbosity verbosity, ReadView moment, Operation operation) {
-    try (moment) {
+      FindRequest request, String path, Verbosity verbosity, ReadView view, Operation operation) {
+    try (view) {
       ParsedQuery query = parse(request, operation).distinctOnly(FieldPath.of(path));
-      Reader reader = borrowed(request, moment, operation);
+      Reader reader = borrowed(request, view, operation);
       QueryPlan plan = planToExplain(query, reader);
       return new Explanation(query, plan, plan.root(), verbosity).of(reader, clock);
     }
   }
 
   /** A reader of the collection of a request, which does not close the snapshot. */
-  static Reader borrowed(FindRequest request, ReadView moment, Operation operation) {
-    Reader reader = Reader.borrowed(moment, moment.find(request.namespace()));
+  static Reader borrowed(FindRequest request, ReadView view, Operation operation) {
+    Reader reader = Reader.borrowed(view, view.find(request.namespace()));
     reader.operation(operation);
     return reader;
   }

@@ -36,7 +36,7 @@ public final class Validation {
   private static final int MAX_DEPTH = 200;
 
   private final CollectionEntry collection;
-  private final ReadView moment;
+  private final ReadView view;
   private final Operation operation;
   private final KeyChecksum[] expected;
   private final List<String> findings = new ArrayList<>();
@@ -50,9 +50,9 @@ public final class Validation {
   private long bytes;
   private long invalid;
 
-  private Validation(CollectionEntry collection, ReadView moment, ParseContext parsing) {
+  private Validation(CollectionEntry collection, ReadView view, ParseContext parsing) {
     this.collection = collection;
-    this.moment = moment;
+    this.view = view;
     this.operation = parsing.operation();
     Doc options = collection.options();
     this.validator =
@@ -62,9 +62,9 @@ public final class Validation {
   }
 
   /** Validates the collection in that snapshot and returns the findings. */
-  public static Doc run(CollectionEntry collection, ReadView moment, ParseContext parsing) {
-    Validation validation = new Validation(collection, moment, parsing);
-    CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
+  public static Doc run(CollectionEntry collection, ReadView view, ParseContext parsing) {
+    Validation validation = new Validation(collection, view, parsing);
+    CollectionTotals totals = view.snapshot().totals(collection.recordTable());
     validation.walk(validation::checkRecord);
     validation.checkTotals(totals);
     return validation.report();
@@ -72,9 +72,9 @@ public final class Validation {
 
   /** The damage that {@link #run} finds, each with the collection's name; empty if it is valid. */
   public static List<String> errors(
-      CollectionEntry collection, ReadView moment, ParseContext parsing) {
+      CollectionEntry collection, ReadView view, ParseContext parsing) {
     List<String> errors = new ArrayList<>();
-    FieldCursor each = run(collection, moment, parsing).get("errors").doc().fields();
+    FieldCursor each = run(collection, view, parsing).get("errors").doc().fields();
     while (each.next()) {
       errors.add(collection.namespace() + ": " + each.value().string());
     }
@@ -89,7 +89,7 @@ public final class Validation {
     boolean areOfSnapshot =
         !collection.isInMemory()
             && !totals.equals(CollectionTotals.NONE)
-            && Long.compareUnsigned(totals.changed(), moment.timestamp()) <= 0;
+            && Long.compareUnsigned(totals.changed(), view.timestamp()) <= 0;
     if (areOfSnapshot && (totals.records() != records || totals.bytes() != bytes)) {
       find(
           ("it has " + records + " documents of " + bytes + " bytes")
@@ -104,8 +104,7 @@ public final class Validation {
 
   private void walk(Visitor visitor) {
     long seen = 0;
-    try (EntryCursor cursor =
-        moment.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
+    try (EntryCursor cursor = view.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
       while (cursor.next()) {
         if (++seen % 128 == 0) {
           operation.checkForInterrupt();
@@ -176,7 +175,7 @@ public final class Validation {
     if (!point) {
       System.arraycopy(Tables.recordKey(recordId), 0, whole, key.length, Long.BYTES);
     }
-    byte[] entry = moment.snapshot().get(index.table(), whole);
+    byte[] entry = view.snapshot().get(index.table(), whole);
     boolean there = entry != null && (!point || Tables.recordId(entry, 0) == recordId);
     if (!there) {
       find("index '" + index.name() + "' lacks a key of record " + recordId);
@@ -192,7 +191,7 @@ public final class Validation {
   private KeyChecksum keysOf(IndexEntry index) {
     boolean point = Tables.kind(index.table()) == Tables.POINT;
     KeyChecksum sum = new KeyChecksum();
-    try (EntryCursor keys = moment.snapshot().scan(index.table(), KeyRange.ALL, false)) {
+    try (EntryCursor keys = view.snapshot().scan(index.table(), KeyRange.ALL, false)) {
       while (keys.next()) {
         byte[] key = keys.key();
         if (point) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 public final class SessionRows implements Rows {
   private static final int CHUNK = 500;
 
-  private final Supplier<ReadView> moments;
+  private final Supplier<ReadView> views;
   private final boolean backward;
   private final Deque<Doc> read = new ArrayDeque<>();
   private KeyRange rest = KeyRange.ALL;
@@ -29,10 +29,10 @@ public final class SessionRows implements Rows {
   /**
    * Rows that are read on demand.
    *
-   * @param moments opens the snapshot and catalog to read
+   * @param views opens the snapshot and catalog to read
    */
-  public SessionRows(Supplier<ReadView> moments, boolean backward) {
-    this.moments = moments;
+  public SessionRows(Supplier<ReadView> views, boolean backward) {
+    this.views = views;
     this.backward = backward;
   }
 
@@ -45,8 +45,8 @@ public final class SessionRows implements Rows {
   }
 
   private void readMore() {
-    try (ReadView moment = moments.get();
-        EntryCursor rows = moment.snapshot().scan(Tables.SESSIONS, rest, backward)) {
+    try (ReadView view = views.get();
+        EntryCursor rows = view.snapshot().scan(Tables.SESSIONS, rest, backward)) {
       byte[] last = null;
       while (read.size() < CHUNK && rows.next()) {
         last = rows.key();

@@ -112,7 +112,7 @@ public final class CaffeineCache implements RecordCache {
 
   @Override
   public void replace(int table, byte[] key, Cached value) {
-    // computeIfPresent would not wait for a fill of the key that is under way
+    // computeIfPresent would not wait for a fill of the key that is in progress
     cache.asMap().compute(new Key(table, key), (k, present) -> present == null ? null : value);
   }
 

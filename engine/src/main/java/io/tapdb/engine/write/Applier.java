@@ -230,8 +230,8 @@ final class Applier {
     } else if (entry.isCommand()) {
       apply(entry.database(), entry.collection(), entry.object(), entry.opTime());
     } else if (entry.isDocument()) {
-      try (ReadView moment = catalogs.readView(store.open())) {
-        write = new EntryWrites(moment).next(entry);
+      try (ReadView view = catalogs.readView(store.open())) {
+        write = new EntryWrites(view).next(entry);
       }
       apply(write, entry.opTime());
     }
@@ -253,8 +253,8 @@ final class Applier {
         apply(definition.database(), definition.collection(), definition.object(), entry.opTime());
         continue;
       }
-      try (ReadView moment = new ReadView(store.openUnpublished(), catalogs.newest())) {
-        EntryWrites writes = new EntryWrites(moment);
+      try (ReadView view = new ReadView(store.openUnpublished(), catalogs.newest())) {
+        EntryWrites writes = new EntryWrites(view);
         List<DocumentWrite> run = new ArrayList<>();
         for (; next < operations.size() && !operations.get(next).isCommand(); next++) {
           run.add(writes.next(operations.get(next)));

@@ -118,17 +118,16 @@ public final class CommitLane implements Writer {
       WriteListener<R> listener) {
     WriteTask.Planned<R> planned;
     boolean readMuch;
-    try (ReadView moment = moment(gate)) {
+    try (ReadView view = view(gate)) {
       if (memoryOnly) {
-        moment.snapshot().memoryOnly();
+        view.snapshot().memoryOnly();
       }
-      planned = task.plan(moment);
-      readMuch = moment.snapshot().hasReadMuch();
+      planned = task.plan(view);
+      readMuch = view.snapshot().hasReadMuch();
       if (planned.writes().isEmpty()) {
         listener.committed(
             planned.answer(),
-            planCommitter.durabilityTarget(
-                new OpTime(moment.timestamp(), store.published().term())));
+            planCommitter.durabilityTarget(new OpTime(view.timestamp(), store.published().term())));
         return;
       }
     } catch (TapdbException refused) {
@@ -141,7 +140,7 @@ public final class CommitLane implements Writer {
     enqueue(job);
   }
 
-  private ReadView moment(WriteGate gate) {
+  private ReadView view(WriteGate gate) {
     gate.check();
     return catalogs.readView(store.open());
   }
@@ -185,8 +184,8 @@ public final class CommitLane implements Writer {
   public <R> void lead(long term, WriteTask<R> first, WriteListener<R> listener) {
     long ask = leadership.requestOpen();
     WriteTask.Planned<R> planned;
-    try (ReadView moment = catalogs.readView(store.open())) {
-      planned = first.plan(moment);
+    try (ReadView view = catalogs.readView(store.open())) {
+      planned = first.plan(view);
     }
     enqueue(WriteJob.opening(WriteGate.open(term), ask, first, planned, listener));
   }
@@ -403,8 +402,8 @@ public final class CommitLane implements Writer {
 
   /** Runs a task immediately without logging it; in recovery, when nothing else uses the lane. */
   public <R> R runNow(WriteTask<R> task) {
-    try (ReadView moment = catalogs.readView(store.open())) {
-      WriteTask.Planned<R> planned = task.plan(moment);
+    try (ReadView view = catalogs.readView(store.open())) {
+      WriteTask.Planned<R> planned = task.plan(view);
       RecordIdAssignment.assign(planned.writes(), store);
       planCommitter.make(planned.writes(), leadership.gate().term());
       return planned.answer();

@@ -33,15 +33,15 @@ final class CommitTransaction implements WriteTask<Integer> {
   }
 
   @Override
-  public Planned<Integer> plan(ReadView moment) {
+  public Planned<Integer> plan(ReadView readView) {
     operation.checkForInterrupt();
     RetryableWrite number = new RetryableWrite(transaction.session(), transaction.number(), 0);
-    SessionState session = SessionState.of(moment.snapshot(), number);
-    PlanBuilder plan = new PlanBuilder(moment);
+    SessionState session = SessionState.of(readView.snapshot(), number);
+    PlanBuilder plan = new PlanBuilder(readView);
     plan.relyOn(session.head());
     for (WritePlan.Step step : transaction.steps()) {
       if (step instanceof WritePlan.DefinitionStep definition) {
-        check(definition, plan, moment);
+        check(definition, plan, readView);
         plan.define(definition.database(), definition.uuid(), definition.command());
       } else {
         repeat((WritePlan.DocumentStep) step, plan);
@@ -67,7 +67,7 @@ final class CommitTransaction implements WriteTask<Integer> {
   }
 
   /** Checks that what others have defined meanwhile leaves a definition possible. */
-  private void check(WritePlan.DefinitionStep definition, PlanBuilder plan, ReadView moment) {
+  private void check(WritePlan.DefinitionStep definition, PlanBuilder plan, ReadView readView) {
     Doc command = definition.command();
     CollectionEntry present = plan.catalog().find(definition.uuid());
     if ("create".equals(command.firstName())) {
@@ -78,13 +78,13 @@ final class CommitTransaction implements WriteTask<Integer> {
       }
     } else if (present == null) {
       throw PlanBuilder.changedCollection(command.get(command.firstName()).string());
-    } else if (moment.catalog().find(definition.uuid()) != null) {
-      long version = moment.catalog().find(definition.uuid()).version();
+    } else if (readView.catalog().find(definition.uuid()) != null) {
+      long version = readView.catalog().find(definition.uuid()).version();
       if (Long.compareUnsigned(version, transaction.timestamp()) > 0) {
         throw conflict("others have changed the definition of " + present.namespace());
       }
       // its index has no keys yet, so the collection must still be empty
-      if (moment.snapshot().totals(present.recordTable()).records() > 0) {
+      if (readView.snapshot().totals(present.recordTable()).records() > 0) {
         throw conflict("others have written to " + present.namespace() + ", which was empty");
       }
       plan.relyOnEmpty(present);

@@ -22,15 +22,15 @@ import java.util.Map;
 final class EntryWrites {
   private record Place(int table, long recordId) {}
 
-  private final ReadView moment;
+  private final ReadView view;
   private final Map<Place, DocumentWrite> newest = new HashMap<>();
 
-  EntryWrites(ReadView moment) {
-    this.moment = moment;
+  EntryWrites(ReadView view) {
+    this.view = view;
   }
 
   DocumentWrite next(ParsedLogEntry entry) {
-    CollectionEntry collection = moment.catalog().find(entry.collection());
+    CollectionEntry collection = view.catalog().find(entry.collection());
     if (collection == null || (entry.recordId() == 0 && !collection.namespace().isAdminSystem())) {
       throw new IllegalStateException("the entry does not fit the catalog: " + entry);
     }
@@ -44,7 +44,7 @@ final class EntryWrites {
   }
 
   private DocumentWrite write(ParsedLogEntry entry, CollectionEntry collection) {
-    if (entry.recordId() > HeldRecords.upTo(moment.snapshot(), collection.recordTable())) {
+    if (entry.recordId() > HeldRecords.upTo(view.snapshot(), collection.recordTable())) {
       return DocumentWrite.passingOver(collection, entry);
     }
     Doc before = entry.isInsert() ? null : before(collection.recordTable(), entry.recordId());
@@ -71,7 +71,7 @@ final class EntryWrites {
     if (earlier != null) {
       return earlier.after();
     }
-    byte[] record = moment.snapshot().record(table, recordId);
+    byte[] record = view.snapshot().record(table, recordId);
     return record == null ? null : new Doc(record);
   }
 

@@ -13,13 +13,13 @@ import java.util.UUID;
 
 /** Refuses writes to a collection in memory that is not complete here, or has no room. */
 final class MemoryRules {
-  private final ReadView moment;
+  private final ReadView view;
 
   /** The room that the plan has not used yet; negative before it is known. */
   private long room = -1;
 
-  MemoryRules(ReadView moment) {
-    this.moment = moment;
+  MemoryRules(ReadView view) {
+    this.view = view;
   }
 
   /** Checks a change of a document; either version may be null. */
@@ -27,8 +27,8 @@ final class MemoryRules {
     if (!collection.isInMemory()) {
       return;
     }
-    if (moment.catalog().find(collection.uuid()) != null) {
-      moment.requireDocuments(collection);
+    if (view.catalog().find(collection.uuid()) != null) {
+      view.requireDocuments(collection);
     }
     long more =
         after == null
@@ -47,7 +47,7 @@ final class MemoryRules {
   }
 
   private void take(long more) {
-    long limit = moment.snapshot().maxMemoryBytes();
+    long limit = view.snapshot().maxMemoryBytes();
     room = room < 0 ? Math.max(0, limit - used()) : room;
     if (more > room) {
       throw new TapdbException(
@@ -61,7 +61,7 @@ final class MemoryRules {
 
   private long used() {
     long bytes = 0;
-    for (CollectionEntry collection : moment.catalog().all()) {
+    for (CollectionEntry collection : view.catalog().all()) {
       if (collection.isInMemory()) {
         bytes += usedBy(collection);
       }
@@ -71,12 +71,12 @@ final class MemoryRules {
 
   /** A document may have thousands of keys in an index, or long ones. */
   private long usedBy(CollectionEntry collection) {
-    CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
+    CollectionTotals totals = view.snapshot().totals(collection.recordTable());
     long least = totals.records() * MemoryTables.ENTRY_BYTES;
     long bytes = totals.bytes() + least;
     for (IndexEntry index : collection.indexes()) {
       long keys =
-          moment.snapshot().heapBytesOf(index.table(), collection.recordTable(), totals.records());
+          view.snapshot().heapBytesOf(index.table(), collection.recordTable(), totals.records());
       bytes += Math.max(least, keys);
     }
     return bytes;
@@ -88,9 +88,9 @@ final class MemoryRules {
 
   /** An index must not be declared valid by a member that has not seen all documents. */
   void checkDefinition(UUID uuid, Doc command) {
-    CollectionEntry collection = uuid == null ? null : moment.catalog().find(uuid);
+    CollectionEntry collection = uuid == null ? null : view.catalog().find(uuid);
     if (collection != null && "commitIndexBuild".equals(command.firstName())) {
-      moment.requireDocuments(collection);
+      view.requireDocuments(collection);
     }
   }
 }

@@ -141,8 +141,8 @@ final class OplogBatch implements LaneItem {
   }
 
   private void work(VersionStore store, CatalogHistory catalogs, int part, int parts) {
-    try (ReadView moment = catalogs.readView(store.open())) {
-      EntryWrites worked = new EntryWrites(moment);
+    try (ReadView view = catalogs.readView(store.open())) {
+      EntryWrites worked = new EntryWrites(view);
       long begun = timer.nanos();
       for (int i = from; i < to; i++) {
         ParsedLogEntry entry = entries.get(i);

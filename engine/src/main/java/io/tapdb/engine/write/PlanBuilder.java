@@ -33,7 +33,7 @@ public final class PlanBuilder {
   /** A batch of inserts is one plan, and its keys can be far larger than its documents. */
   private static final long MAX_INSERTED_BYTES = 256 << 20;
 
-  private final ReadView moment;
+  private final ReadView view;
   private final Author author;
   private final WritePlan plan;
   private final UniqueCheck unique;
@@ -51,17 +51,17 @@ public final class PlanBuilder {
   private boolean lastBuildsUnique;
 
   /** A plan of a user's write. */
-  public PlanBuilder(ReadView moment) {
-    this(moment, Author.USER);
+  public PlanBuilder(ReadView view) {
+    this(view, Author.USER);
   }
 
-  public PlanBuilder(ReadView moment, Author author) {
-    this.moment = moment;
+  public PlanBuilder(ReadView view, Author author) {
+    this.view = view;
     this.author = author;
-    this.catalog = moment.catalog();
-    this.plan = new WritePlan(moment.timestamp(), moment.catalog().version());
-    this.unique = new UniqueCheck(moment.snapshot());
-    this.memory = new MemoryRules(moment);
+    this.catalog = view.catalog();
+    this.plan = new WritePlan(view.timestamp(), view.catalog().version());
+    this.unique = new UniqueCheck(view.snapshot());
+    this.memory = new MemoryRules(view);
   }
 
   public Author author() {
@@ -106,7 +106,7 @@ public final class PlanBuilder {
     memory.checkDefinition(uuid, command);
     byte[] entry = LogEntryEncoder.command(database, CollectionEntry.valueOf(uuid), command, about);
     plan.add(new WritePlan.DefinitionStep(database, uuid, command, entry));
-    catalog = CatalogUpdate.apply(catalog, database, uuid, command, moment.timestamp()).catalog();
+    catalog = CatalogUpdate.apply(catalog, database, uuid, command, view.timestamp()).catalog();
   }
 
   /** Throws if the author of the plan may not replace documents of the collection. */
@@ -225,7 +225,7 @@ public final class PlanBuilder {
 
   /** Sends a write from an event loop to a worker if it changes keys that take long to compute. */
   private void requireTimeForKeys(CollectionEntry collection, Doc before, Doc after) {
-    for (int i = 1; moment.snapshot().isMemoryOnly() && i < collection.indexes().size(); i++) {
+    for (int i = 1; view.snapshot().isMemoryOnly() && i < collection.indexes().size(); i++) {
       IndexEntry index = collection.indexes().get(i);
       if (index.definition().kind().hasCostlyKeys()
           && (before == null || after == null || !index.hasSameKeys(before, after))) {
@@ -336,7 +336,7 @@ public final class PlanBuilder {
   }
 
   /** A plan that writes nothing. */
-  public static WritePlan nothing(ReadView moment) {
-    return new WritePlan(moment.timestamp(), moment.catalog().version());
+  public static WritePlan nothing(ReadView view) {
+    return new WritePlan(view.timestamp(), view.catalog().version());
   }
 }

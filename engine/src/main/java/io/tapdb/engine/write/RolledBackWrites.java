@@ -69,7 +69,7 @@ public final class RolledBackWrites {
     }
   }
 
-  private final ReadView moment;
+  private final ReadView view;
   private final Snapshot common;
   private final Sink sink;
   private final Map<UUID, Met> met = new HashMap<>();
@@ -81,12 +81,12 @@ public final class RolledBackWrites {
   /**
    * Prepares to read.
    *
-   * @param moment the data with those entries applied
+   * @param view the data with those entries applied
    * @param common the data without them; null if that state is not available
    */
-  public RolledBackWrites(ReadView moment, Snapshot common, Sink sink) {
+  public RolledBackWrites(ReadView view, Snapshot common, Sink sink) {
     this.common = common;
-    this.moment = moment;
+    this.view = view;
     this.sink = sink;
   }
 
@@ -119,14 +119,14 @@ public final class RolledBackWrites {
   }
 
   private void compare(ParsedLogEntry operation) throws IOException {
-    CollectionEntry collection = moment.catalog().find(operation.collection());
+    CollectionEntry collection = view.catalog().find(operation.collection());
     long recordId = operation.recordId();
     if (collection == null
         || !compared.computeIfAbsent(collection.uuid(), any -> new Met()).add(recordId)) {
       return;
     }
     byte[] before = common.record(collection.recordTable(), recordId);
-    byte[] after = moment.snapshot().record(collection.recordTable(), recordId);
+    byte[] after = view.snapshot().record(collection.recordTable(), recordId);
     if (!Arrays.equals(before, after)) {
       sink.changed(
           collection.namespace(),
@@ -150,11 +150,11 @@ public final class RolledBackWrites {
    * itself.
    */
   private void give(ParsedLogEntry entry) throws IOException {
-    CollectionEntry collection = moment.catalog().find(entry.collection());
+    CollectionEntry collection = view.catalog().find(entry.collection());
     byte[] record =
         collection == null
             ? null
-            : moment.snapshot().record(collection.recordTable(), entry.recordId());
+            : view.snapshot().record(collection.recordTable(), entry.recordId());
     if (record != null) {
       documents++;
       sink.take(collection.namespace(), collection.uuid(), new Doc(record));

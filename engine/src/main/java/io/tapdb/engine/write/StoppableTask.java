@@ -7,9 +7,9 @@ import io.tapdb.engine.catalog.ReadView;
 /** A task that is cancelled when its request has been killed. */
 public record StoppableTask<R>(WriteTask<R> task, Operation operation) implements WriteTask<R> {
   @Override
-  public Planned<R> plan(ReadView moment) {
+  public Planned<R> plan(ReadView view) {
     operation.checkForInterrupt();
-    return task.plan(moment);
+    return task.plan(view);
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class Transaction {
    *
    * @param timestamp the state to read, or 0 for the newest
    * @param lifetimeMillis how long it may stay open when others wait for it
-   * @param patience schedules its argument for when the first statement should stop waiting for
+   * @param timeout schedules its argument for when the first statement should stop waiting for
    *     another transaction
    * @param onEnd called once, on any thread; must not block
    */
@@ -50,7 +50,7 @@ public final class Transaction {
       long number,
       long timestamp,
       long lifetimeMillis,
-      Consumer<Runnable> patience,
+      Consumer<Runnable> timeout,
       Consumer<TransactionEnd> onEnd) {}
 
   private enum State {

@@ -199,7 +199,7 @@ final class TransactionStatement<R> implements LaneItem {
     taken.set(false);
     if (!timed) {
       timed = true;
-      transaction.start().patience().accept(this::stopWaiting);
+      transaction.start().timeout().accept(this::stopWaiting);
     } else if (impatient) {
       // its time ran out just now, while it was taken
       stopWaiting();

@@ -127,9 +127,9 @@ final class WriteProcessor {
    */
   <R> boolean plan(WriteJob<R> job) {
     RuntimeException failure;
-    try (ReadView moment = catalogs.readView(store.open())) {
-      job.planned = job.task.plan(moment);
-      job.readMuch = moment.snapshot().hasReadMuch();
+    try (ReadView view = catalogs.readView(store.open())) {
+      job.planned = job.task.plan(view);
+      job.readMuch = view.snapshot().hasReadMuch();
       return true;
     } catch (RuntimeException failed) {
       failure = failed;

@@ -15,7 +15,7 @@ public interface WriteTask<R> {
    *
    * @throws io.tapdb.document.TapdbException when the request cannot be executed
    */
-  Planned<R> plan(ReadView moment);
+  Planned<R> plan(ReadView view);
 
   /**
    * Called when the plan contains a document that an open transaction has changed. The task will be

@@ -212,15 +212,15 @@ class CatalogTest {
     for (int i = 1; i <= 100; i++) {
       change(ONE, "{renameCollection: 'test.c', to: 'test.c" + i + "'}");
       if (i == 95) {
-        try (ReadView moment = history.readView(store.open())) {
-          assertThat(moment.catalog().all().iterator().next().namespace()).hasToString("test.c95");
+        try (ReadView view = history.readView(store.open())) {
+          assertThat(view.catalog().all().iterator().next().namespace()).hasToString("test.c95");
         }
       }
     }
-    try (ReadView moment = history.readView(early)) {
-      assertThat(moment.timestamp()).isEqualTo(101);
-      assertThat(moment.find(new Namespace("test", "c0")).uuid()).isEqualTo(ONE);
-      assertThat(moment.find(new Namespace("test", "c100"))).isNull();
+    try (ReadView view = history.readView(early)) {
+      assertThat(view.timestamp()).isEqualTo(101);
+      assertThat(view.find(new Namespace("test", "c0")).uuid()).isEqualTo(ONE);
+      assertThat(view.find(new Namespace("test", "c100"))).isNull();
     }
   }
 

@@ -95,17 +95,17 @@ class MalformedDefinitionsTest {
   }
 
   private Doc catalog() {
-    try (ReadView moment = view(origin)) {
-      return OriginCatalog.of(moment).encode();
+    try (ReadView readView = view(origin)) {
+      return OriginCatalog.of(readView).encode();
     }
   }
 
   private void align(TestEngine target, Doc catalog) {
     OriginCatalog wanted = OriginCatalog.decode(catalog, stored);
     for (int step = 0; step < MAX_STEPS; step++) {
-      try (ReadView moment = view(target)) {
-        assertSound(moment.catalog());
-        if (LinkSteps.nextOfAlignment(moment, wanted, Set.of()) instanceof Alignment.Done) {
+      try (ReadView readView = view(target)) {
+        assertSound(readView.catalog());
+        if (LinkSteps.nextOfAlignment(readView, wanted, Set.of()) instanceof Alignment.Done) {
           return;
         }
       }
@@ -197,18 +197,18 @@ class MalformedDefinitionsTest {
       Doc entry = new Doc(logged.entry());
       if (entry.get("op").string().equals("c")) {
         assertThat(refusals(entry, this::tryOut)).isPositive();
-        submit(replica, moment -> new WriteTask.Planned<>(plan(moment, entry).build(), true));
+        submit(replica, readView -> new WriteTask.Planned<>(plan(readView, entry).build(), true));
       }
     }
     assertThat(replica.engine().databases().catalog().inDatabase("test")).hasSize(1);
   }
 
-  private PlanBuilder plan(ReadView moment, Doc entry) {
-    PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+  private PlanBuilder plan(ReadView readView, Doc entry) {
+    PlanBuilder plan = new PlanBuilder(readView, Author.LINK);
     try {
       CarriedDefinitions definition = new CarriedDefinitions(entry, stored);
-      var unused = definition.awaited(moment);
-      definition.plan(plan, moment);
+      var unused = definition.awaited(readView);
+      definition.plan(plan, readView);
     } catch (TapdbException refused) {
       assertThat(plan.bytes()).as("steps of a change that can be skipped").isZero();
       throw refused;
@@ -217,8 +217,8 @@ class MalformedDefinitionsTest {
   }
 
   private void tryOut(Doc entry) {
-    try (ReadView moment = view(replica)) {
-      assertSound(plan(moment, entry).catalog());
+    try (ReadView readView = view(replica)) {
+      assertSound(plan(readView, entry).catalog());
     }
   }
 

@@ -172,9 +172,9 @@ class LinkTest {
     OriginBatch batch = link.batch();
     int[] plans = {0};
     WriteTask<TaskOutcome> late =
-        moment -> {
-          LinkRow row = LinkRows.read(moment.snapshot(), link.link.id());
-          PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+        view -> {
+          LinkRow row = LinkRows.read(view.snapshot(), link.link.id());
+          PlanBuilder plan = new PlanBuilder(view, Author.LINK);
           plan.advance(LinkMark.between(row, row.afterTask(LinkCounts.NONE)));
           if (plans[0]++ == 0) {
             link.task(batch);
@@ -268,8 +268,8 @@ class LinkTest {
             Doc.EMPTY);
     TestEngine engine = TestLink.engine();
     WriteTask<Boolean> task =
-        moment -> {
-          PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+        view -> {
+          PlanBuilder plan = new PlanBuilder(view, Author.LINK);
           plan.advance(LinkMark.decode(stored));
           return new WriteTask.Planned<>(plan.build(), true);
         };

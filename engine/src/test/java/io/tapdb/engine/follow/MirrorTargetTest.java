@@ -300,7 +300,7 @@ class MirrorTargetTest {
     FollowHooks defining =
         new FollowHooks() {
           @Override
-          public void define(PlanBuilder plan, ReadView moment, Doc entry) {
+          public void define(PlanBuilder plan, ReadView view, Doc entry) {
             plan.define("test", CollectionEntry.uuidOf(entry.get("ui")), entry.get("o").doc());
           }
         };

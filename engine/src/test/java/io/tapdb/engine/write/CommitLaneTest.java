@@ -54,7 +54,7 @@ class CommitLaneTest {
     End<Integer> first = scene.insert("{_id: 1}");
     int logged = scene.log.size();
     End<String> end =
-        scene.submit(moment -> new WriteTask.Planned<>(PlanBuilder.nothing(moment), "seen"));
+        scene.submit(view -> new WriteTask.Planned<>(PlanBuilder.nothing(view), "seen"));
     assertThat(end.answer).isEqualTo("seen");
     assertThat(end.at).isEqualTo(first.at);
     assertThat(scene.log).hasSize(logged);
@@ -87,13 +87,13 @@ class CommitLaneTest {
   }
 
   private static WriteTask<Integer> increment(int[] attempts) {
-    return moment -> {
-      PlanBuilder plan = new PlanBuilder(moment);
-      CollectionEntry collection = moment.find(LaneScene.COLL);
-      byte[] record = moment.snapshot().record(collection.recordTable(), 1);
+    return view -> {
+      PlanBuilder plan = new PlanBuilder(view);
+      CollectionEntry collection = view.find(LaneScene.COLL);
+      byte[] record = view.snapshot().record(collection.recordTable(), 1);
       int n = record == null ? -1 : new Doc(record).get("n").int32();
       if (record != null) {
-        LaneScene.replace(plan, moment, 1, "{_id: 1, n: " + (n + 1) + "}");
+        LaneScene.replace(plan, view, 1, "{_id: 1, n: " + (n + 1) + "}");
       }
       attempts[0]++;
       return new WriteTask.Planned<>(plan.build(), n + 1);
@@ -195,11 +195,11 @@ class CommitLaneTest {
     for (boolean counts : new boolean[] {false, true}) {
       int[] attempts = {0};
       WriteTask<Integer> task =
-          moment -> {
-            PlanBuilder plan = new PlanBuilder(moment);
-            CollectionEntry collection = moment.find(LaneScene.COLL);
+          view -> {
+            PlanBuilder plan = new PlanBuilder(view);
+            CollectionEntry collection = view.find(LaneScene.COLL);
             if (counts) {
-              plan.relyOnTotals(collection, moment.snapshot().totals(collection.recordTable()));
+              plan.relyOnTotals(collection, view.snapshot().totals(collection.recordTable()));
             } else if (attempts[0] == 0) {
               plan.relyOnEmpty(collection);
             }
@@ -218,9 +218,9 @@ class CommitLaneTest {
     String large = "x".repeat(70_000);
     int[] attempts = {0};
     WriteTask<Integer> task =
-        moment -> {
-          PlanBuilder plan = new PlanBuilder(moment);
-          LaneScene.replace(plan, moment, 1, "{_id: 1, l: '" + large + "'}");
+        view -> {
+          PlanBuilder plan = new PlanBuilder(view);
+          LaneScene.replace(plan, view, 1, "{_id: 1, l: '" + large + "'}");
           return new WriteTask.Planned<>(plan.build(), ++attempts[0]);
         };
     End<Integer> end = heldWrite(() -> scene.replace(1, "{_id: 1, n: 5}"), task);
@@ -268,10 +268,10 @@ class CommitLaneTest {
       int[] attempts = {0};
       End<Integer> end =
           fresh.submit(
-              moment -> {
-                PlanBuilder plan = new PlanBuilder(moment);
+              view -> {
+                PlanBuilder plan = new PlanBuilder(view);
                 String more = "y".repeat(attempts[0] * 5000);
-                LaneScene.replace(plan, moment, 1, "{_id: 1, n: 2, s: '" + more + "'}");
+                LaneScene.replace(plan, view, 1, "{_id: 1, n: 2, s: '" + more + "'}");
                 return new WriteTask.Planned<>(plan.build(), ++attempts[0]);
               });
       fresh.room = 1000;
@@ -327,8 +327,8 @@ class CommitLaneTest {
         };
     End<Integer> ends = new End<>();
     WriteTask<Integer> task =
-        moment -> {
-          PlanBuilder plan = new PlanBuilder(moment);
+        view -> {
+          PlanBuilder plan = new PlanBuilder(view);
           plan.insert(LaneScene.collection(plan), Json.parse("{_id: 1}"));
           return new WriteTask.Planned<>(plan.build(), 1);
         };
@@ -385,7 +385,7 @@ class CommitLaneTest {
     assertThatThrownBy(
             () ->
                 scene.submit(
-                    moment -> {
+                    view -> {
                       throw new IllegalStateException("of the task");
                     }))
         .hasMessage("of the task");

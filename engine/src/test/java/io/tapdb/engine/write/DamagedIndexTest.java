@@ -21,10 +21,10 @@ class DamagedIndexTest {
   private final LaneScene scene = new LaneScene().create("{key: {a: 1}, name: 'a_1'}");
 
   private Doc validate() {
-    try (ReadView moment = scene.catalogs.readView(scene.store.open())) {
-      CollectionEntry collection = moment.find(LaneScene.COLL);
+    try (ReadView view = scene.catalogs.readView(scene.store.open())) {
+      CollectionEntry collection = view.find(LaneScene.COLL);
       return Validation.run(
-          collection, moment, new ParseContext(Operation.UNSTOPPABLE, 0, new Random(0)));
+          collection, view, new ParseContext(Operation.UNSTOPPABLE, 0, new Random(0)));
     }
   }
 

@@ -134,8 +134,8 @@ final class LaneScene {
   End<Integer> write(Consumer<PlanBuilder> work) {
     int[] attempts = {0};
     return submit(
-        moment -> {
-          PlanBuilder plan = new PlanBuilder(moment);
+        view -> {
+          PlanBuilder plan = new PlanBuilder(view);
           work.accept(plan);
           return new WriteTask.Planned<>(plan.build(), ++attempts[0]);
         });
@@ -164,29 +164,29 @@ final class LaneScene {
   End<Integer> replace(long recordId, String document) {
     int[] attempts = {0};
     return submit(
-        moment -> {
-          PlanBuilder plan = new PlanBuilder(moment);
-          replace(plan, moment, recordId, document);
+        view -> {
+          PlanBuilder plan = new PlanBuilder(view);
+          replace(plan, view, recordId, document);
           return new WriteTask.Planned<>(plan.build(), ++attempts[0]);
         });
   }
 
-  static void replace(PlanBuilder plan, ReadView moment, long recordId, String document) {
-    CollectionEntry collection = moment.find(COLL);
-    Doc before = new Doc(moment.snapshot().record(collection.recordTable(), recordId));
+  static void replace(PlanBuilder plan, ReadView view, long recordId, String document) {
+    CollectionEntry collection = view.find(COLL);
+    Doc before = new Doc(view.snapshot().record(collection.recordTable(), recordId));
     plan.update(collection, recordId, before, Json.parse(document), null);
   }
 
   End<Integer> delete(long recordId) {
     int[] attempts = {0};
     return submit(
-        moment -> {
-          PlanBuilder plan = new PlanBuilder(moment);
-          CollectionEntry collection = moment.find(COLL);
+        view -> {
+          PlanBuilder plan = new PlanBuilder(view);
+          CollectionEntry collection = view.find(COLL);
           plan.delete(
               collection,
               recordId,
-              new Doc(moment.snapshot().record(collection.recordTable(), recordId)));
+              new Doc(view.snapshot().record(collection.recordTable(), recordId)));
           return new WriteTask.Planned<>(plan.build(), ++attempts[0]);
         });
   }

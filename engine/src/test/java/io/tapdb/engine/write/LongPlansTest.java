@@ -40,11 +40,11 @@ class LongPlansTest {
     assertPlannedOutsideAgain(
         planned ->
             scene.submit(
-                moment -> {
+                view -> {
                   planned.run();
-                  PlanBuilder plan = new PlanBuilder(moment);
-                  CollectionEntry collection = moment.find(LaneScene.COLL);
-                  Doc before = new Doc(moment.snapshot().record(collection.recordTable(), 1));
+                  PlanBuilder plan = new PlanBuilder(view);
+                  CollectionEntry collection = view.find(LaneScene.COLL);
+                  Doc before = new Doc(view.snapshot().record(collection.recordTable(), 1));
                   Doc after = Json.parse("{_id: 1, l: '" + text + "', n: 1}");
                   plan.update(collection, 1, before, after, DocDiff.between(before, after));
                   return new WriteTask.Planned<>(plan.build(), 1);
@@ -64,14 +64,14 @@ class LongPlansTest {
     assertPlannedOutsideAgain(
         planned ->
             scene.submit(
-                moment -> {
+                view -> {
                   planned.run();
-                  PlanBuilder plan = new PlanBuilder(moment);
-                  int table = moment.find(LaneScene.COLL).recordTable();
-                  try (EntryCursor all = moment.snapshot().scan(table, KeyRange.ALL, false)) {
+                  PlanBuilder plan = new PlanBuilder(view);
+                  int table = view.find(LaneScene.COLL).recordTable();
+                  try (EntryCursor all = view.snapshot().scan(table, KeyRange.ALL, false)) {
                     assertThat(all.next()).isTrue();
                   }
-                  LaneScene.replace(plan, moment, 1, "{_id: 1, m: 1}");
+                  LaneScene.replace(plan, view, 1, "{_id: 1, m: 1}");
                   return new WriteTask.Planned<>(plan.build(), 1);
                 }),
         "{\"_id\": 1, \"m\": 1");

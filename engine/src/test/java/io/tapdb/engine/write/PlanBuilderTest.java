@@ -23,8 +23,8 @@ class PlanBuilderTest {
   }
 
   private WritePlan plan(Work work) {
-    try (ReadView moment = scene.catalogs.readView(scene.store.open())) {
-      PlanBuilder plan = new PlanBuilder(moment);
+    try (ReadView view = scene.catalogs.readView(scene.store.open())) {
+      PlanBuilder plan = new PlanBuilder(view);
       work.run(plan, LaneScene.collection(plan));
       return plan.build();
     }

@@ -21,8 +21,8 @@ class WriteGateHolderTest {
   private final List<OpTime> reported = new ArrayList<>();
 
   private static WriteTask<Boolean> noop() {
-    return moment -> {
-      PlanBuilder plan = new PlanBuilder(moment);
+    return view -> {
+      PlanBuilder plan = new PlanBuilder(view);
       plan.noop(Json.parse("{msg: 'new primary'}"));
       return new WriteTask.Planned<>(plan.build(), true);
     };

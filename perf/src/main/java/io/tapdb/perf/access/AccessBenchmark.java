@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /**
  * Measures what access control and TLS cost. Each result is the share of the throughput that
- * remains, by the members' processor time for an operation and by the rate that the client sees.
+ * remains, by the members' CPU time for an operation and by the rate that the client sees.
  */
 @Command(
     name = "access",
@@ -92,7 +92,7 @@ public final class AccessBenchmark implements Callable<Integer> {
         PointLoad secured = PointLoad.start(folder.resolve("secured"), access)) {
       String name = "point reads with " + with;
       Turns.Outcome share = compare(name, open.reads(), secured.reads());
-      share.processor().judgeAtLeast(report.targets(), name + ": processor time", least);
+      share.processor().judgeAtLeast(report.targets(), name + ": CPU time", least);
       share.clock().judgeAtLeast(report.targets(), name + ": rate", least);
     }
   }
@@ -108,7 +108,7 @@ public final class AccessBenchmark implements Callable<Integer> {
       String name = "writes next to logins";
       compare(name, load.writes(), disturbed)
           .processor()
-          .judgeAtLeast(report.targets(), name + ": processor time", NEXT_TO_LOGINS);
+          .judgeAtLeast(report.targets(), name + ": CPU time", NEXT_TO_LOGINS);
       report
           .targets()
           .atLeast("logins a minute", 0.98 * LOGINS_PER_MINUTE, disturbed.perMinute(), "");
@@ -117,7 +117,7 @@ public final class AccessBenchmark implements Callable<Integer> {
 
   private Turns.Outcome compare(String name, Work plain, Work other) {
     Turns.Outcome share = new Turns(warmUp, pairs, seconds).compare(CLIENTS, plain, other);
-    note(name + ": by processor time", share.processor());
+    note(name + ": by CPU time", share.processor());
     note(name + ": by rate", share.clock());
     return share;
   }

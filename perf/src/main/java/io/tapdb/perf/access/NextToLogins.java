@@ -62,8 +62,8 @@ final class NextToLogins implements Work, AutoCloseable {
   }
 
   @Override
-  public Duration processorTime() {
-    return work.processorTime();
+  public Duration cpuTime() {
+    return work.cpuTime();
   }
 
   @Override

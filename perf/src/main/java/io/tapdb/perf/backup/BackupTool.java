@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** {@code tapdb backup} or {@code tapdb restore} in a process of its own. */
 public final class BackupTool implements AutoCloseable {
   private static final Pattern SECONDS = Pattern.compile(" in ([0-9.]+) s\\b");
-  private static final int PATIENCE_MINUTES = 10;
+  private static final int TIMEOUT_MINUTES = 10;
 
   private final long begun = System.nanoTime();
   private final Process process;
@@ -47,7 +47,7 @@ public final class BackupTool implements AutoCloseable {
   /** Runs a tool to its end, which must be a success. */
   public static BackupTool run(Object... arguments) throws IOException, InterruptedException {
     BackupTool tool = start(arguments);
-    if (!tool.process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES)) {
+    if (!tool.process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
       tool.close();
     }
     if (tool.exitCode() != 0) {

@@ -100,7 +100,7 @@ final class NatsStream implements AutoCloseable {
     Files.deleteIfExists(snapshot);
     long begun = System.nanoTime();
     Subscription chunks = connection.subscribe(connection.createInbox());
-    // the server's window limits what is under way, so nothing may be dropped here
+    // the server's window limits what is in progress, so nothing may be dropped here
     chunks.setPendingLimits(0, 0);
     Document reply =
         call(
@@ -171,9 +171,9 @@ final class NatsStream implements AutoCloseable {
     return request(api(action), body.toJson().getBytes(UTF_8), ANSWER);
   }
 
-  private Document request(String subject, byte[] body, Duration patience)
+  private Document request(String subject, byte[] body, Duration timeout)
       throws IOException, InterruptedException {
-    return checked(subject, connection.request(subject, body, patience));
+    return checked(subject, connection.request(subject, body, timeout));
   }
 
   private static Document checked(String subject, Message reply) throws IOException {

@@ -127,8 +127,8 @@ public class PointUpdatePlan {
   /** From the statement to the plan, with oplog entry and changed keys. */
   @Benchmark
   public WritePlan plan() {
-    try (ReadView moment = catalogs.readView(store.open())) {
-      return new UpdateOne(statement(), context).plan(moment).writes();
+    try (ReadView view = catalogs.readView(store.open())) {
+      return new UpdateOne(statement(), context).plan(view).writes();
     }
   }
 

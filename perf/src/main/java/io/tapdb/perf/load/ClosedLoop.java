@@ -18,7 +18,7 @@ public final class ClosedLoop {
   private static final long HIGHEST_NANOS = 60_000_000_000L;
 
   /** How long an operation may go on after the end of a loop. */
-  static final long PATIENCE_NANOS = 120_000_000_000L;
+  static final long TIMEOUT_NANOS = 120_000_000_000L;
 
   private final int inFlight;
   private final Seconds warmUp;
@@ -59,7 +59,7 @@ public final class ClosedLoop {
     for (Histogram each : latencies) {
       new Lane(operation, each, from, until, failure, ended).go();
     }
-    if (!ended.await(until - System.nanoTime() + PATIENCE_NANOS, TimeUnit.NANOSECONDS)) {
+    if (!ended.await(until - System.nanoTime() + TIMEOUT_NANOS, TimeUnit.NANOSECONDS)) {
       throw new IllegalStateException(name + " got no answer");
     }
     if (failure.get() != null) {

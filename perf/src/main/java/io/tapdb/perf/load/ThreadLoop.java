@@ -91,7 +91,7 @@ public final class ThreadLoop {
   }
 
   private Histogram run(String name, long nanos, Work work) throws InterruptedException {
-    long latest = System.nanoTime() + nanos + ClosedLoop.PATIENCE_NANOS;
+    long latest = System.nanoTime() + nanos + ClosedLoop.TIMEOUT_NANOS;
     AtomicReference<Throwable> failure = new AtomicReference<>();
     List<Histogram> histograms = new ArrayList<>();
     CompletableFuture<Long> begun = new CompletableFuture<>();

@@ -16,7 +16,7 @@ import org.bson.Document;
 
 /** An origin and a target set of local processes, for benchmarks of links. */
 final class LinkedSets implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final long LOOK_NANOS = 15_000_000;
 
   final TestCluster origin;
@@ -80,7 +80,7 @@ final class LinkedSets implements AutoCloseable {
   static void await(String what, BooleanSupplier condition) {
     TestCluster.await(
         what,
-        PATIENCE,
+        TIMEOUT,
         () -> {
           LockSupport.parkNanos(LOOK_NANOS);
           return condition.getAsBoolean();

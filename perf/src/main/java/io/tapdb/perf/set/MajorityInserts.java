@@ -52,7 +52,7 @@ public final class MajorityInserts implements AutoCloseable {
     return official;
   }
 
-  /** The processor time that all members together have used so far. */
+  /** The CPU time that all members together have used so far. */
   double membersMicros() {
     return IntStream.range(0, set.size())
         .mapToDouble(member -> set.process(member).cpuTime().toNanos() / 1e3)

@@ -370,12 +370,12 @@ public final class TestCluster implements AutoCloseable {
 
   /** Waits until the condition holds. */
   public static void await(String what, BooleanSupplier condition) {
-    await(what, Waiting.PATIENCE, condition);
+    await(what, Waiting.TIMEOUT, condition);
   }
 
   /** Waits until the condition holds, up to this time. */
-  public static void await(String what, Duration patience, BooleanSupplier condition) {
-    Waiting.until(what, patience, condition);
+  public static void await(String what, Duration timeout, BooleanSupplier condition) {
+    Waiting.until(what, timeout, condition);
   }
 
   @Override

@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 
 /** Waits for other processes by asking them again and again, and fails if it takes too long. */
 final class Waiting {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final long LOOK_NANOS = 5_000_000;
 
   private Waiting() {}
 
-  static void until(String what, Duration patience, BooleanSupplier condition) {
-    long end = System.nanoTime() + patience.toNanos();
+  static void until(String what, Duration timeout, BooleanSupplier condition) {
+    long end = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end) {
         throw new IllegalStateException("timed out waiting for " + what);
@@ -29,7 +29,7 @@ final class Waiting {
   /** The first answer that is good enough. */
   static <T> T value(String what, Supplier<T> question, Predicate<T> isGood) {
     AtomicReference<T> answer = new AtomicReference<>();
-    until(what, PATIENCE, () -> isGood.test(answer.updateAndGet(last -> question.get())));
+    until(what, TIMEOUT, () -> isGood.test(answer.updateAndGet(last -> question.get())));
     return answer.get();
   }
 }

@@ -37,7 +37,7 @@ public final class WriteBenchmark implements Callable<Integer> {
   private static final String POSTGRES = "PostgreSQL";
   private static final String OFFICIAL = "MongoDB's driver";
   private static final String OWN = "TapDB's driver";
-  private static final String MICROS = ": members' processor time an insert";
+  private static final String MICROS = ": members' CPU time an insert";
 
   @Option(
       names = "--parts",
@@ -183,7 +183,7 @@ public final class WriteBenchmark implements Callable<Integer> {
     }
   }
 
-  /** A turn that also notes the members' processor time for an insert. */
+  /** A turn that also notes the members' CPU time for an insert. */
   private Alternation.Turn billed(
       MajorityInserts ours, Alternation micros, String driver, Alternation.Turn turn) {
     return () -> {

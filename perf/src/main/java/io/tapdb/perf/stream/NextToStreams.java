@@ -38,7 +38,7 @@ final class NextToStreams implements Work {
   }
 
   @Override
-  public Duration processorTime() {
-    return work.processorTime();
+  public Duration cpuTime() {
+    return work.cpuTime();
   }
 }

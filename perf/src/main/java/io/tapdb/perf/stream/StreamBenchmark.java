@@ -197,8 +197,8 @@ public final class StreamBenchmark implements Callable<Integer> {
                     i -> CommandStream.open(primary, silent),
                     (stream, event) -> {}));
     PairedRatio cost = turns().compare(CLIENTS, next, plain).processor();
-    note("an update, with 1,000 idle streams / without: processor time", cost);
-    cost.judgeAtMost(report.targets(), "processor time with 1,000 idle streams", 1 / 0.95);
+    note("an update, with 1,000 idle streams / without: CPU time", cost);
+    cost.judgeAtMost(report.targets(), "CPU time with 1,000 idle streams", 1 / 0.95);
   }
 
   private void followed(TestCluster set, DocumentUpdates updated) {
@@ -220,7 +220,7 @@ public final class StreamBenchmark implements Callable<Integer> {
             () ->
                 new StreamReaders(1, WAIT_MILLIS, i -> CommandStream.open(primary, all), receiver));
     Turns.Outcome cost = turns().compare(CLIENTS, next, plain);
-    note("an update that a stream shows / without: processor time", cost.processor());
+    note("an update that a stream shows / without: CPU time", cost.processor());
     note("the same: time", cost.clock());
     report.line(String.format(Locale.ROOT, "  the stream has shown %,d updates", events.get()));
     cost.clock().judgeAtMost(report.targets(), "time of updates that a stream shows", 1 / 0.9);
@@ -255,7 +255,7 @@ public final class StreamBenchmark implements Callable<Integer> {
     Turns.Outcome cost =
         turns()
             .compare(CLIENTS, WorkOnSet.of(set, stored::update), WorkOnSet.of(set, plain::update));
-    note("an update of 1 KiB, with images / without: processor time", cost.processor());
+    note("an update of 1 KiB, with images / without: CPU time", cost.processor());
     note("the same: time", cost.clock());
     cost.clock().judgeAtMost(report.targets(), "time of updates with images", 1 / 0.85);
     LogBytes with = LogBytes.ofUpdates(set, stored);
@@ -284,7 +284,7 @@ public final class StreamBenchmark implements Callable<Integer> {
       with = load(set, member);
       readers.check();
     }
-    String target = "processor time of 200 tailable cursors that wait";
+    String target = "CPU time of 200 tailable cursors that wait";
     report.add(new Document("name", target).append("without", alone).append("with", with));
     report.targets().below(target, 1, with - alone, " % of a core");
   }
@@ -322,7 +322,7 @@ public final class StreamBenchmark implements Callable<Integer> {
       TurnedLog.Space space = log.space(updates);
       report.line("images of " + updates + " updates: " + space);
       report.targets().atMost("space of dropped images is back after", 60, space.seconds(), " s");
-      report.targets().atMost("processor time of that", 1, space.processorSeconds(), " s");
+      report.targets().atMost("CPU time of that", 1, space.processorSeconds(), " s");
       report
           .targets()
           .atMost("first reply to the place of a silent collection", 50, log.resume(), " ms");
@@ -351,7 +351,7 @@ public final class StreamBenchmark implements Callable<Integer> {
                   WorkOnSet.of(old, oldUpdates::update));
       String comparedWith = before.isEmpty() ? "a set that never had a stream" : before;
       note("an update that nobody watches / " + comparedWith, cost);
-      cost.judgeAtMost(report.targets(), "processor time while nobody watches", 1 / 0.99);
+      cost.judgeAtMost(report.targets(), "CPU time while nobody watches", 1 / 0.99);
       double bytes =
           LogBytes.ofUpdates(now, updated).oplog() / LogBytes.ofUpdates(old, oldUpdates).oplog();
       report.targets().atMost("oplog bytes for an update, compared with that", SAME, bytes, "");

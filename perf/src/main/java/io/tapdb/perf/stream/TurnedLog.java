@@ -26,7 +26,7 @@ public final class TurnedLog {
   private static final int STATEMENTS = 500;
   private static final Document CHANGE = new Document("$inc", new Document("n", 1));
   private static final StreamTarget SILENT = StreamTarget.collection("test", "silent");
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final TestCluster set;
   private final TapClient client;
@@ -42,7 +42,7 @@ public final class TurnedLog {
    * @param usedBytes disk space of the images
    * @param leftBytes what is left of it after the oplog has dropped the updates
    * @param seconds time until then, after the last write
-   * @param processorSeconds processor time of the node in that time
+   * @param processorSeconds CPU time of the node in that time
    */
   public record Space(
       long imageBytes, long usedBytes, long leftBytes, double seconds, double processorSeconds) {}
@@ -71,12 +71,12 @@ public final class TurnedLog {
       var unused = client.database().runCommand(statements(from));
     }
     long imageBytes = (long) updates * DOCUMENT_BYTES;
-    TestCluster.await("images on disk", PATIENCE, () -> bytes() > imageBytes / 4);
+    TestCluster.await("images on disk", TIMEOUT, () -> bytes() > imageBytes / 4);
     long used = bytes();
     turn();
     long begun = System.nanoTime();
     Duration processor = set.process(0).cpuTime();
-    TestCluster.await("the space of the images", PATIENCE, () -> bytes() < used / 4);
+    TestCluster.await("the space of the images", TIMEOUT, () -> bytes() < used / 4);
     return new Space(
         imageBytes,
         used,

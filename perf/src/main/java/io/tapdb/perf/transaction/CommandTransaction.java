@@ -143,8 +143,8 @@ public final class CommandTransaction {
    * @return whether the transaction is committed; else it never will be
    * @throws TapException if the outcome is still unknown after this time
    */
-  public boolean commitSurely(Duration patience) {
-    long end = System.nanoTime() + patience.toNanos();
+  public boolean commitSurely(Duration timeout) {
+    long end = System.nanoTime() + timeout.toNanos();
     while (true) {
       try {
         commit();

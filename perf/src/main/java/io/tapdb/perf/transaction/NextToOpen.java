@@ -53,7 +53,7 @@ final class NextToOpen implements Work {
   }
 
   @Override
-  public Duration processorTime() {
-    return work.processorTime();
+  public Duration cpuTime() {
+    return work.cpuTime();
   }
 }

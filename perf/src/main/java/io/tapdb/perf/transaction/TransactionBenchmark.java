@@ -181,13 +181,13 @@ public final class TransactionBenchmark implements Callable<Integer> {
     Work together = WorkOnSet.of(set, () -> load.together(2));
     Work alone = WorkOnSet.of(set, () -> load.alone(2));
     Turns.Outcome many = turns().compare(CLIENTS, together, alone);
-    note("two updates, in a transaction / alone: processor time", many.processor());
+    note("two updates, in a transaction / alone: CPU time", many.processor());
     note("two updates, in a transaction / alone: time", many.clock());
     many.processor()
-        .judgeAtMost(report.targets(), "processor time of two updates in a transaction", COST);
+        .judgeAtMost(report.targets(), "CPU time of two updates in a transaction", COST);
     Work retryable = WorkOnSet.of(set, () -> load.retryable(2));
     note(
-        "the same, compared with retryable writes: processor time",
+        "the same, compared with retryable writes: CPU time",
         turns().compare(CLIENTS, together, retryable).processor());
     Turns.Outcome one = turns().compare(1, together, alone);
     note("in a transaction / alone, with one client: time", one.clock());
@@ -204,8 +204,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
     note("ten updates, in a transaction / alone: secondaries", outcome.processor());
     outcome
         .processor()
-        .judgeAtMost(
-            report.targets(), "processor time of secondaries for transactions", 1 / APPLIED);
+        .judgeAtMost(report.targets(), "CPU time of secondaries for transactions", 1 / APPLIED);
   }
 
   private void open(TestCluster set, TapClient client, UpdateLoad load) {
@@ -213,7 +212,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
     PairedRatio cost = turns().compare(CLIENTS, new NextToOpen(plain, client), plain).processor();
     note("an update, with 1,000 open transactions / without", cost);
     cost.judgeAtMost(
-        report.targets(), "processor time with 1,000 open transactions", 1 / NextToOpen.RATE);
+        report.targets(), "CPU time with 1,000 open transactions", 1 / NextToOpen.RATE);
   }
 
   private void pauses(TapClient client) {
@@ -282,7 +281,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
               .processor();
       String comparedWith = before.isEmpty() ? "a set that never had a transaction" : before;
       note("an update, no transaction open / " + comparedWith, cost);
-      cost.judgeAtMost(report.targets(), "processor time without transactions", 1 / 0.99);
+      cost.judgeAtMost(report.targets(), "CPU time without transactions", 1 / 0.99);
     }
   }
 }

@@ -25,7 +25,7 @@ public record Turns(double warmUp, int pairs, double seconds) {
   /**
    * What the first kind of work takes, as a ratio of what the second takes.
    *
-   * @param processor processor time for each operation
+   * @param processor CPU time for each operation
    * @param clock time for each operation
    */
   public record Outcome(PairedRatio processor, PairedRatio clock) {}
@@ -60,7 +60,7 @@ public record Turns(double warmUp, int pairs, double seconds) {
    * Does both kinds of work at the same time, each with that many clients and in processes of its
    * own. Whatever slows the machine down then affects both alike, so small differences show.
    *
-   * @return the processor time for an operation of the first, as a ratio of that of the second
+   * @return the CPU time for an operation of the first, as a ratio of that of the second
    */
   public PairedRatio compareAtOnce(int clients, Work first, Work second) {
     PairedRatio ratio = new PairedRatio();
@@ -79,10 +79,10 @@ public record Turns(double warmUp, int pairs, double seconds) {
     return ratio;
   }
 
-  /** Operations and processor time so far. */
+  /** Operations and CPU time so far. */
   private record Count(long operations, Duration processor) {
     static Count of(BusyClients busy, Work work) {
-      return new Count(busy.done(), work.processorTime());
+      return new Count(busy.done(), work.cpuTime());
     }
 
     double costSince(Count before) {

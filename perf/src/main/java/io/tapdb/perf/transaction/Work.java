@@ -14,6 +14,6 @@ public interface Work {
   /** Called after an interval of this work. */
   default void end() {}
 
-  /** The processor time used so far by the processes that count. */
-  Duration processorTime();
+  /** The CPU time used so far by the processes that count. */
+  Duration cpuTime();
 }

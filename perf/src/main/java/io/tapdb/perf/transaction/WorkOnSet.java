@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Work whose cost is the processor time of members of a set.
+ * Work whose cost is the CPU time of members of a set.
  *
  * @param members indexes of those that count
  */
@@ -34,7 +34,7 @@ public record WorkOnSet(TestCluster set, List<Integer> members, ThreadLoop.Opera
   }
 
   @Override
-  public Duration processorTime() {
+  public Duration cpuTime() {
     return members.stream()
         .map(member -> set.process(member).cpuTime())
         .reduce(Duration.ZERO, Duration::plus);

@@ -45,10 +45,10 @@ class ClosedLoopTest {
   }
 
   @Test
-  void neverHasMoreUnderWayThanAsked() throws InterruptedException {
+  void neverHasMoreInFlightThanAsked() throws InterruptedException {
     Queue<CompletableFuture<String>> open = new ConcurrentLinkedQueue<>();
     AtomicInteger most = new AtomicInteger();
-    AtomicInteger underWay = new AtomicInteger();
+    AtomicInteger inFlight = new AtomicInteger();
     AtomicBoolean over = new AtomicBoolean();
     Thread server =
         Thread.ofPlatform()
@@ -57,7 +57,7 @@ class ClosedLoopTest {
                   while (!over.get()) {
                     CompletableFuture<String> next = open.poll();
                     if (next != null) {
-                      underWay.decrementAndGet();
+                      inFlight.decrementAndGet();
                       next.complete("done");
                     }
                   }
@@ -67,7 +67,7 @@ class ClosedLoopTest {
             .run(
                 "later",
                 () -> {
-                  most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
+                  most.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
                   CompletableFuture<String> answer = new CompletableFuture<>();
                   open.add(answer);
                   return answer;

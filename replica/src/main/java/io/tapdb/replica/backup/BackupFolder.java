@@ -121,7 +121,7 @@ public final class BackupFolder {
                 : " has no backup: give the folder that tapdb backup --dir was given"));
   }
 
-  /** Notes that a backup is under way. */
+  /** Notes that a backup is in progress. */
   void begin() throws IOException {
     disk.create(UNFINISHED).close();
   }

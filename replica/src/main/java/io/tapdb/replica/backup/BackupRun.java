@@ -128,7 +128,7 @@ public final class BackupRun {
     if (lock == null) {
       throw new TapdbException(
           ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
-          "another backup into " + parts.folder().disk().show("") + " is under way");
+          "another backup into " + parts.folder().disk().show("") + " is in progress");
     }
     attempt();
   }
@@ -223,7 +223,7 @@ public final class BackupRun {
   private void broken(PeerCalls.Failure failure) {
     long now = parts.clock().nanos();
     failingSince = failingSince == null ? Long.valueOf(now) : failingSince;
-    if (attempts >= MAX_ATTEMPTS || now - failingSince >= address.patienceMillis() * 1_000_000) {
+    if (attempts >= MAX_ATTEMPTS || now - failingSince >= address.timeoutMillis() * 1_000_000) {
       fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
       return;
     }

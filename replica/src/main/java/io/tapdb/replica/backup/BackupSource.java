@@ -179,7 +179,7 @@ public final class BackupSource {
   private MemoryImage memoryAt(OpTime at, MemoryImage before) {
     MemoryImage image = before.at().equals(at) ? before : node.data().memoryImage();
     if (!image.at().equals(at)) {
-      throw new TapdbException(ErrorCode.TEMPORARILY_UNAVAILABLE, "a flush was under way");
+      throw new TapdbException(ErrorCode.TEMPORARILY_UNAVAILABLE, "a flush was in progress");
     }
     return image;
   }
@@ -219,7 +219,7 @@ public final class BackupSource {
   private void checkRoom() {
     if (size() >= MAX_OPEN) {
       throw new TapdbException(
-          ErrorCode.RESOURCE_EXHAUSTED, MAX_OPEN + " backups of this node are under way already");
+          ErrorCode.RESOURCE_EXHAUSTED, MAX_OPEN + " backups of this node are in progress already");
     }
   }
 

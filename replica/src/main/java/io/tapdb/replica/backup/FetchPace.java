@@ -2,13 +2,13 @@
 package io.tapdb.replica.backup;
 
 /**
- * Decides how fast a backup fetches files. From an idle source it keeps several chunks under way.
+ * Decides how fast a backup fetches files. From an idle source it keeps several chunks in progress.
  * From one that takes writes it fetches one at a time and pauses after each, so that the writers
  * keep most of the disk and the processors. It also fetches one at a time until the network has
  * proved fast enough for more.
  */
 final class FetchPace {
-  private static final int UNDER_WAY = 4;
+  private static final int IN_FLIGHT = 4;
   private static final int PAUSE_FACTOR = 4;
 
   /** On a slow network the time of a chunk says little about its cost for the source. */
@@ -17,7 +17,7 @@ final class FetchPace {
   /** Smaller chunks cost the source too little to pause for. */
   private static final int MIN_BYTES = 1 << 20;
 
-  /** At this rate all chunks that are under way still arrive well before their timeout. */
+  /** At this rate all chunks that are in progress still arrive well before their timeout. */
   private static final int MIN_BYTES_PER_MILLI = 1500;
 
   private final boolean fullSpeed;
@@ -30,7 +30,7 @@ final class FetchPace {
 
   /** Whether another chunk may be requested while that many, with that many bytes, are due. */
   boolean hasRoom(int chunks, long bytes) {
-    return chunks < (yields ? 1 : UNDER_WAY) && (fast || bytes < MIN_BYTES);
+    return chunks < (yields ? 1 : IN_FLIGHT) && (fast || bytes < MIN_BYTES);
   }
 
   /** Notes a chunk, and returns the milliseconds to wait before the next request. */

@@ -219,7 +219,7 @@ public final class OplogArchiver {
     } else if (!established && failure.code() == ErrorCode.INCONSISTENT_REPLICA_SET_NAMES.code()) {
       fail(new TapdbException(ErrorCode.INCONSISTENT_REPLICA_SET_NAMES, failure.reason()));
     } else if (!established
-        && parts.clock().nanos() - movedNanos > address.patienceMillis() * 1_000_000) {
+        && parts.clock().nanos() - movedNanos > address.timeoutMillis() * 1_000_000) {
       fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
     } else {
       listener.retrying(failure.reason());

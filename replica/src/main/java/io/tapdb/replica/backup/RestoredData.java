@@ -97,7 +97,7 @@ public final class RestoredData {
     return expiring;
   }
 
-  /** Removes the clones that were under way, pauses the jobs, and returns their names. */
+  /** Removes the clones that were in progress, pauses the jobs, and returns their names. */
   public List<String> stopCopying() throws IOException {
     for (Consumer<WriteListener<Boolean>> removal : Clones.removals(engine.links())) {
       write(removal);

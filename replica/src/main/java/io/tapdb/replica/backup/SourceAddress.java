@@ -9,10 +9,10 @@ import java.util.List;
  *
  * @param seeds some members of the set, or a standalone node
  * @param setName the name that the set must have, empty for any
- * @param patienceMillis how long to try without any progress
+ * @param timeoutMillis how long to try without any progress
  */
 public record SourceAddress(
-    List<HostPort> seeds, String setName, Preference preference, long patienceMillis) {
+    List<HostPort> seeds, String setName, Preference preference, long timeoutMillis) {
 
   /** Which member is asked. */
   public enum Preference {

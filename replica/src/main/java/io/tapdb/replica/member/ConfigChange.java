@@ -23,7 +23,7 @@ import org.bson.types.ObjectId;
  * <p>Confined to the member's executor.
  */
 final class ConfigChange {
-  private static final long PATIENCE_MILLIS = 5000;
+  private static final long TIMEOUT_MILLIS = 5000;
   private static final long RETRY_MILLIS = 20;
 
   private final Member member;
@@ -38,10 +38,10 @@ final class ConfigChange {
   /**
    * A request for a change.
    *
-   * @param patienceNanos deadline for the current configuration to be committed
+   * @param timeoutNanos deadline for the current configuration to be committed
    */
   private record Wanted(
-      SetConfig config, boolean force, long maxTimeMillis, long patienceNanos, AdminReply answer) {}
+      SetConfig config, boolean force, long maxTimeMillis, long timeoutNanos, AdminReply answer) {}
 
   /** A request that waits for a majority to install the new configuration. */
   private record Waiting(AdminReply answer, long term, long deadlineNanos) {}
@@ -164,13 +164,13 @@ final class ConfigChange {
       return;
     }
     busy = true;
-    long patience = Math.min(maxTimeMillis == 0 ? PATIENCE_MILLIS : maxTimeMillis, PATIENCE_MILLIS);
+    long timeout = Math.min(maxTimeMillis == 0 ? TIMEOUT_MILLIS : maxTimeMillis, TIMEOUT_MILLIS);
     Wanted wanted =
         new Wanted(
             proposed,
             force,
             maxTimeMillis,
-            ports.clock().nanos() + patience * 1_000_000,
+            ports.clock().nanos() + timeout * 1_000_000,
             ending(answer));
     attempt(wanted);
   }
@@ -190,7 +190,7 @@ final class ConfigChange {
     if (refusal.isEmpty()) {
       make(change, wanted, view);
     } else if (refusal.get().kind() == ConfigRefusal.Kind.NOT_COMMITTED
-        && ports.clock().nanos() < wanted.patienceNanos()) {
+        && ports.clock().nanos() < wanted.timeoutNanos()) {
       ports.workers().schedule(RETRY_MILLIS, () -> member.execute(() -> attempt(wanted)));
     } else {
       Member.refuse(wanted.answer(), refusal);

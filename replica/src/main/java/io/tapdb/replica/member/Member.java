@@ -389,7 +389,7 @@ public final class Member implements Membership, DataEvents {
   static TapdbException busy() {
     return new TapdbException(
         ErrorCode.CONFIGURATION_IN_PROGRESS,
-        "another change of the configuration is under way; try again when it has ended");
+        "another change of the configuration is in progress; try again when it has ended");
   }
 
   static void refuse(AdminReply answer, Optional<ConfigRefusal> refusal) {

@@ -19,22 +19,22 @@ final class MirroredReadSender {
   private static final int GRACE_MILLIS = 200;
 
   private final Peers peers;
-  private final int maxUnderWay;
-  private final Map<HostPort, AtomicInteger> underWay = new ConcurrentHashMap<>();
+  private final int maxInFlight;
+  private final Map<HostPort, AtomicInteger> inFlight = new ConcurrentHashMap<>();
   final LongAdder sent = new LongAdder();
   final LongAdder failed = new LongAdder();
   final LongAdder answered = new LongAdder();
   final LongAdder heldBack = new LongAdder();
 
-  MirroredReadSender(Peers peers, int maxUnderWay) {
+  MirroredReadSender(Peers peers, int maxInFlight) {
     this.peers = peers;
-    this.maxUnderWay = maxUnderWay;
+    this.maxInFlight = maxInFlight;
   }
 
   void send(HostPort to, List<Doc> copies, int maxTimeMillis) {
     int count = copies.size();
-    AtomicInteger now = underWay.computeIfAbsent(to, host -> new AtomicInteger());
-    if (now.addAndGet(count) > maxUnderWay) {
+    AtomicInteger now = inFlight.computeIfAbsent(to, host -> new AtomicInteger());
+    if (now.addAndGet(count) > maxInFlight) {
       now.addAndGet(-count);
       heldBack.add(count);
       return;
@@ -61,6 +61,6 @@ final class MirroredReadSender {
 
   /** Mirrored reads that were sent and not answered yet. */
   long pending() {
-    return underWay.values().stream().mapToLong(AtomicInteger::get).sum();
+    return inFlight.values().stream().mapToLong(AtomicInteger::get).sum();
   }
 }

@@ -89,9 +89,9 @@ public final class ReadMirror {
     this.parts = parts;
     this.sampler = new MirrorSampler(parts.random());
     int connections = parts.parameters().mirrorReadsMaxConnPoolSize.get().intValue();
-    int underWay = connections * PER_CONNECTION;
-    this.batch = Math.min(BATCH, underWay);
-    this.sender = new MirroredReadSender(parts.peers(), underWay);
+    int inFlight = connections * PER_CONNECTION;
+    this.batch = Math.min(BATCH, inFlight);
+    this.sender = new MirroredReadSender(parts.peers(), inFlight);
   }
 
   /** Offers a read, or a write that begins with one. Never blocks and never fails. */

@@ -41,7 +41,7 @@ final class AgeMonitor {
    */
   private final Map<UUID, ExpireByAge.Outcome> places = new ConcurrentHashMap<>();
 
-  /** Collections with a delete under way; one that waits for a transaction delays no other. */
+  /** Collections with a delete in progress; one that waits for a transaction delays no other. */
   private final Set<UUID> busy = ConcurrentHashMap.newKeySet();
 
   /** Collections whose failure has been logged in this round. */

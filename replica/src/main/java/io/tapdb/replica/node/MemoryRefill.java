@@ -33,7 +33,7 @@ public final class MemoryRefill {
   private static final long POLL_MILLIS = 20;
 
   /** How long a primary waits for members that do not answer, and may have the documents. */
-  private static final long PATIENCE_NANOS = 10_000_000_000L;
+  private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
   private final NodeContext node;
   private final Peers peers;
@@ -50,7 +50,7 @@ public final class MemoryRefill {
     this.hopeNanos = node.clock().nanos();
   }
 
-  /** Begins a round if documents may be missing and none is under way; cheap otherwise. */
+  /** Begins a round if documents may be missing and none is in progress; cheap otherwise. */
   public void check() {
     Engine engine = node.engine();
     if (engine.memory().mayLackDocuments() && !stopped && busy.compareAndSet(false, true)) {
@@ -213,7 +213,7 @@ public final class MemoryRefill {
       if (hope || (inSet && !node.member().view().isWritable())) {
         hopeNanos = now;
         end();
-      } else if (unanswered && now - hopeNanos < PATIENCE_NANOS) {
+      } else if (unanswered && now - hopeNanos < TIMEOUT_NANOS) {
         end();
       } else {
         engine.memory().giveUp(need.collection(), new GivenUp(inSet));

@@ -113,12 +113,12 @@ public final class Connection {
     return true;
   }
 
-  /** The login under way, or null. */
+  /** The login in progress, or null. */
   public synchronized Conversation conversation() {
     return conversation;
   }
 
-  /** Sets the login under way, or null for none, and returns the one that it replaces. */
+  /** Sets the login in progress, or null for none, and returns the one that it replaces. */
   public synchronized Conversation swapConversation(Conversation next) {
     Conversation before = conversation;
     conversation = next;

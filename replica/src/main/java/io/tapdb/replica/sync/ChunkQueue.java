@@ -144,11 +144,11 @@ final class ChunkQueue {
 
   InitialSyncStatus.Progress progress(long retries) {
     return new InitialSyncStatus.Progress(
-        files, filesDone, bytes, bytesDone, bytesKept, 0, retries, underWay());
+        files, filesDone, bytes, bytesDone, bytesKept, 0, retries, inFlight());
   }
 
   /** The files in progress. */
-  private List<InitialSyncStatus.FileProgress> underWay() {
+  private List<InitialSyncStatus.FileProgress> inFlight() {
     List<InitialSyncStatus.FileProgress> some = new ArrayList<>();
     for (Reading each : begun) {
       String name = each.file.name();

@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
  * stopped. Confined to one executor.
  */
 final class CopyRun {
-  private static final int UNDER_WAY = 4;
+  private static final int IN_FLIGHT = 4;
   private static final int TRIES = 5;
   private static final long ANSWER_MILLIS = 30_000;
   private static final long FIRST_PAUSE_MILLIS = 250;
@@ -163,7 +163,7 @@ final class CopyRun {
       listener.copied();
       return;
     }
-    while (asked.size() < UNDER_WAY) {
+    while (asked.size() < IN_FLIGHT) {
       ChunkQueue.Chunk chunk = queue.poll();
       if (chunk == null) {
         return;

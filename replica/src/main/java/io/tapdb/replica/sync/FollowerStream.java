@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class FollowerStream implements StreamListener, OplogReader.Taker {
   /** How long to keep a follower that is ahead of this member, which may be about to catch up. */
-  private static final long PATIENCE_NANOS = 1_000_000_000L;
+  private static final long TIMEOUT_NANOS = 1_000_000_000L;
 
   private static final OplogReader.Portion PORTION = new OplogReader.Portion(4096, 2L << 20);
 
@@ -29,10 +29,10 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private final FollowerStreamRequest opening;
   private final PeerStream stream;
   private final OplogReader reader;
-  private final Deque<Sent> underWay = new ArrayDeque<>();
+  private final Deque<Sent> inFlight = new ArrayDeque<>();
   private final CommitNotices notices = new CommitNotices();
   private boolean lookingAgain;
-  private long bytesUnderWay;
+  private long bytesInFlight;
   private boolean lastWasFull;
   private SourceFacts reported;
   private boolean reportedOnlyDurable;
@@ -53,8 +53,8 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     this.sentUpTo = opening.last();
   }
 
-  long bytesUnderWay() {
-    return bytesUnderWay;
+  long bytesInFlight() {
+    return bytesInFlight;
   }
 
   String from() {
@@ -103,7 +103,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   }
 
   private boolean isPatient() {
-    return source.nowNanos() - receivedAtNanos < PATIENCE_NANOS;
+    return source.nowNanos() - receivedAtNanos < TIMEOUT_NANOS;
   }
 
   private void matched() {
@@ -131,7 +131,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
       send(List.of());
     }
     // if entries are in flight, more will follow soon and carry the news
-    if (!ended && underWay.isEmpty() && !reader.isReading()) {
+    if (!ended && inFlight.isEmpty() && !reader.isReading()) {
       sendNews();
     }
   }
@@ -182,7 +182,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
    * Only a follower that is far behind gets several full batches in succession.
    */
   boolean canSendMore() {
-    return underWay.isEmpty() || (lastWasFull && bytesUnderWay < WINDOW_BYTES);
+    return inFlight.isEmpty() || (lastWasFull && bytesInFlight < WINDOW_BYTES);
   }
 
   @Override
@@ -195,8 +195,8 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     for (RawEntry entry : entries) {
       bytes += SourceMessage.ENTRY_HEADER_BYTES + entry.bytes().length;
     }
-    underWay.add(new Sent(last, bytes));
-    bytesUnderWay += bytes;
+    inFlight.add(new Sent(last, bytes));
+    bytesInFlight += bytes;
     lastWasFull = bytes >= PORTION.bytes() / 2 || entries.size() == PORTION.count();
     OpTime previous = sentUpTo;
     sentUpTo = last;
@@ -270,8 +270,8 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private void received(OpTime last) {
     receivedAtNanos = source.nowNanos();
     boolean taken = false;
-    while (!underWay.isEmpty() && !underWay.peek().last().isAfter(last)) {
-      bytesUnderWay -= underWay.remove().bytes();
+    while (!inFlight.isEmpty() && !inFlight.peek().last().isAfter(last)) {
+      bytesInFlight -= inFlight.remove().bytes();
       taken = true;
     }
     if (taken) {

@@ -220,8 +220,8 @@ public final class InitialSync implements SyncRepair {
       return;
     }
     begunFrom = source;
-    long patience = parts.parameters().initialSyncTransientErrorRetryPeriodSeconds.get();
-    outage = new SourceOutage(now(), patience * 1_000_000_000L);
+    long timeout = parts.parameters().initialSyncTransientErrorRetryPeriodSeconds.get();
+    outage = new SourceOutage(now(), timeout * 1_000_000_000L);
     reports.opened(opened);
     copy(done);
   }

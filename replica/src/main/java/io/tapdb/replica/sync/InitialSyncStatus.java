@@ -47,7 +47,7 @@ public record InitialSyncStatus(
    * @param bytesKept unchanged bytes from earlier attempts
    * @param bytesReceived bytes received since the initial sync began, including duplicates and
    *     chunks that were not used
-   * @param underWay files in progress
+   * @param inFlight files in progress
    */
   public record Progress(
       int files,
@@ -57,7 +57,7 @@ public record InitialSyncStatus(
       long bytesKept,
       long bytesReceived,
       long retries,
-      List<FileProgress> underWay) {
+      List<FileProgress> inFlight) {
     static final Progress NONE = new Progress(0, 0, 0, 0, 0, 0, 0, List.of());
 
     /** The progress while existing files are still being compared. */
@@ -67,7 +67,7 @@ public record InitialSyncStatus(
     }
 
     Progress received(long all) {
-      return new Progress(files, filesDone, bytes, bytesDone, bytesKept, all, retries, underWay);
+      return new Progress(files, filesDone, bytes, bytesDone, bytesKept, all, retries, inFlight);
     }
   }
 
@@ -218,7 +218,7 @@ public record InitialSyncStatus(
   /** The current phase. */
   private void writeNow(DocWriter to, long nowMillis) {
     to.openArray("filesUnderWay");
-    for (FileProgress each : progress.underWay()) {
+    for (FileProgress each : progress.inFlight()) {
       to.addOpen()
           .put("name", each.name())
           .put("bytes", each.bytes())

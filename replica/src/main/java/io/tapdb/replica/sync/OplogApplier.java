@@ -21,14 +21,14 @@ import java.util.List;
  */
 final class OplogApplier implements OplogReader.Taker {
   private static final OplogReader.Portion PORTION = new OplogReader.Portion(2000, 4L << 20);
-  private static final int MAX_UNDER_WAY = 2;
+  private static final int MAX_IN_FLIGHT = 2;
 
   private final PlaneContext context;
   private final OplogReader reader;
   private final ApplyBatchSize pace;
   private final SlowApplyLog timer;
   private final Deque<RawEntry> taken = new ArrayDeque<>();
-  private int underWay;
+  private int inFlight;
   private boolean lookingAgain;
   private boolean closed;
   private Runnable whenDrained;
@@ -46,7 +46,7 @@ final class OplogApplier implements OplogReader.Taker {
   /** Continues if there is something to apply. */
   void work() {
     boolean more = true;
-    while (more && !closed && underWay < MAX_UNDER_WAY) {
+    while (more && !closed && inFlight < MAX_IN_FLIGHT) {
       if (taken.isEmpty() && context.oplog().last().isAfter(reader.at())) {
         reader.take(PORTION, this);
       }
@@ -72,7 +72,7 @@ final class OplogApplier implements OplogReader.Taker {
   }
 
   private void tellIfDone() {
-    if (underWay > 0) {
+    if (inFlight > 0) {
       return;
     }
     if (whenIdle != null) {
@@ -122,7 +122,7 @@ final class OplogApplier implements OplogReader.Taker {
     if (due.isEmpty()) {
       return false;
     }
-    underWay++;
+    inFlight++;
     context.applyExecutor().execute(() -> apply(due));
     return true;
   }
@@ -198,7 +198,7 @@ final class OplogApplier implements OplogReader.Taker {
   }
 
   private void ended(boolean applied) {
-    underWay--;
+    inFlight--;
     if (!applied) {
       // the data are being closed; another applier continues afterwards
       closed = true;

@@ -291,7 +291,7 @@ final class OplogReceiver implements StreamListener {
   void reportNews(long nowNanos) {
     OpTime durable = parts.log().positions().durable().opTime();
     FollowerReport report = new FollowerReport(parts.log().last(), parts.progress().rows());
-    // an fsync under way leads to another report
+    // an fsync in progress leads to another report
     boolean canWait = onlyDurable && report.received().isAfter(durable);
     if (report.hasNews(reported, !canWait)) {
       send(report, nowNanos);

@@ -147,8 +147,8 @@ final class OplogServer implements StreamAcceptor {
   }
 
   /** The number of bytes in flight to all followers. */
-  long bytesUnderWay() {
-    return followers.stream().mapToLong(FollowerStream::bytesUnderWay).sum();
+  long bytesInFlight() {
+    return followers.stream().mapToLong(FollowerStream::bytesInFlight).sum();
   }
 
   /**

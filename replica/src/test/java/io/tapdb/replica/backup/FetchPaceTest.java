@@ -14,37 +14,37 @@ class FetchPaceTest {
     FetchPace pace = new FetchPace(false);
     assertThat(pace.arrived(CHUNK, 10 * MILLI, false)).isZero();
     assertThat(pace.arrived(100, 10 * MILLI, true)).isZero();
-    assertThat(underWay(pace, CHUNK)).isEqualTo(4);
+    assertThat(inFlight(pace, CHUNK)).isEqualTo(4);
 
     assertThat(pace.arrived(CHUNK, 10 * MILLI, true)).isEqualTo(40);
     assertThat(pace.arrived(CHUNK, 5000 * MILLI, true)).isEqualTo(150);
-    assertThat(underWay(pace, CHUNK)).isOne();
+    assertThat(inFlight(pace, CHUNK)).isOne();
 
     assertThat(pace.arrived(CHUNK, 10 * MILLI, false)).isZero();
-    assertThat(underWay(pace, CHUNK)).isEqualTo(4);
+    assertThat(inFlight(pace, CHUNK)).isEqualTo(4);
   }
 
   @Test
   void atFullSpeedItNeverDoes() {
     FetchPace pace = new FetchPace(true);
     assertThat(pace.arrived(CHUNK, 10 * MILLI, true)).isZero();
-    assertThat(underWay(pace, CHUNK)).isEqualTo(4);
+    assertThat(inFlight(pace, CHUNK)).isEqualTo(4);
   }
 
   @Test
   void aSlowNetworkCarriesOneLargeChunkAtATime() {
     FetchPace pace = new FetchPace(true);
-    assertThat(underWay(pace, CHUNK)).isOne();
-    assertThat(underWay(pace, 100)).isEqualTo(4);
+    assertThat(inFlight(pace, CHUNK)).isOne();
+    assertThat(inFlight(pace, 100)).isEqualTo(4);
 
     pace.arrived(CHUNK, 8000 * MILLI, false);
-    assertThat(underWay(pace, CHUNK)).isOne();
+    assertThat(inFlight(pace, CHUNK)).isOne();
 
     pace.arrived(CHUNK, 1000 * MILLI, false);
-    assertThat(underWay(pace, CHUNK)).isEqualTo(4);
+    assertThat(inFlight(pace, CHUNK)).isEqualTo(4);
   }
 
-  private static int underWay(FetchPace pace, long bytesEach) {
+  private static int inFlight(FetchPace pace, long bytesEach) {
     int chunks = 0;
     while (pace.hasRoom(chunks, chunks * bytesEach)) {
       chunks++;

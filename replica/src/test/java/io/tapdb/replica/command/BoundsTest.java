@@ -164,7 +164,7 @@ class BoundsTest {
       byte[] short4 = {4, 0, 0, 0};
       assertThat(code(node, short4)).isEqualTo(22);
       assertThat(code(node, new byte[0])).isEqualTo(22);
-      assertThat(node.node().requestsUnderWay()).isZero();
+      assertThat(node.node().requestsInFlight()).isZero();
     }
   }
 
@@ -173,7 +173,7 @@ class BoundsTest {
   }
 
   @Test
-  void requestsUnderWayHaveOnlySoMuchRoomTogether() {
+  void requestsInFlightHaveOnlySoMuchRoomTogether() {
     try (TestNode node = filled(1)) {
       String large = "{find: 'c', comment: '" + "x".repeat(700_000) + "'}";
       var first = node.begin("test", large);
@@ -187,7 +187,7 @@ class BoundsTest {
       node.threads().settle();
       assertThat(first.reply().get("ok").float64()).isEqualTo(1.0);
       node.ok(large);
-      assertThat(node.node().requestsUnderWay()).isZero();
+      assertThat(node.node().requestsInFlight()).isZero();
     }
   }
 }

@@ -193,7 +193,7 @@ class NodeFactsTest {
   }
 
   @Test
-  void showsRequestsUnderWay() {
+  void showsRequestsInFlight() {
     node.fill("c", 1, 10, "");
     var fsync = node.begin("admin", "{fsync: 1, comment: 'slow one'}");
     node.threads().advance(100);

@@ -32,15 +32,15 @@ class ChunkQueueTest {
           long had = there.values().stream().mapToLong(each -> each).sum();
           ChunkQueue queue = new ChunkQueue(files, there::get, 1 + random.nextInt(40));
           assertThat(queue.progress(0).bytesDone()).isEqualTo(had);
-          List<ChunkQueue.Chunk> underWay = new ArrayList<>();
+          List<ChunkQueue.Chunk> inFlight = new ArrayList<>();
           while (!queue.isDone()) {
-            ChunkQueue.Chunk next = underWay.size() < 4 ? queue.poll() : null;
+            ChunkQueue.Chunk next = inFlight.size() < 4 ? queue.poll() : null;
             if (next != null) {
               assertThat(next.bytes()).isPositive();
-              underWay.add(next);
+              inFlight.add(next);
               continue;
             }
-            ChunkQueue.Chunk some = underWay.remove(random.nextInt(underWay.size()));
+            ChunkQueue.Chunk some = inFlight.remove(random.nextInt(inFlight.size()));
             if (random.nextInt(4) == 0) {
               queue.giveBack(some);
               continue;

@@ -146,7 +146,7 @@ class InitialSyncTest {
   }
 
   @Test
-  void aConnectionThatBreaksCostsOnlyWhatWasUnderWay() {
+  void aConnectionThatBreaksCostsOnlyWhatWasInFlight() {
     Pair pair = new Pair(Seeds.random(3), 200, 10);
     long[] asked = new long[1];
     boolean[] broken = new boolean[1];

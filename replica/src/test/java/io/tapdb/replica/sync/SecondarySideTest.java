@@ -81,7 +81,7 @@ class SecondarySideTest {
   }
 
   @Test
-  void whoIsSlowHasABoundedAmountUnderWay() {
+  void whoIsSlowHasABoundedAmountInFlight() {
     try (PlaneScene scene = new PlaneScene(2)) {
       TestPlane primary = scene.lead(0);
       TestPlane follower = scene.plane(1);
@@ -92,7 +92,7 @@ class SecondarySideTest {
       for (int i = 0; i < 1500; i++) {
         primary.insert("c", "{_id: " + i + ", text: '" + TEXT + "'}");
         scene.settle();
-        most = Math.max(most, primary.plane.source().bytesUnderWay());
+        most = Math.max(most, primary.plane.source().bytesInFlight());
       }
       // one batch; the rest waits at the source
       assertThat(most).isBetween(1L, 2400L);
@@ -101,7 +101,7 @@ class SecondarySideTest {
       follower.threads.maintaining(true);
       scene.advance(3000);
       assertEqual(scene);
-      assertThat(primary.plane.source().bytesUnderWay()).isZero();
+      assertThat(primary.plane.source().bytesInFlight()).isZero();
     }
   }
 

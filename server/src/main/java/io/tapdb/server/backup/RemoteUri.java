@@ -29,7 +29,7 @@ record RemoteUri(
     String password,
     String database,
     Map<String, String> options) {
-  private static final long PATIENCE_MILLIS = 30_000;
+  private static final long TIMEOUT_MILLIS = 30_000;
   private static final Pattern FORM =
       Pattern.compile(
           "(?:(?:tapdb|mongodb)://)?(?:([^:@/]*)(?::([^@/]*))?@)?([^@/?]+)(?:/([^/?@]*))?(?:\\?(.*))?");
@@ -93,12 +93,12 @@ record RemoteUri(
 
   /** The members that it names, and which one to ask. */
   SourceAddress address() {
-    String patience = Objects.toString(option("serverSelectionTimeoutMS"), "" + PATIENCE_MILLIS);
-    if (!patience.matches("\\d{1,9}")) {
+    String timeout = Objects.toString(option("serverSelectionTimeoutMS"), "" + TIMEOUT_MILLIS);
+    if (!timeout.matches("\\d{1,9}")) {
       throw new IllegalArgumentException("the URI's option serverSelectionTimeoutMS is a number");
     }
     String set = Objects.toString(option("replicaSet"), "");
-    return new SourceAddress(hosts, set, preference(), Long.parseLong(patience));
+    return new SourceAddress(hosts, set, preference(), Long.parseLong(timeout));
   }
 
   private SourceAddress.Preference preference() {

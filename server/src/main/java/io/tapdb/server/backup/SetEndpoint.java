@@ -64,7 +64,7 @@ final class SetEndpoint implements Endpoint {
         return call(chosen, sent, millis);
       } catch (TapdbException failure) {
         failedNanos = failedNanos == null ? Long.valueOf(System.nanoTime()) : failedNanos;
-        boolean isLate = (System.nanoTime() - failedNanos) / 1_000_000 >= address.patienceMillis();
+        boolean isLate = (System.nanoTime() - failedNanos) / 1_000_000 >= address.timeoutMillis();
         if (isLate || !isAboutMember(failure)) {
           throw failure;
         }

@@ -44,7 +44,7 @@ public final class ToolNode implements Rehearsal.Stage {
   static final HostPort HOST = new HostPort("this-tool", HostPort.DEFAULT_PORT);
   private static final long OPLOG_MEGABYTES = 256;
   private static final long CACHE_MEGABYTES = 32;
-  private static final long PATIENCE_MILLIS = 30_000;
+  private static final long TIMEOUT_MILLIS = 30_000;
   private static final long ABANDONED_MILLIS = 600_000;
 
   private final Path folder;
@@ -154,7 +154,7 @@ public final class ToolNode implements Rehearsal.Stage {
 
   /** This node as the source of a backup. */
   public SourceAddress address() {
-    return new SourceAddress(List.of(HOST), "", SourceAddress.Preference.DIRECT, PATIENCE_MILLIS);
+    return new SourceAddress(List.of(HOST), "", SourceAddress.Preference.DIRECT, TIMEOUT_MILLIS);
   }
 
   /**

@@ -42,8 +42,8 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   private final ServerCallStreamObserver<SessionReply> out;
   private final ReplyQueue<SessionReply> replies;
   private final Map<Long, RequestCancellation> running = new ConcurrentHashMap<>();
-  private final AtomicInteger underWay = new AtomicInteger();
-  private final AtomicLong underWayBytes = new AtomicLong();
+  private final AtomicInteger inFlight = new AtomicInteger();
+  private final AtomicLong inFlightBytes = new AtomicLong();
   private final AtomicInteger answered = new AtomicInteger();
   private volatile long replyBytes;
   private final AtomicBoolean asked = new AtomicBoolean(true);
@@ -96,8 +96,8 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   private record Call(long id, int bytes, boolean json, RequestCancellation interest) {}
 
   private void begin(int bytes) {
-    underWay.incrementAndGet();
-    underWayBytes.addAndGet(bytes);
+    inFlight.incrementAndGet();
+    inFlightBytes.addAndGet(bytes);
   }
 
   private static TapdbException noAction() {
@@ -175,8 +175,8 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   /** A request counts until here, so the queue cannot grow while its sender is descheduled. */
   private void onSent(Call call, Room room) {
     unread.sent(room);
-    underWayBytes.addAndGet(-call.bytes());
-    if (underWay.decrementAndGet() == 0 && clientDone) {
+    inFlightBytes.addAndGet(-call.bytes());
+    if (inFlight.decrementAndGet() == 0 && clientDone) {
       replies.complete();
     }
     takeIn();
@@ -199,11 +199,11 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   }
 
   private boolean hasRoom() {
-    int now = underWay.get();
+    int now = inFlight.get();
     return now < limits.connectionRequests()
         && now - FIRST_REQUESTS < answered.get()
         && now * replyBytes < limits.connectionBytes()
-        && underWayBytes.get() < limits.connectionBytes()
+        && inFlightBytes.get() < limits.connectionBytes()
         && out.isReady();
   }
 
@@ -240,7 +240,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   @Override
   public void onCompleted() {
     clientDone = true;
-    if (underWay.get() == 0) {
+    if (inFlight.get() == 0) {
       replies.complete();
     }
   }

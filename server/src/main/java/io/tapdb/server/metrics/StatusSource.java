@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Runs {@code serverStatus} on the node in this process, as a client would. */
 final class StatusSource {
-  private static final long PATIENCE_SECONDS = 5;
+  private static final long TIMEOUT_SECONDS = 5;
 
   private final Dispatcher dispatcher;
   private final Connection connection = new Connection(Connection.UNNUMBERED, "metrics");
@@ -55,7 +55,7 @@ final class StatusSource {
           }
         });
     try {
-      return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return Doc.EMPTY;

@@ -88,7 +88,7 @@ class LostSetTest {
         + "}";
   }
 
-  /** What {@code rs.add} does; it is refused while the previous change is under way. */
+  /** What {@code rs.add} does; it is refused while the previous change is in progress. */
   private static void add(RawClient primary, String member) {
     Doc config = ok(primary, "admin", "{replSetGetConfig: 1}").get("config").doc();
     DocWriter next = new DocWriter().open("replSetReconfig").put("_id", config.get("_id"));

@@ -256,11 +256,11 @@ class BadInputTest {
     }
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
     Object nobody = new Object();
-    while (server.node().openCursors() + server.node().requestsUnderWay() > 0) {
+    while (server.node().openCursors() + server.node().requestsInFlight() > 0) {
       assertThat(System.nanoTime())
           .as(
               "%d cursors, %d requests are left",
-              server.node().openCursors(), server.node().requestsUnderWay())
+              server.node().openCursors(), server.node().requestsInFlight())
           .isLessThan(deadline);
       synchronized (nobody) {
         nobody.wait(2);

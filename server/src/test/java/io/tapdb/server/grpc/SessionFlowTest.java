@@ -168,7 +168,7 @@ class SessionFlowTest {
       }
       assertThat(dropped).as("of " + inAll).isLessThan(inAll / 10);
     }
-    await(() -> server.node().requestsUnderWay() == 0);
+    await(() -> server.node().requestsInFlight() == 0);
   }
 
   /** Whether the server reads what was sent; a short pause does not count as a refusal. */
@@ -213,7 +213,7 @@ class SessionFlowTest {
         }
       }
     }
-    await(() -> server.node().requestsUnderWay() == 0);
+    await(() -> server.node().requestsInFlight() == 0);
     other.ok("{ping: 1}");
   }
 
@@ -229,7 +229,7 @@ class SessionFlowTest {
         }
       }
     }
-    await(() -> server.node().openCursors() == 0 && server.node().requestsUnderWay() == 0);
+    await(() -> server.node().openCursors() == 0 && server.node().requestsInFlight() == 0);
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BulkPeersTest {
-  private static final long PATIENCE = 60_000;
+  private static final long TIMEOUT = 60_000;
   private static final Doc BY_USUAL = Json.parse("{usual: true}");
 
   /** Of a backup that is not open; only a node that has run it for a fit user says so. */
@@ -55,13 +55,13 @@ class BulkPeersTest {
       }
 
       for (int i = 0; i < 2; i++) {
-        assertThat(code(call(right, node.port(), READ, PATIENCE).join()))
+        assertThat(code(call(right, node.port(), READ, TIMEOUT).join()))
             .isEqualTo(ErrorCode.CURSOR_NOT_FOUND);
       }
-      assertThat(call(right, node.port(), Json.parse("{_backup: 1, open: 1}"), PATIENCE).join())
+      assertThat(call(right, node.port(), Json.parse("{_backup: 1, open: 1}"), TIMEOUT).join())
           .isSameAs(BY_USUAL);
-      assertThat(call(wrong, node.port(), READ, PATIENCE).join()).isSameAs(BY_USUAL);
-      assertThat(code(call(nobody, node.port(), READ, PATIENCE).join()))
+      assertThat(call(wrong, node.port(), READ, TIMEOUT).join()).isSameAs(BY_USUAL);
+      assertThat(code(call(nobody, node.port(), READ, TIMEOUT).join()))
           .isEqualTo(ErrorCode.UNAUTHORIZED);
     }
   }
@@ -70,13 +70,13 @@ class BulkPeersTest {
   void theUsualPeersTakeOverWhereOnlyHttpGetsThrough() throws IOException {
     try (ServerSocket proxy = listen();
         BulkPeers peers = peers(null)) {
-      CompletableFuture<Doc> first = call(peers, proxy.getLocalPort(), READ, PATIENCE);
+      CompletableFuture<Doc> first = call(peers, proxy.getLocalPort(), READ, TIMEOUT);
       try (Socket connection = proxy.accept()) {
         connection.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
         assertThat(first.join()).isSameAs(BY_USUAL);
       }
 
-      assertThat(call(peers, proxy.getLocalPort(), READ, PATIENCE).getNow(null)).isSameAs(BY_USUAL);
+      assertThat(call(peers, proxy.getLocalPort(), READ, TIMEOUT).getNow(null)).isSameAs(BY_USUAL);
     }
   }
 
@@ -87,11 +87,11 @@ class BulkPeersTest {
     reply.putInt(reply.capacity()).putInt(7).putInt(1).putInt(2013).putInt(0).put((byte) 0);
     try (ServerSocket node = listen();
         BulkPeers peers = peers(null)) {
-      CompletableFuture<Doc> first = call(peers, node.getLocalPort(), READ, PATIENCE);
+      CompletableFuture<Doc> first = call(peers, node.getLocalPort(), READ, TIMEOUT);
       try (Socket connection = node.accept()) {
         connection.getOutputStream().write(reply.put(dropped.toByteArray()).array());
         assertThat(first.join()).isSameAs(BY_USUAL);
-        assertThat(call(peers, node.getLocalPort(), READ, PATIENCE)).isNotDone();
+        assertThat(call(peers, node.getLocalPort(), READ, TIMEOUT)).isNotDone();
       }
     }
   }

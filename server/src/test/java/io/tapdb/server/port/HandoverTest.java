@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class HandoverTest {
   private static final int CONNECTIONS = 500;
-  private static final int PATIENCE_MILLIS = 5000;
+  private static final int TIMEOUT_MILLIS = 5000;
   private static final byte[] PREFACE =
       "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] EMPTY_SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
@@ -59,7 +59,7 @@ class HandoverTest {
    */
   private static void greet(int port) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(PATIENCE_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.setTcpNoDelay(true);
       socket.getOutputStream().write(PREFACE);
       socket.getOutputStream().write(EMPTY_SETTINGS);

@@ -65,7 +65,7 @@ class NodeStagesTest {
   }
 
   @Test
-  void aPipelineOfAdminMayBeginWithTheRequestsUnderWay() throws IOException {
+  void aPipelineOfAdminMayBeginWithTheRequestsInFlight() throws IOException {
     String json = "{aggregate: 1, pipeline: [{$currentOp: {localOps: true}}], cursor: {}}";
     Doc reply = onAdmin(json);
     assertThat(reply.get("ok").float64()).as("%s", reply).isEqualTo(1.0);

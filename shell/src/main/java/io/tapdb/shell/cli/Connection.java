@@ -32,15 +32,15 @@ public final class Connection {
   /** How the driver describes a server before the first attempt to connect has ended. */
   private static final String NO_ATTEMPT_ENDED = ": it has not answered yet";
 
-  private static final Pattern PATIENCE =
+  private static final Pattern TIMEOUT =
       Pattern.compile("[?&]serverSelectionTimeoutMS=(\\d{1,9})", Pattern.CASE_INSENSITIVE);
-  private static final long DEFAULT_PATIENCE_MILLIS = 30_000;
+  private static final long DEFAULT_TIMEOUT_MILLIS = 30_000;
 
-  private static final String ON_PATIENCE =
+  private static final String ON_TIMEOUT =
       "The URI's option serverSelectionTimeoutMS sets how long to wait.";
 
   /** What users can do if nobody answers. */
-  public static final String ADVICE = ". Is a node running there? (" + ON_PATIENCE + ")";
+  public static final String ADVICE = ". Is a node running there? (" + ON_TIMEOUT + ")";
 
   private Connection() {}
 
@@ -97,7 +97,7 @@ public final class Connection {
           ? ". Does the node use TLS, and does it require --tlsCertificateKeyFile?"
           : ADVICE + " If it requires TLS, add --tls.";
     }
-    return late.getCause() == null ? ". (" + ON_PATIENCE + ")" : ADVICE;
+    return late.getCause() == null ? ". (" + ON_TIMEOUT + ")" : ADVICE;
   }
 
   private static Throwable rootOf(Throwable failure) {
@@ -105,9 +105,9 @@ public final class Connection {
   }
 
   /** How long to wait for a server, in milliseconds. */
-  public static long patienceMillis(String uri) {
-    Matcher given = PATIENCE.matcher(uri);
-    return given.find() ? Long.parseLong(given.group(1)) : DEFAULT_PATIENCE_MILLIS;
+  public static long timeoutMillis(String uri) {
+    Matcher given = TIMEOUT.matcher(uri);
+    return given.find() ? Long.parseLong(given.group(1)) : DEFAULT_TIMEOUT_MILLIS;
   }
 
   /** What to say about a refused login, which the server does not explain. */

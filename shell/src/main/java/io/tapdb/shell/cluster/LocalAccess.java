@@ -54,7 +54,7 @@ final class LocalAccess {
     Document create =
         new Document("createUser", USER).append("pwd", password).append("roles", List.of("root"));
     try {
-      if (primary.ask(create, LocalMember.LONG_PATIENCE_MILLIS) == null) {
+      if (primary.ask(create, LocalMember.LONG_TIMEOUT_MILLIS) == null) {
         throw new ClusterFailure(
             "the primary did not confirm the user " + USER + "; its log is " + primary.log());
       }

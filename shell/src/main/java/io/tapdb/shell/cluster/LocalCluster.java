@@ -17,7 +17,7 @@ import org.bson.Document;
 
 /** A replica set on this machine, in one folder, with a process for each member. */
 public final class LocalCluster {
-  private static final int PATIENCE_SECONDS = 90;
+  private static final int TIMEOUT_SECONDS = 90;
   private static final int END_SECONDS = 60;
   private static final int POLL_MILLIS = 100;
   private static final int ALREADY_INITIALIZED = 23;
@@ -227,7 +227,7 @@ public final class LocalCluster {
 
   private static void await(BooleanSupplier condition, String otherwise)
       throws InterruptedException {
-    await(PATIENCE_SECONDS, condition, otherwise);
+    await(TIMEOUT_SECONDS, condition, otherwise);
   }
 
   private static void await(int seconds, BooleanSupplier condition, String otherwise)

@@ -21,7 +21,7 @@ public final class LocalMember {
   static final int UNAUTHORIZED = 13;
 
   /** For a write that waits for a majority of members that have just started. */
-  static final int LONG_PATIENCE_MILLIS = 60_000;
+  static final int LONG_TIMEOUT_MILLIS = 60_000;
 
   private static final String LOCK_FILE = "tapdb.lock";
   private static final String ERRORS = "tapdb.err";
@@ -29,7 +29,7 @@ public final class LocalMember {
   private static final int NOT_YET_INITIALIZED = 94;
 
   /** A healthy member answers at once; a frozen one never does. */
-  private static final int PATIENCE_MILLIS = 5000;
+  private static final int TIMEOUT_MILLIS = 5000;
 
   private final Path folder;
   private final int port;
@@ -130,29 +130,29 @@ public final class LocalMember {
 
   /** A client that is connected to this member only. */
   public TapClient client(String database) {
-    return client(database, PATIENCE_MILLIS);
+    return client(database, TIMEOUT_MILLIS);
   }
 
-  private TapClient client(String database, int patienceMillis) {
+  private TapClient client(String database, int timeoutMillis) {
     return TapClient.connect(
         "tapdb://"
             + host()
             + "/"
             + database
             + "?directConnection=true&appName=tapdb-cluster&serverSelectionTimeoutMS="
-            + patienceMillis
+            + timeoutMillis
             + "&timeoutMS="
-            + patienceMillis
+            + timeoutMillis
             + (usesTls ? "&tls=true&tlsAllowInvalidCertificates=true" : ""));
   }
 
   /** Its reply to a command; null if it does not answer. */
   Document ask(Document command) {
-    return ask(command, PATIENCE_MILLIS);
+    return ask(command, TIMEOUT_MILLIS);
   }
 
-  Document ask(Document command, int patienceMillis) {
-    try (TapClient client = client("admin", patienceMillis)) {
+  Document ask(Document command, int timeoutMillis) {
+    try (TapClient client = client("admin", timeoutMillis)) {
       return client.database("admin").runCommand(command);
     } catch (TapCommandException refused) {
       throw refused;

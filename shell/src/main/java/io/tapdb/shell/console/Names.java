@@ -12,7 +12,7 @@ import org.bson.Document;
 
 /** The names of databases and collections for completion, if the server answers quickly. */
 class Names {
-  private static final int PATIENCE_MILLIS = 500;
+  private static final int TIMEOUT_MILLIS = 500;
 
   private final Supplier<TapClient> client;
 
@@ -40,7 +40,7 @@ class Names {
 
   private static List<String> now(CompletableFuture<List<String>> names) {
     try {
-      return names.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+      return names.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException unknown) {
       names.cancel(true);
       return List.of();

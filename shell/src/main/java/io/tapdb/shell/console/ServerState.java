@@ -12,7 +12,7 @@ import org.bson.Document;
 
 /** The server's state for the prompt, if it answers quickly. */
 final class ServerState {
-  private static final int PATIENCE_MILLIS = 100;
+  private static final int TIMEOUT_MILLIS = 100;
 
   private final Supplier<TapClient> client;
   private String role = "";
@@ -28,7 +28,7 @@ final class ServerState {
     try {
       role =
           roleOf(
-              hello.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS),
+              hello.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS),
               client.get().uri().directConnection());
     } catch (TimeoutException | ExecutionException unknown) {
       hello.cancel(true);

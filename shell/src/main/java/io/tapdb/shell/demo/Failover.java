@@ -20,7 +20,7 @@ final class Failover {
   private static final int MILLIS_BEFORE_KILL = 1500;
   private static final int MILLIS_AFTER_ELECTION = 1500;
   private static final int WRITES_BEFORE_KILL = 500;
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
   private static final int POLL_MILLIS = 20;
 
   private final DemoOutput story;
@@ -179,7 +179,7 @@ final class Failover {
   }
 
   static void await(BooleanSupplier condition, String otherwise) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!condition.getAsBoolean()) {
       DemoFailure.unless(System.nanoTime() < deadline, otherwise);
       Thread.sleep(POLL_MILLIS);

@@ -54,7 +54,7 @@ final class Importer {
   private final Rejections rejections;
   private final Semaphore free = new Semaphore(1);
   private final AtomicLong imported = new AtomicLong();
-  private final AtomicLong underWay = new AtomicLong();
+  private final AtomicLong inFlight = new AtomicLong();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile boolean ended;
   private volatile boolean complete;
@@ -103,7 +103,7 @@ final class Importer {
 
   /** Number of documents that were sent but not acknowledged; they may have been imported. */
   long unacknowledged() {
-    return underWay.get();
+    return inFlight.get();
   }
 
   /** Whether {@link #end} came before the end of the file. */
@@ -204,7 +204,7 @@ final class Importer {
     if (sent.isEmpty()) {
       return DONE;
     }
-    underWay.addAndGet(sent.size());
+    inFlight.addAndGet(sent.size());
     // not on the thread that receives replies, because this may send further commands
     return bulk.runAsync()
         .handleAsync((result, failed) -> new Outcome(result, causeOf(failed)))
@@ -230,7 +230,7 @@ final class Importer {
     boolean answered =
         failed instanceof TapCommandException && !(failed instanceof TapWriteConcernException);
     if (failed == null || answered) {
-      underWay.addAndGet(-sent.size());
+      inFlight.addAndGet(-sent.size());
     }
     if (failed == null) {
       count(result);

@@ -111,7 +111,7 @@ public final class Sampling {
 
   /** Takes samples until a member answers; returns whether one did in time and accepts the user. */
   private boolean answers(WatchedSet set) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Connection.patienceMillis(uri));
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Connection.timeoutMillis(uri));
     WaitingNotice notice = WaitingNotice.about(TapUri.parse(uri).hosts());
     try {
       while (set.sample().values().stream().allMatch(MemberActivity::isSilent)) {

@@ -12,7 +12,7 @@ import org.bson.Document;
 
 /** One member of a set, queried directly; it may be unreachable, even at the beginning. */
 final class WatchedMember implements AutoCloseable {
-  private static final String PATIENCE = "&serverSelectionTimeoutMS=900&connectTimeoutMS=900";
+  private static final String TIMEOUT = "&serverSelectionTimeoutMS=900&connectTimeoutMS=900";
 
   private static final Set<Integer> REFUSALS = Set.of(13, 18, 334);
 
@@ -31,7 +31,7 @@ final class WatchedMember implements AutoCloseable {
    */
   WatchedMember(String host, TapUri security, String tool) {
     this.uri =
-        TapUri.parse("tapdb://" + host + "/admin?directConnection=true&appName=" + tool + PATIENCE)
+        TapUri.parse("tapdb://" + host + "/admin?directConnection=true&appName=" + tool + TIMEOUT)
             .withSecurityOf(security);
   }
 

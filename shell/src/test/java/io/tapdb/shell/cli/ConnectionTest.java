@@ -58,8 +58,8 @@ class ConnectionTest {
 
   @Test
   void waitsAsLongAsTheUriSays() {
-    assertThat(Connection.patienceMillis("tapdb://a:1")).isEqualTo(30_000);
-    assertThat(Connection.patienceMillis("tapdb://a:1/?w=1&serverselectiontimeoutms=50"))
+    assertThat(Connection.timeoutMillis("tapdb://a:1")).isEqualTo(30_000);
+    assertThat(Connection.timeoutMillis("tapdb://a:1/?w=1&serverselectiontimeoutms=50"))
         .isEqualTo(50);
   }
 

@@ -17,7 +17,7 @@ import org.bson.Document;
 
 /** A node in its own process, on a data folder. */
 final class DemoNode {
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
   private static final String READY = "Waiting for connections";
 
   private final Process process;
@@ -67,7 +67,7 @@ final class DemoNode {
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     CompletableFuture<Integer> ready = new CompletableFuture<>();
     Thread.ofPlatform().daemon().name("node output").start(() -> read(output, ready));
-    return ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return ready.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private static void read(BufferedReader output, CompletableFuture<Integer> ready) {
@@ -110,7 +110,7 @@ final class DemoNode {
   /** Stops it and returns its exit code. */
   int stop() throws InterruptedException {
     process.destroy();
-    if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       kill();
       throw new DemoFailure("the node did not stop when it was asked to");
     }

@@ -477,7 +477,7 @@ class TransferTest {
   }
 
   @Test
-  void batchesUnderWayTogetherLoseNothing() throws IOException {
+  void batchesInFlightTogetherLoseNothing() throws IOException {
     Random random = new Random(11);
     StringBuilder lines = new StringBuilder("[");
     for (int i = 0; i < 20_000; i++) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The monitoring tools, on a set whose secondary receives entries but hardly applies them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class WatchingToolsTest {
-  private static final long PATIENCE_NANOS = 60_000_000_000L;
+  private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
   @TempDir private static Path folder;
   private static TestNode first;
@@ -92,7 +92,7 @@ final class WatchingToolsTest {
   }
 
   private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + TIMEOUT_NANOS;
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).isLessThan(deadline);
     }

@@ -29,7 +29,7 @@ public final class RightsFollowUsers implements Invariant {
   private static final long LOOK_MILLIS = 250;
 
   /** Three seconds: a member with a slow disk or clock takes longer than the usual 0.1. */
-  private static final int PATIENCE = 12;
+  private static final int TIMEOUT = 12;
 
   private static final Doc STORED =
       Json.parse(
@@ -123,14 +123,14 @@ public final class RightsFollowUsers implements Invariant {
     }
 
     private void check() {
-      if (readable != null && looks - readableSince == PATIENCE) {
+      if (readable != null && looks - readableSince == TIMEOUT) {
         expect(readable, true);
       } else if (readable != null) {
         // a connection whose user was dropped learns it by its next request
         send(guest, readable, READ, reply -> {});
       }
       for (String database : List.copyOf(granted.keySet())) {
-        if (looks - granted.get(database) >= PATIENCE) {
+        if (looks - granted.get(database) >= TIMEOUT) {
           granted.remove(database);
           coverage.count(Coverage.Event.RIGHT_REVOKED);
           expect(database, false);

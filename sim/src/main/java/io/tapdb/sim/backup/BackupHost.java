@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
  */
 public final class BackupHost {
   private static final long LONGEST_PAUSE_MILLIS = 3000;
-  private static final long PATIENCE_MILLIS = 20_000;
+  private static final long TIMEOUT_MILLIS = 20_000;
   private static final long[] LONGEST_LIVES_MILLIS = {30, 1500, 15_000, 15_000};
   private static final int SEGMENT_BYTES = 16 << 10;
   private static final int MAX_KEPT = 4;
@@ -76,7 +76,7 @@ public final class BackupHost {
 
   /** Takes one more backup, without a failure of this host; it is {@link #unfinished} till then. */
   public void takeLast() {
-    unfinished = "the last backup is under way";
+    unfinished = "the last backup is in progress";
     takeOne(Preference.PRIMARY);
   }
 
@@ -128,7 +128,7 @@ public final class BackupHost {
   private SourceAddress address(Preference preference) {
     List<HostPort> seeds = new ArrayList<>(world.hosts().stream().map(SimMember::address).toList());
     Collections.shuffle(seeds, world.random());
-    return new SourceAddress(seeds, "", preference, PATIENCE_MILLIS);
+    return new SourceAddress(seeds, "", preference, TIMEOUT_MILLIS);
   }
 
   private BackupParts newTool() {

@@ -16,7 +16,7 @@ final class LinkClient {
   /** The code if there was no reply, or the write concern was not met. */
   static final int UNKNOWN = -1;
 
-  private static final long PATIENCE_MILLIS = 8000;
+  private static final long TIMEOUT_MILLIS = 8000;
   private static final long RETRY_MILLIS = 500;
   private static final Doc SAFE = Json.parse("{w: 'majority', j: true, wtimeout: 5000}");
 
@@ -55,7 +55,7 @@ final class LinkClient {
         .request(
             set.operator(),
             to.place(),
-            new SimNetwork.Request(database, command, PATIENCE_MILLIS),
+            new SimNetwork.Request(database, command, TIMEOUT_MILLIS),
             new Peers.ReplyListener() {
               @Override
               public void replied(Doc reply) {

@@ -16,7 +16,7 @@ public final class Workload {
   public static final String COLLECTION = "c";
 
   private static final int DOCUMENTS = 60;
-  private static final int MAX_UNDER_WAY = 12;
+  private static final int MAX_IN_FLIGHT = 12;
   private static final int LARGEST = 6000;
   private static final int DUPLICATE_KEY = 11000;
   private static final int INDEX_NOT_FOUND = 27;
@@ -26,7 +26,7 @@ public final class Workload {
   private final StampedDocuments stamped = new StampedDocuments(LARGEST);
   private final Ledger ledger = new Ledger();
   private final List<String> surprises = new ArrayList<>();
-  private int underWay;
+  private int inFlight;
   private int refusals;
   private boolean defining;
 
@@ -67,13 +67,13 @@ public final class Workload {
 
   /** Drops commands that were in progress when the node crashed; the ledger keeps their writes. */
   public void crashed() {
-    underWay = 0;
+    inFlight = 0;
     defining = false;
   }
 
   /** Sends one command, unless too many are in progress. */
   public void act(SimNode node) {
-    if (underWay >= MAX_UNDER_WAY) {
+    if (inFlight >= MAX_IN_FLIGHT) {
       return;
     }
     switch (random.nextInt(24)) {
@@ -93,11 +93,11 @@ public final class Workload {
   }
 
   private void send(SimNode node, DocWriter command, Consumer<Doc> onReply) {
-    underWay++;
+    inFlight++;
     node.send(
         command.build(),
         reply -> {
-          underWay--;
+          inFlight--;
           onReply.accept(reply);
         });
   }

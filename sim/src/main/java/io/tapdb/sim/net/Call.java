@@ -48,7 +48,7 @@ final class Call {
 
   /** The connection of a lost message ends some time, so the caller does not wait forever. */
   private void breakLater() {
-    network.timeline().after(network.links().patience(), caller, () -> end("the connection broke"));
+    network.timeline().after(network.links().timeout(), caller, () -> end("the connection broke"));
   }
 
   private void arrive() {

@@ -138,7 +138,7 @@ public final class Links {
   }
 
   /** The time after which a silent connection is considered dead. */
-  long patience() {
+  long timeout() {
     return random.nextLong(SILENCE_AT_LEAST_MICROS, SILENCE_AT_MOST_MICROS);
   }
 }

@@ -222,7 +222,7 @@ public final class SimNetwork {
     peers.removeIf(each -> each.run() == run);
     calls.removeIf(Call::isForgotten);
     if (ending == Ending.POWER_LOST) {
-      after(links.patience(), () -> tell(run, ending));
+      after(links.timeout(), () -> tell(run, ending));
     } else {
       tell(run, ending);
     }
@@ -259,7 +259,7 @@ public final class SimNetwork {
     if (links.cut(from, to)) {
       int number = links.cutNumber(from, to);
       after(
-          links.patience(),
+          links.timeout(),
           () -> {
             if (links.isCut(from, to) && links.cutNumber(from, to) == number) {
               reset(from, to);
@@ -310,7 +310,7 @@ public final class SimNetwork {
   /** Reports that a process is paused: if that lasts, its connections break. */
   public void paused(ProcessRun run) {
     after(
-        links.patience(),
+        links.timeout(),
         () -> {
           if (run.paused() && !run.ended()) {
             for (int other = 0; other < endpoints.size(); other++) {

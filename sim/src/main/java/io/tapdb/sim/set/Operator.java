@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /** The administrator of the set, who sends commands over the same network. */
 final class Operator {
-  private static final long PATIENCE_MILLIS = 8000;
+  private static final long TIMEOUT_MILLIS = 8000;
 
   private final SimSet set;
   private final ProcessRun run;
@@ -33,7 +33,7 @@ final class Operator {
     set.network.request(
         run,
         to.place(),
-        new SimNetwork.Request(database, command, PATIENCE_MILLIS),
+        new SimNetwork.Request(database, command, TIMEOUT_MILLIS),
         new Peers.ReplyListener() {
           @Override
           public void replied(Doc reply) {

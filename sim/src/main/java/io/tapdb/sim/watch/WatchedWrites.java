@@ -17,7 +17,7 @@ final class WatchedWrites {
 
   private static final int DOCUMENTS = 6;
   private static final long LONGEST_THOUGHT_MILLIS = 500;
-  private static final long PATIENCE_MILLIS = 5000;
+  private static final long TIMEOUT_MILLIS = 5000;
   private static final int ENDING_PERCENT = 5;
   private static final int DELETE_PERCENT = 15;
   private static final int REPLACE_PERCENT = 20;
@@ -69,7 +69,7 @@ final class WatchedWrites {
     world.send(
         run,
         primary,
-        new SimNetwork.Request(database, Json.parse(command), PATIENCE_MILLIS),
+        new SimNetwork.Request(database, Json.parse(command), TIMEOUT_MILLIS),
         reply -> replied(reply, removes));
   }
 

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * and then, and resumes on any member: after an event or after the place of a batch.
  */
 public final class Watcher {
-  private static final long PATIENCE_MILLIS = 12_000;
+  private static final long TIMEOUT_MILLIS = 12_000;
   private static final long LONGEST_THOUGHT_MILLIS = 400;
   private static final long LONGEST_ABSENCE_MILLIS = 20_000;
   private static final long LONGEST_WAIT_MILLIS = 3000;
@@ -230,8 +230,8 @@ public final class Watcher {
   }
 
   private void send(int to, String database, Doc command, Consumer<Doc> onReply) {
-    long patience = lasting == null ? PATIENCE_MILLIS : 2 * StreamRequests.FOR_LONG_MILLIS;
-    world.send(run, to, new SimNetwork.Request(database, command, patience), onReply);
+    long timeout = lasting == null ? TIMEOUT_MILLIS : 2 * StreamRequests.FOR_LONG_MILLIS;
+    world.send(run, to, new SimNetwork.Request(database, command, timeout), onReply);
   }
 
   /** From now on only reads from these members, and waits there for the next change. */

@@ -51,7 +51,7 @@ class LedgerTest {
   }
 
   @Test
-  void aWriteUnderWayMayBeThereOrNot() {
+  void aWriteInFlightMayBeThereOrNot() {
     long version = ledger.beginWrite(1);
     ledger.beginWrite(2);
     assertThat(settle(stamped.document(1, version))).isEmpty();
@@ -97,7 +97,7 @@ class LedgerTest {
   }
 
   @Test
-  void oneDocumentHasOneWriteUnderWay() {
+  void oneDocumentHasOneWriteInFlight() {
     ledger.beginWrite(1);
     assertThatThrownBy(() -> ledger.beginWrite(1)).isInstanceOf(IllegalStateException.class);
     assertThatThrownBy(() -> ledger.hold(1)).isInstanceOf(IllegalStateException.class);

@@ -331,7 +331,7 @@ class SimNetworkTest {
   }
 
   @Test
-  void aResetBreaksWhatIsUnderWay() {
+  void aResetBreaksWhatIsInFlight() {
     hosts.get(1).run.pause();
     call(1);
     run(SECOND / 2);

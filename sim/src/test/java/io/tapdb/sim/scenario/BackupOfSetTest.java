@@ -176,7 +176,7 @@ class BackupOfSetTest {
     tool.start(Preference.PRIMARY, 0);
     tool.start(Preference.PRIMARY, 0);
     tool.until(() -> tool.failure != null);
-    assertThat(tool.failure).hasMessage("another backup into backup is under way");
+    assertThat(tool.failure).hasMessage("another backup into backup is in progress");
   }
 
   @Test

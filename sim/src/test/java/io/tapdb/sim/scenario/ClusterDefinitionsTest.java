@@ -160,8 +160,8 @@ class ClusterDefinitionsTest {
 
   private void defineUnchecked(String command) {
     WriteTask<Boolean> task =
-        moment -> {
-          PlanBuilder plan = new PlanBuilder(moment);
+        view -> {
+          PlanBuilder plan = new PlanBuilder(view);
           plan.define("db", new UUID(1, 1), Json.parse(command));
           return new WriteTask.Planned<>(plan.build(), true);
         };

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class Clusters implements AutoCloseable {
   static final String ORIGIN = "clusterReplicationMasterCtl";
   static final String REPLICAS = "clusterReplicationSlaveNum";
-  private static final long PATIENCE_MILLIS = 120_000;
+  private static final long TIMEOUT_MILLIS = 120_000;
   private static final long LOOK_MILLIS = 200;
 
   private final TestWorld world = new TestWorld();
@@ -51,7 +51,7 @@ final class Clusters implements AutoCloseable {
   /** Lets time pass until a condition holds, which may run commands. */
   void await(BooleanSupplier condition) {
     for (long waited = 0; !condition.getAsBoolean(); waited += LOOK_MILLIS) {
-      if (waited >= PATIENCE_MILLIS) {
+      if (waited >= TIMEOUT_MILLIS) {
         throw new AssertionError(sets.reversed().stream().map(Clusters::report).toList());
       }
       advance(LOOK_MILLIS);
@@ -73,7 +73,7 @@ final class Clusters implements AutoCloseable {
   /** Waits until the databases are equal, in definitions, documents and the order of these. */
   void awaitEqual(TestSet from, TestSet to, String... databases) {
     for (String database : databases) {
-      for (long waited = 0; waited < PATIENCE_MILLIS; waited += LOOK_MILLIS) {
+      for (long waited = 0; waited < TIMEOUT_MILLIS; waited += LOOK_MILLIS) {
         if (isAtRest(to) && content(to, database).equals(content(from, database))) {
           break;
         }

@@ -122,7 +122,7 @@ class ReplicationTest {
       other.stallDisk(false);
       set.advance(100);
       assertThat(primary.committed()).isEqualTo(primary.last());
-      // its batch is still under way, so the news comes with a keepalive or a heartbeat
+      // its batch is still in progress, so the news comes with a keepalive or a heartbeat
       set.advance(2500);
       assertThat(one.committed()).isEqualTo(primary.last());
       // a crash would lose it there, so it must not be flushed

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 /** Two initiated sets, named a and b, on one timeline and one network. */
 public final class TwoSets implements AutoCloseable {
   private static final long LOOK_MILLIS = 100;
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
 
   private final TestWorld world = new TestWorld();
   private final TestSet a;
@@ -68,7 +68,7 @@ public final class TwoSets implements AutoCloseable {
 
   /** Waits until a collection has the same documents on both primaries, and returns them. */
   public List<String> awaitEqual(String database, String collection) {
-    long end = world.timeline.millis() + PATIENCE_MILLIS;
+    long end = world.timeline.millis() + TIMEOUT_MILLIS;
     while (true) {
       List<String> inA = a.primary().documents(database, collection);
       List<String> inB = b.primary().documents(database, collection);

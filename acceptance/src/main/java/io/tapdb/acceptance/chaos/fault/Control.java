@@ -9,7 +9,7 @@ import org.bson.Document;
 
 /** Commands that switch a fault on or off. */
 final class Control {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private Control() {}
 
@@ -17,7 +17,7 @@ final class Control {
   static void send(TestCluster set, int member, Document command) {
     TestCluster.await(
         "m" + member + " to answer " + command.toJson(),
-        PATIENCE,
+        TIMEOUT,
         () -> {
           try {
             set.admin(member, command);

@@ -28,7 +28,7 @@ public final class Accounts implements Workload {
   private static final long EACH = 100;
   private static final int CLIENTS = 3;
   private static final List<String> LEVELS = List.of("local", "majority", "snapshot");
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final TapClient client;
   private final List<CommandSession> sessions;
@@ -42,7 +42,7 @@ public final class Accounts implements Workload {
     for (int account = 0; account < ACCOUNTS; account++) {
       creation.insert(home(account), id(account).append(BALANCE, EACH));
     }
-    if (!creation.commitSurely(PATIENCE)) {
+    if (!creation.commitSurely(TIMEOUT)) {
       throw new TapException("the accounts were not created");
     }
   }
@@ -107,7 +107,7 @@ public final class Accounts implements Workload {
   }
 
   private boolean commit(CommandTransaction transaction, int from, int to, long amount) {
-    boolean done = transaction.commitSurely(PATIENCE);
+    boolean done = transaction.commitSurely(TIMEOUT);
     if (done) {
       book.done(from, to, amount);
     } else {

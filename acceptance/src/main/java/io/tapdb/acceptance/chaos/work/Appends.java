@@ -28,7 +28,7 @@ public final class Appends implements Workload {
   private static final int LENGTH = 100;
 
   private static final int MAX_STEPS = 5;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final List<CommandSession> sessions;
   private final AppendChecker book = new AppendChecker();
@@ -76,7 +76,7 @@ public final class Appends implements Workload {
         attempt.refused();
       }
     }
-    boolean done = transaction.commitSurely(PATIENCE);
+    boolean done = transaction.commitSurely(TIMEOUT);
     if (done) {
       attempt.done();
     } else {

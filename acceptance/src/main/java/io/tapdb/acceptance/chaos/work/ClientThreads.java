@@ -18,7 +18,7 @@ public final class ClientThreads {
   private static final int ENOUGH = 20;
 
   /** Longer than any request may take. */
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
 
   private final List<Workload> workloads;
   private final WorkloadStatistics tally = new WorkloadStatistics(System.nanoTime());
@@ -82,7 +82,7 @@ public final class ClientThreads {
   public void stop() throws InterruptedException {
     over = true;
     for (Thread thread : threads) {
-      thread.join(PATIENCE_MILLIS);
+      thread.join(TIMEOUT_MILLIS);
       if (thread.isAlive()) {
         problems.add(
             "a request of " + thread.getName() + " hangs: " + List.of(thread.getStackTrace()));

@@ -26,7 +26,7 @@ public final class BatchSource {
   private final String collection;
   private final CommandObserver transaction;
   private volatile long cursorId;
-  private volatile PendingCall<?> underWay;
+  private volatile PendingCall<?> inFlight;
 
   /**
    * Continues after the first batch.
@@ -67,7 +67,7 @@ public final class BatchSource {
     Function<Reply, R> reader = reply -> maker.apply(read(reply));
     PendingCall<R> call =
         patient ? dispatcher.sendUnbounded(request, reader) : dispatcher.send(request, reader);
-    underWay = call;
+    inFlight = call;
     return call;
   }
 
@@ -89,7 +89,7 @@ public final class BatchSource {
     if (id == 0) {
       return;
     }
-    PendingCall<?> call = underWay;
+    PendingCall<?> call = inFlight;
     if (call != null) {
       call.cancel(true);
     }

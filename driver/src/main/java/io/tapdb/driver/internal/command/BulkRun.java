@@ -39,7 +39,7 @@ public final class BulkRun extends CompletableFuture<TapWriteResult> {
   private int position;
   private int batchStart;
   private boolean hasExecuted;
-  private volatile Future<?> underWay;
+  private volatile Future<?> inFlight;
 
   private BulkRun(Dispatcher dispatcher, BulkPlan plan) {
     this.dispatcher = dispatcher;
@@ -192,7 +192,7 @@ public final class BulkRun extends CompletableFuture<TapWriteResult> {
         plan.patient()
             ? dispatcher.sendUnbounded(request, reader)
             : dispatcher.send(request, reader);
-    underWay = sent;
+    inFlight = sent;
     if (isCancelled()) {
       sent.cancel(true);
     }
@@ -268,7 +268,7 @@ public final class BulkRun extends CompletableFuture<TapWriteResult> {
   @Override
   public boolean cancel(boolean mayInterruptIfRunning) {
     boolean cancelled = super.cancel(mayInterruptIfRunning);
-    Future<?> command = underWay;
+    Future<?> command = inFlight;
     if (command != null) {
       command.cancel(mayInterruptIfRunning);
     }

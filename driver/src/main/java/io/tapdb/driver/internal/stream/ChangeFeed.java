@@ -23,7 +23,7 @@ public final class ChangeFeed {
   /** The cursor, or null if the next fetch has to open one. */
   private volatile BatchSource cursor;
 
-  private volatile Fetch<?> underWay;
+  private volatile Fetch<?> inFlight;
   private volatile boolean closed;
 
   /** What the feed asks of the servers. */
@@ -63,7 +63,7 @@ public final class ChangeFeed {
    */
   public <R> CompletableFuture<R> fetch(Function<Batch, R> maker) {
     Fetch<R> fetch = new Fetch<>(maker);
-    underWay = fetch;
+    inFlight = fetch;
     fetch.start();
     return fetch;
   }
@@ -80,7 +80,7 @@ public final class ChangeFeed {
   /** Ends the stream and a fetch that is running. */
   public void close() {
     closed = true;
-    Fetch<?> fetch = underWay;
+    Fetch<?> fetch = inFlight;
     if (fetch != null) {
       fetch.cancel(true);
     }

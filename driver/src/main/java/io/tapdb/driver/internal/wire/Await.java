@@ -14,7 +14,7 @@ public final class Await {
 
   /** Throws if this thread must not block, because it is the one that delivers replies. */
   public static void check() {
-    if (CallbackThread.underWay()) {
+    if (CallbackThread.inFlight()) {
       throw new IllegalStateException(
           "A callback of the driver must not block on another reply: use the asynchronous methods"
               + " in it, or run it on your own executor.");
@@ -43,7 +43,7 @@ public final class Await {
    * not block.
    */
   public static void briefly(CompletableFuture<?> future, int millis) {
-    if (CallbackThread.underWay()) {
+    if (CallbackThread.inFlight()) {
       return;
     }
     try {

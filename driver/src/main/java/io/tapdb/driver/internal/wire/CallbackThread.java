@@ -27,7 +27,7 @@ final class CallbackThread {
   }
 
   /** Whether this thread is marked. */
-  static boolean underWay() {
+  static boolean inFlight() {
     return OF_THREAD.get().depth > 0;
   }
 }

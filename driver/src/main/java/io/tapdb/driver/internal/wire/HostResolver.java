@@ -39,7 +39,7 @@ final class HostResolver extends NameResolver {
    */
   private Listener2 listener;
 
-  private boolean isUnderWay;
+  private boolean isInFlight;
 
   private HostResolver(HostAddress host, Args channel) {
     this.host = host;
@@ -71,10 +71,10 @@ final class HostResolver extends NameResolver {
 
   @Override
   public void refresh() {
-    if (isUnderWay) {
+    if (isInFlight) {
       return;
     }
-    isUnderWay = true;
+    isInFlight = true;
     // a name server may take long to answer
     channel
         .getOffloadExecutor()
@@ -100,7 +100,7 @@ final class HostResolver extends NameResolver {
   }
 
   private void found(ResolutionResult result) {
-    isUnderWay = false;
+    isInFlight = false;
     if (listener != null) {
       var unused = listener.onResult2(result);
     }

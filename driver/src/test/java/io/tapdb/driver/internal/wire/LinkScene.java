@@ -25,7 +25,7 @@ import java.util.function.IntConsumer;
 
 /** A link to a server that echoes numbers, and the reports to its listener. */
 final class LinkScene implements AutoCloseable {
-  private static final int PATIENCE_SECONDS = 20;
+  private static final int TIMEOUT_SECONDS = 20;
 
   final FakeServer server = FakeServer.start();
   final Queue<PendingCall<?>> unsent = new ConcurrentLinkedQueue<>();
@@ -128,7 +128,7 @@ final class LinkScene implements AutoCloseable {
 
   private static long answer(PendingCall<Long> call) {
     try {
-      return call.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return call.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException failed) {
       throw new AssertionError("a call was not answered", failed);
     }
@@ -138,7 +138,7 @@ final class LinkScene implements AutoCloseable {
   static void awaitNetworkFailures(List<PendingCall<Long>> calls, String... words) {
     for (PendingCall<Long> call : calls) {
       var failure =
-          assertThatThrownBy(() -> call.get(PATIENCE_SECONDS, TimeUnit.SECONDS))
+          assertThatThrownBy(() -> call.get(TIMEOUT_SECONDS, TimeUnit.SECONDS))
               .hasCauseInstanceOf(TapNetworkException.class);
       for (String word : words) {
         failure.hasMessageContaining(word);
@@ -147,7 +147,7 @@ final class LinkScene implements AutoCloseable {
   }
 
   /** Number of calls in the link. */
-  int underWay() {
+  int inFlight() {
     AtomicInteger count = new AtomicInteger();
     link.forEach(call -> count.incrementAndGet());
     return count.get();

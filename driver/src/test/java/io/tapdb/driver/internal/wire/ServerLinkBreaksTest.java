@@ -111,7 +111,7 @@ class ServerLinkBreaksTest {
   }
 
   @Test
-  void anInterruptionFailsWhatIsUnderWayAndGivesBackTheRestUntilTheServerHasRecovered() {
+  void anInterruptionFailsWhatIsInFlightAndGivesBackTheRestUntilTheServerHasRecovered() {
     Queue<FakeCommand> held = server.hold("echo");
     ServerLink link = scene.link(1, 2, 10);
     List<PendingCall<Long>> calls = scene.submitAll(5, false);
@@ -184,7 +184,7 @@ class ServerLinkBreaksTest {
           .hasCauseInstanceOf(TapException.class)
           .hasMessageContaining("closed");
     }
-    assertThat(scene.underWay()).isZero();
+    assertThat(scene.inFlight()).isZero();
     scene.awaitNoStreams();
   }
 
@@ -228,7 +228,7 @@ class ServerLinkBreaksTest {
         });
     assertThat(all).hasSize(16 * 500);
     scene.awaitEnds(all);
-    Eventually.until("nothing is left", () -> scene.underWay() == 0);
+    Eventually.until("nothing is left", () -> scene.inFlight() == 0);
     awaitAnswer(scene.submit(7, false), 7);
   }
 }

@@ -47,7 +47,7 @@ class ServerLinkTest {
   }
 
   @Test
-  void noMoreAreUnderWayThanTheBoundAllows() {
+  void noMoreAreInFlightThanTheBoundAllows() {
     Queue<FakeCommand> held = server.hold("echo");
     scene.link(1, 4, 100);
     List<PendingCall<Long>> calls = scene.submitAll(20, false);
@@ -127,7 +127,7 @@ class ServerLinkTest {
   }
 
   @Test
-  void aCallCancelledUnderWayKeepsItsPlaceUntilTheServerAnswers() {
+  void aCallCancelledInFlightKeepsItsPlaceUntilTheServerAnswers() {
     Queue<FakeCommand> held = server.hold("echo");
     scene.link(1, 1, 10);
     List<PendingCall<Long>> calls = scene.submitAll(2, false);
@@ -152,7 +152,7 @@ class ServerLinkTest {
       assertThat(call.isDone()).isTrue();
     }
     awaitAnswer(scene.submit(7, false), 7);
-    Eventually.until("nothing is left", () -> scene.underWay() == 0);
+    Eventually.until("nothing is left", () -> scene.inFlight() == 0);
   }
 
   @Test

@@ -210,7 +210,7 @@ public final class AccessControl {
     return enabled;
   }
 
-  /** What is stored for a new {@link Scram#secret}; takes milliseconds of processor time. */
+  /** What is stored for a new {@link Scram#secret}; takes milliseconds of CPU time. */
   public Credential credential(Scram scram, String secret) {
     return scram.credential(secret, parameters.iterations(scram.mechanism()), random);
   }

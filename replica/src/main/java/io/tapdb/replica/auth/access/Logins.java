@@ -53,7 +53,7 @@ public final class Logins {
     this.reports = reports;
   }
 
-  /** Answers {@code saslStart}; it replaces a conversation that is under way. */
+  /** Answers {@code saslStart}; it replaces a conversation that is in progress. */
   public DocWriter start(Connection connection, String database, Doc command) {
     return start(attempt(connection, database, command, false), command);
   }
@@ -115,7 +115,9 @@ public final class Logins {
     }
   }
 
-  /** Whether the login under way is that of a member, which tries its keys one after the other. */
+  /**
+   * Whether the login in progress is that of a member, which tries its keys one after the other.
+   */
   public static boolean isOfMember(Connection connection) {
     return connection.conversation() instanceof Challenged challenged
         && Proofs.isMember(challenged.attempt().user());
@@ -128,7 +130,7 @@ public final class Logins {
     if (conversation == null || !id.isNumber() || Numbers.toLong(id) != CONVERSATION_ID) {
       throw new TapdbException(
           ErrorCode.PROTOCOL_ERROR,
-          "this connection has no login under way with that conversationId; send saslStart first");
+          "this connection has no login in progress with that conversationId; send saslStart first");
     }
     if (!(conversation instanceof Challenged challenged)) {
       return step(true, "");

@@ -160,8 +160,8 @@ public record ClusterControl(
     WriteListener<R> reply =
         acknowledgement.listener(invocation, acknowledgement.concern(invocation), fields);
     // a level is never lowered, so a request that fails must not raise it
-    try (ReadView moment = node.engine().links().readView(LinkSteps.LINK, ReadAt.NEWEST)) {
-      var unused = task.plan(moment);
+    try (ReadView view = node.engine().links().readView(LinkSteps.LINK, ReadAt.NEWEST)) {
+      var unused = task.plan(view);
     }
     withLevel(invocation, () -> submit(invocation, task, reply));
   }

@@ -97,7 +97,7 @@ public final class GetMoreCommand extends Command {
     failIfAsked(open);
     int documents =
         batchSize == 0 ? Integer.MAX_VALUE : (int) Math.min(batchSize, Integer.MAX_VALUE);
-    long waitUntil = clock.nanos() + 1_000_000 * patience(arguments, open);
+    long waitUntil = clock.nanos() + 1_000_000 * timeout(arguments, open);
     fill(invocation, open, documents, waitUntil);
   }
 
@@ -107,7 +107,7 @@ public final class GetMoreCommand extends Command {
     return id.type() == BsonTypes.INT64 && replies.cursors().awaitsData(id.int64());
   }
 
-  private static long patience(Arguments arguments, OpenCursor open) {
+  private static long timeout(Arguments arguments, OpenCursor open) {
     if (!open.keeping().awaitsData()) {
       return 0;
     }

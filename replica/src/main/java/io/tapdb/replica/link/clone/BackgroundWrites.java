@@ -71,8 +71,8 @@ public final class BackgroundWrites {
   void view(LinkId id, Consumer<ReadView> reader) {
     Runnable read =
         () -> {
-          try (ReadView moment = node.engine().links().readView(id, ReadAt.NEWEST)) {
-            reader.accept(moment);
+          try (ReadView readView = node.engine().links().readView(id, ReadAt.NEWEST)) {
+            reader.accept(readView);
           }
         };
     if (!node.data().use(read)) {

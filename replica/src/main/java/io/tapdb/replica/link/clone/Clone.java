@@ -129,18 +129,18 @@ final class Clone implements CopyRounds.Owner {
   }
 
   /** Decides by the row that an earlier request or primary may have left. */
-  private void takeUp(ReadView moment) {
-    LinkRow row = LinkRows.read(moment.snapshot(), id());
+  private void takeUp(ReadView readView) {
+    LinkRow row = LinkRows.read(readView.snapshot(), id());
     CloneRecord stored = CloneRecord.in(row).orElse(null);
     boolean isSame = stored != null && stored.request().isSame(request);
     if (isSame && stored.isFinished()) {
-      deliver(stored, CloneTasks.result(stored, row, moment));
+      deliver(stored, CloneTasks.result(stored, row, readView));
     } else if (isSame) {
       record = stored;
       times = stored.times();
-      resume(row, moment.catalog().find(stored.collection()));
+      resume(row, readView.catalog().find(stored.collection()));
     } else if (stored == null || stored.isFinished()) {
-      CloneTasks.checkTarget(request, moment);
+      CloneTasks.checkTarget(request, readView);
       origin.ask(
           FeedRequest.of(subject(), FeedPosition.BEGINNING),
           first -> step(() -> checkOrigin(first)),
@@ -166,7 +166,7 @@ final class Clone implements CopyRounds.Owner {
     WriteTask<Boolean> task =
         request.relay().isEmpty()
             ? CloneTasks.discard(stored)
-            : moment -> new WriteTask.Planned<>(PlanBuilder.nothing(moment), false);
+            : readView -> new WriteTask.Planned<>(PlanBuilder.nothing(readView), false);
     submit(task, (discarded, at) -> succeed(result, at));
   }
 
@@ -314,8 +314,8 @@ final class Clone implements CopyRounds.Owner {
   }
 
   /** Ends the clone if its origin has been silent for too long. */
-  void checkPatience() {
-    step(origin::checkPatience);
+  void checkTimeout() {
+    step(origin::checkTimeout);
   }
 
   /** Ends the clone after its present step. */

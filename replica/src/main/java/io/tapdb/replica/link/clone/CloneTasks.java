@@ -26,13 +26,13 @@ final class CloneTasks {
   private CloneTasks() {}
 
   /** Refuses a request that the name of its target does not allow. */
-  static void checkTarget(CloneRequest request, ReadView moment) {
+  static void checkTarget(CloneRequest request, ReadView readView) {
     Namespace target = request.target();
-    if (moment.catalog().view(target) != null) {
+    if (readView.catalog().view(target) != null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS, "View \"" + target + "\" already exists; drop it first");
     }
-    CollectionEntry present = moment.find(target);
+    CollectionEntry present = readView.find(target);
     if (present != null && request.mode() == CloneRequest.Mode.CREATE) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS,
@@ -50,11 +50,11 @@ final class CloneTasks {
    * @param options of that collection, checked
    */
   static WriteTask<CloneRecord> begin(CloneRecord staged, Doc options) {
-    return moment -> {
+    return readView -> {
       CloneRequest request = staged.request();
-      checkTarget(request, moment);
-      CollectionEntry present = moment.find(request.target());
-      PlanBuilder plan = new PlanBuilder(moment);
+      checkTarget(request, readView);
+      CollectionEntry present = readView.find(request.target());
+      PlanBuilder plan = new PlanBuilder(readView);
       CloneRecord record = staged;
       if (present != null && request.mode() == CloneRequest.Mode.UPSERT) {
         plan.checkWritable(present);
@@ -62,7 +62,7 @@ final class CloneTasks {
       } else {
         CreateCollection.createInternal(plan, staged.hidden(), options, staged.collection());
       }
-      LinkRow before = LinkRows.read(moment.snapshot(), record.id());
+      LinkRow before = LinkRows.read(readView.snapshot(), record.id());
       plan.advance(LinkMark.between(before, LinkRow.fresh(record.id()).withNotes(record.encode())));
       return new WriteTask.Planned<>(plan.build(), record);
     };
@@ -74,13 +74,13 @@ final class CloneTasks {
    * @param options all of them, checked
    */
   static WriteTask<Boolean> reshape(CloneRecord record, Doc options) {
-    return moment -> {
-      CollectionEntry staged = moment.find(record.hidden());
+    return readView -> {
+      CollectionEntry staged = readView.find(record.hidden());
       if (staged == null || staged.options().sameBytes(options)) {
-        return new WriteTask.Planned<>(PlanBuilder.nothing(moment), false);
+        return new WriteTask.Planned<>(PlanBuilder.nothing(readView), false);
       }
       CloneShape.checkChange(staged.options(), options);
-      PlanBuilder plan = new PlanBuilder(moment);
+      PlanBuilder plan = new PlanBuilder(readView);
       Namespace hidden = record.hidden();
       plan.define(
           hidden.database(),
@@ -98,30 +98,30 @@ final class CloneTasks {
    * @param keepsRow whether a client may still ask for the result
    */
   static WriteTask<Cloned> finish(CloneRecord record, LinkRow end, boolean keepsRow) {
-    return moment -> {
-      LinkRow row = LinkRows.read(moment.snapshot(), record.id());
+    return readView -> {
+      LinkRow row = LinkRows.read(readView.snapshot(), record.id());
       if (row == null || !row.position().equals(end.position())) {
         throw CopyRounds.rolledBack();
       }
-      PlanBuilder plan = new PlanBuilder(moment);
+      PlanBuilder plan = new PlanBuilder(readView);
       if (record.isStaged()) {
-        rename(record, moment, plan);
+        rename(record, readView, plan);
       }
       plan.advance(
           keepsRow
               ? LinkMark.between(row, row.withNotes(record.finished().encode()))
               : LinkMark.removing(record.id()));
-      return new WriteTask.Planned<>(plan.build(), result(record, row, moment));
+      return new WriteTask.Planned<>(plan.build(), result(record, row, readView));
     };
   }
 
-  private static void rename(CloneRecord record, ReadView moment, PlanBuilder plan) {
+  private static void rename(CloneRecord record, ReadView readView, PlanBuilder plan) {
     Namespace target = record.request().target();
-    if (moment.find(record.hidden()) == null) {
+    if (readView.find(record.hidden()) == null) {
       throw CopyRounds.targetDropped(target);
     }
-    checkTarget(record.request(), moment);
-    CollectionEntry present = moment.find(target);
+    checkTarget(record.request(), readView);
+    CollectionEntry present = readView.find(target);
     if (present != null && record.request().mode() != CloneRequest.Mode.DROP) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS,
@@ -136,28 +136,29 @@ final class CloneTasks {
   }
 
   /** What a complete clone has copied. */
-  static Cloned result(CloneRecord record, LinkRow row, ReadView moment) {
-    CollectionEntry collection = moment.catalog().find(record.collection());
+  static Cloned result(CloneRecord record, LinkRow row, ReadView readView) {
+    CollectionEntry collection = readView.catalog().find(record.collection());
     int indexes = collection == null ? 0 : collection.indexes().size();
     OpTime origin = row.position().at();
     if (collection == null || !record.isStaged()) {
       return new Cloned(
           1, row.counts().documents(), row.counts().bytes(), indexes, origin, OpTime.NULL);
     }
-    CollectionTotals totals = moment.snapshot().totals(collection.recordTable());
+    CollectionTotals totals = readView.snapshot().totals(collection.recordTable());
     return new Cloned(1, totals.records(), totals.bytes(), indexes, origin, OpTime.NULL);
   }
 
   /** Removes the row of a clone and its hidden collection, as far as they exist. */
   static WriteTask<Boolean> discard(CloneRecord record) {
-    return moment -> {
-      Optional<CloneRecord> stored = CloneRecord.in(LinkRows.read(moment.snapshot(), record.id()));
+    return readView -> {
+      Optional<CloneRecord> stored =
+          CloneRecord.in(LinkRows.read(readView.snapshot(), record.id()));
       if (stored.isEmpty() || !stored.get().encode().sameBytes(record.encode())) {
-        return new WriteTask.Planned<>(PlanBuilder.nothing(moment), false);
+        return new WriteTask.Planned<>(PlanBuilder.nothing(readView), false);
       }
-      PlanBuilder plan = new PlanBuilder(moment, Author.LINK);
+      PlanBuilder plan = new PlanBuilder(readView, Author.LINK);
       Namespace hidden = record.hidden();
-      if (moment.find(hidden) != null) {
+      if (readView.find(hidden) != null) {
         Doc drop = new DocWriter().put("drop", hidden.collection()).build();
         plan.define(hidden.database(), record.collection(), drop);
       }

@@ -32,7 +32,7 @@ public interface Cloner {
   }
 
   /**
-   * Begins a clone, or joins the same one that is under way. Never throws.
+   * Begins a clone, or joins the same one that is in progress. Never throws.
    *
    * @param operation the clone is cancelled when it is killed, unless others wait for it too
    */

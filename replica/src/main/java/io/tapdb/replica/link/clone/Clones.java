@@ -63,7 +63,7 @@ public final class Clones implements Cloner {
             + (other.relay().isEmpty() ? "clone" : "restore")
             + " into "
             + other.target()
-            + " is under way, from "
+            + " is in progress, from "
             + other.origin().address());
   }
 
@@ -80,7 +80,7 @@ public final class Clones implements Cloner {
     stopped = true;
   }
 
-  /** The clones under way on this node, as rows of {@code replicationReport}. */
+  /** The clones in progress on this node, as rows of {@code replicationReport}. */
   public synchronized List<Doc> report() {
     return running.values().stream().map(each -> each.clone.progress().report()).toList();
   }
@@ -131,7 +131,7 @@ public final class Clones implements Cloner {
   }
 
   /**
-   * Waits for the clone of a collection, which is begun unless it is under way.
+   * Waits for the clone of a collection, which is begun unless it is in progress.
    *
    * @param waiter null if nobody waits
    */
@@ -141,7 +141,7 @@ public final class Clones implements Cloner {
     if (run == null) {
       if (running.size() >= MAX_AT_ONCE) {
         throw new TapdbException(
-            ErrorCode.RESOURCE_EXHAUSTED, MAX_AT_ONCE + " clones are under way; try again later");
+            ErrorCode.RESOURCE_EXHAUSTED, MAX_AT_ONCE + " clones are in progress; try again later");
       }
       run = new Running(request, times, source.get());
       running.put(request.target(), run);
@@ -228,7 +228,7 @@ public final class Clones implements Cloner {
           waiter.interruption().ifPresent(why -> leave(waiter, why));
         }
       }
-      clone.checkPatience();
+      clone.checkTimeout();
       watchLater();
     }
 

@@ -73,7 +73,7 @@ final class DatabaseClone {
   private void watch(OriginReader origin) {
     try {
       waiter.operation().checkForInterrupt();
-      origin.checkPatience();
+      origin.checkTimeout();
     } catch (TapdbException why) {
       listed(origin, () -> waiter.outcome().failed(why));
     }
@@ -114,17 +114,17 @@ final class DatabaseClone {
   }
 
   /** One name that is taken, or one view that the author could not define, refuses all. */
-  private void checkNames(ReadView moment) {
-    collections.forEach(each -> CloneTasks.checkTarget(each, moment));
+  private void checkNames(ReadView readView) {
+    collections.forEach(each -> CloneTasks.checkTarget(each, readView));
     for (Map.Entry<Namespace, Doc> view : views) {
       checkAuthor(
           view,
-          moment.catalog().view(view.getKey()) != null
+          readView.catalog().view(view.getKey()) != null
               && request.mode() != CloneRequest.Mode.CREATE);
       boolean isKept =
           request.mode() == CloneRequest.Mode.CREATE
-              && moment.catalog().view(view.getKey()) != null;
-      if (isKept || moment.find(view.getKey()) != null) {
+              && readView.catalog().view(view.getKey()) != null;
+      if (isKept || readView.find(view.getKey()) != null) {
         throw new TapdbException(
             ErrorCode.NAMESPACE_EXISTS,
             "\"" + view.getKey() + "\" already exists, and is a view at the origin");

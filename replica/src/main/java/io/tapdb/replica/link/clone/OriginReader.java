@@ -19,7 +19,7 @@ final class OriginReader {
   private final FeedSource source;
   private final NodeClock clock;
   private final String origin;
-  private volatile long patienceSeconds = FIRST_SECONDS;
+  private volatile long timeoutSeconds = FIRST_SECONDS;
   private volatile long askedNanos;
   private volatile String silence;
 
@@ -40,7 +40,7 @@ final class OriginReader {
           @Override
           public void received(FeedMessage message) {
             silence = null;
-            patienceSeconds = LATER_SECONDS;
+            timeoutSeconds = LATER_SECONDS;
             received.accept(message);
           }
 
@@ -62,12 +62,12 @@ final class OriginReader {
   }
 
   /** Throws if a request has been unanswered for too long. */
-  void checkPatience() {
+  void checkTimeout() {
     String reason = silence;
-    if (reason != null && clock.nanos() - askedNanos > patienceSeconds * 1_000_000_000) {
+    if (reason != null && clock.nanos() - askedNanos > timeoutSeconds * 1_000_000_000) {
       throw new TapdbException(
           ErrorCode.HOST_UNREACHABLE,
-          origin + " has not answered for " + patienceSeconds + " s: " + reason);
+          origin + " has not answered for " + timeoutSeconds + " s: " + reason);
     }
   }
 

@@ -63,7 +63,7 @@ final class CatalogRounds {
     return authors;
   }
 
-  /** An alignment that is under way does not count. */
+  /** An alignment that is in progress does not count. */
   private synchronized void startOver() {
     run = null;
     want();
@@ -105,14 +105,14 @@ final class CatalogRounds {
       return first;
     }
     OriginCatalog origin = authors.canBeStored() ? current.origin() : current.origin().unsigned();
-    try (ReadView moment = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
+    try (ReadView readView = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
       Set<UUID> saved = current.saving().saved();
-      Alignment.Next next = LinkSteps.nextOfAlignment(moment, origin, saved);
+      Alignment.Next next = LinkSteps.nextOfAlignment(readView, origin, saved);
       return switch (next) {
         case Alignment.More more -> new Next.Write(LinkSteps.align(row, origin, saved));
         case Alignment.Build build -> builds.await(build.indexes(), Next.Fail::new);
-        case Alignment.Save save -> current.saving().step(moment, save.collection());
-        case Alignment.Done done -> end(row, moment.catalog());
+        case Alignment.Save save -> current.saving().step(readView, save.collection());
+        case Alignment.Done done -> end(row, readView.catalog());
       };
     }
   }

@@ -119,8 +119,8 @@ final class ClusterLink implements LinkDefinition {
   }
 
   private Next copyOrder(LinkRow row) {
-    try (ReadView moment = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
-      return CopyOrder.next(row, moment);
+    try (ReadView view = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
+      return CopyOrder.next(row, view);
     }
   }
 

@@ -27,8 +27,8 @@ final class CopyOrder {
   private CopyOrder() {}
 
   /** The write that the row needs before the link may ask for a round. */
-  static Next next(LinkRow row, ReadView moment) {
-    Catalog catalog = moment.catalog();
+  static Next next(LinkRow row, ReadView view) {
+    Catalog catalog = view.catalog();
     boolean begins = row.position().at().equals(OpTime.NULL);
     if (begins && !catalog.cluster().all(FOLLOWED).isEmpty()) {
       return new Next.Write(LinkSteps.holdAll(row));
@@ -42,7 +42,7 @@ final class CopyOrder {
     CollectionEntry first = first(catalog);
     return first == null
         ? Next.PROCEED
-        : replace(row, first.uuid(), moment.snapshot().totals(first.recordTable()).records() > 0);
+        : replace(row, first.uuid(), view.snapshot().totals(first.recordTable()).records() > 0);
   }
 
   /** Whether the row has to turn to another collection, or to none. */

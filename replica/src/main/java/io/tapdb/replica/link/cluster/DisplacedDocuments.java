@@ -63,13 +63,13 @@ record DisplacedDocuments(NodeContext node, RollbackFiles files) {
    *
    * @return the id of the last record that was saved, or {@link #NO_MORE}
    */
-  long savePart(ReadView moment, UUID uuid, long after) {
-    CollectionEntry collection = moment.catalog().find(uuid);
+  long savePart(ReadView view, UUID uuid, long after) {
+    CollectionEntry collection = view.catalog().find(uuid);
     List<Doc> part = new ArrayList<>();
     long last = NO_MORE;
     long bytes = 0;
     KeyRange rest = new KeyRange(Tables.recordKey(after + 1), null);
-    try (EntryCursor records = moment.snapshot().scan(collection.recordTable(), rest, false)) {
+    try (EntryCursor records = view.snapshot().scan(collection.recordTable(), rest, false)) {
       while (isWanted() && bytes < PART_BYTES && records.next()) {
         last = Tables.recordId(records.key());
         part.add(new Doc(records.value()));

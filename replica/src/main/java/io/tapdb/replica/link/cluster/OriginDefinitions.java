@@ -58,9 +58,9 @@ final class OriginDefinitions implements FollowHooks {
   }
 
   @Override
-  public void define(PlanBuilder plan, ReadView moment, Doc operation) {
+  public void define(PlanBuilder plan, ReadView view, Doc operation) {
     CarriedDefinitions definition = read(operation);
-    WantedIndexes missing = definition.awaited(moment);
+    WantedIndexes missing = definition.awaited(view);
     if (missing != null) {
       TapdbException why = buildFailure;
       throw why != null
@@ -69,7 +69,7 @@ final class OriginDefinitions implements FollowHooks {
               ErrorCode.INDEX_BUILD_ABORTED, "the indexes " + missing.names() + " are not built");
     }
     UUID endangered = definition.endangered(plan.catalog());
-    if (endangered != null && !isSaved(endangered, moment.catalog())) {
+    if (endangered != null && !isSaved(endangered, view.catalog())) {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED,
           "the documents of " + plan.catalog().find(endangered).namespace() + " are not saved yet");
@@ -77,7 +77,7 @@ final class OriginDefinitions implements FollowHooks {
     if (definition.needsAlignment(plan.catalog())) {
       catalogs.want();
     }
-    definition.plan(plan, moment);
+    definition.plan(plan, view);
     if (definition.beginsBuild()) {
       hasBegunBuild = true;
     }
@@ -122,10 +122,10 @@ final class OriginDefinitions implements FollowHooks {
     if (!(first instanceof Next.Proceed)) {
       return first;
     }
-    try (ReadView moment = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
+    try (ReadView view = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
       for (OriginEntry entry : batch.entries()) {
-        if (!row.position().covers(entry.at()) && isTaken(entry, row, moment.catalog())) {
-          return prepare(entry, moment);
+        if (!row.position().covers(entry.at()) && isTaken(entry, row, view.catalog())) {
+          return prepare(entry, view);
         }
       }
       return Next.PROCEED;
@@ -154,17 +154,17 @@ final class OriginDefinitions implements FollowHooks {
     return false;
   }
 
-  private Next prepare(OriginEntry entry, ReadView moment) {
+  private Next prepare(OriginEntry entry, ReadView view) {
     for (CarriedDefinitions definition : definitionsIn(entry)) {
-      WantedIndexes missing = definition.awaited(moment);
+      WantedIndexes missing = definition.awaited(view);
       if (missing != null) {
         return builds.await(missing, this::failTask);
       }
-      UUID endangered = definition.endangered(moment.catalog());
+      UUID endangered = definition.endangered(view.catalog());
       if (endangered != null) {
-        Saving saving = savingBefore(entry.at(), moment.catalog().cluster().version());
+        Saving saving = savingBefore(entry.at(), view.catalog().cluster().version());
         if (!saving.saved().contains(endangered)) {
-          return saving.step(moment, endangered);
+          return saving.step(view, endangered);
         }
       }
     }

@@ -30,8 +30,8 @@ final class Saving {
   }
 
   /** Saves the next part of a collection, and has the link begin again. */
-  synchronized Next step(ReadView moment, UUID collection) {
-    long last = displaced.savePart(moment, collection, savedTo.getOrDefault(collection, 0L));
+  synchronized Next step(ReadView view, UUID collection) {
+    long last = displaced.savePart(view, collection, savedTo.getOrDefault(collection, 0L));
     if (last == DisplacedDocuments.NO_MORE) {
       saved.add(collection);
     }

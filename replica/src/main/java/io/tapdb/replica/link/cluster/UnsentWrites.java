@@ -48,7 +48,7 @@ final class UnsentWrites {
   private static final int LOG_SAVED = 60410;
 
   private final RollbackFiles files;
-  private final ReadView moment;
+  private final ReadView view;
   private final Set<String> databases;
   private final Handover handover;
   private final long wallMillis;
@@ -75,9 +75,9 @@ final class UnsentWrites {
   }
 
   private UnsentWrites(
-      RollbackFiles files, ReadView moment, List<DatabaseRole> roles, long wallMillis) {
+      RollbackFiles files, ReadView view, List<DatabaseRole> roles, long wallMillis) {
     this.files = files;
-    this.moment = moment;
+    this.view = view;
     this.databases = roles.stream().map(DatabaseRole::database).collect(Collectors.toSet());
     this.handover = roles.getFirst().handover();
     this.wallMillis = wallMillis;
@@ -85,17 +85,17 @@ final class UnsentWrites {
 
   /** Saves those of the next handover; {@link Next#PROCEED} if none is left. */
   static Next next(NodeContext node, RollbackFiles files, LinkRow row) {
-    try (ReadView moment = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
-      List<DatabaseRole> roles = unsaved(moment.catalog().cluster());
+    try (ReadView view = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
+      List<DatabaseRole> roles = unsaved(view.catalog().cluster());
       if (roles.isEmpty()) {
         return Next.PROCEED;
       }
       // a cursor reads the oplog from disk
-      long readOnlyAt = moment.catalog().cluster().version();
+      long readOnlyAt = view.catalog().cluster().version();
       if (Long.compareUnsigned(node.oplog().durable().timestamp(), readOnlyAt) < 0) {
         return new Next.Wait(DURABLE_MILLIS, "");
       }
-      UnsentWrites writes = new UnsentWrites(files, moment, roles, node.clock().millis());
+      UnsentWrites writes = new UnsentWrites(files, view, roles, node.clock().millis());
       boolean isSaved =
           node.parameters().createRollbackDataFiles.get() && writes.save(node.oplog());
       if (isSaved && writes.changes > 0) {
@@ -131,7 +131,7 @@ final class UnsentWrites {
       }
       OplogCursor entries = oplog.after(common);
       while (entries.next()
-          && Long.compareUnsigned(entries.opTime().timestamp(), moment.timestamp()) <= 0) {
+          && Long.compareUnsigned(entries.opTime().timestamp(), view.timestamp()) <= 0) {
         take(new ParsedLogEntry(entries.opTime(), entries.entry()));
       }
       for (RollbackFiles.Writing file : open()) {
@@ -160,7 +160,7 @@ final class UnsentWrites {
       CollectionEntry collection =
           "iud".indexOf(operation.kind()) < 0 || uuid.type() != BsonTypes.BINARY
               ? null
-              : moment.catalog().find(CollectionEntry.uuidOf(uuid));
+              : view.catalog().find(CollectionEntry.uuidOf(uuid));
       if (collection != null
           && databases.contains(collection.namespace().database())
           && !collection.namespace().isUnfinishedClone()) {
@@ -197,7 +197,7 @@ final class UnsentWrites {
     }
     byte[] present =
         written.isFirst(recordId)
-            ? moment.snapshot().record(collection.recordTable(), recordId)
+            ? view.snapshot().record(collection.recordTable(), recordId)
             : null;
     if (present != null && isNew) {
       next(collection, written).change(null, new Doc(present));

@@ -16,8 +16,8 @@ public final class OriginSet implements FeedSource {
 
   public static final String SET_ID = "setId";
 
-  private static final long MIN_PATIENCE_MILLIS = 3000;
-  private static final long MAX_PATIENCE_MILLIS = 200_000;
+  private static final long MIN_TIMEOUT_MILLIS = 3000;
+  private static final long MAX_TIMEOUT_MILLIS = 200_000;
 
   /** Covers the election timeout, which a primary with only an arbiter left has to wait out. */
   private static final long PROOF_MILLIS = 60_000;
@@ -34,7 +34,7 @@ public final class OriginSet implements FeedSource {
   private final MemberChoice choice;
 
   /** How long an answer may take beyond the origin's own wait; grows on slow networks. */
-  private long patienceMillis = MIN_PATIENCE_MILLIS;
+  private long answerTimeoutMillis = MIN_TIMEOUT_MILLIS;
 
   private volatile boolean closed;
 
@@ -58,8 +58,8 @@ public final class OriginSet implements FeedSource {
 
   private synchronized void answered(FeedOrigin origin, long tookMillis) {
     choice.answered(origin, clock.nanos());
-    if (tookMillis < patienceMillis / 4) {
-      patienceMillis = Math.max(MIN_PATIENCE_MILLIS, patienceMillis / 2);
+    if (tookMillis < answerTimeoutMillis / 4) {
+      answerTimeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, answerTimeoutMillis / 2);
     }
   }
 
@@ -68,7 +68,7 @@ public final class OriginSet implements FeedSource {
   }
 
   private synchronized void bePatient() {
-    patienceMillis = Math.min(MAX_PATIENCE_MILLIS, 2 * patienceMillis);
+    answerTimeoutMillis = Math.min(MAX_TIMEOUT_MILLIS, 2 * answerTimeoutMillis);
   }
 
   /** A member that misses its time but answers a ping needs longer for a round. */
@@ -76,7 +76,7 @@ public final class OriginSet implements FeedSource {
     peers.call(
         host,
         PING,
-        MIN_PATIENCE_MILLIS,
+        MIN_TIMEOUT_MILLIS,
         new Peers.ReplyListener() {
           @Override
           public void replied(Doc reply) {
@@ -118,7 +118,7 @@ public final class OriginSet implements FeedSource {
       synchronized (OriginSet.this) {
         host = choice.current();
         timeoutMillis =
-            request.waitMillis() + patienceMillis + (host.equals(proving) ? PROOF_MILLIS : 0);
+            request.waitMillis() + answerTimeoutMillis + (host.equals(proving) ? PROOF_MILLIS : 0);
         command.put(SET_NAME, address.setName()).put(SET_ID, choice.requiredSetId());
       }
       sentNanos = clock.nanos();

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The jobs in a restored data folder. They are paused, or a run that is due or was under way would
- * replace the restored collections at the first start.
+ * The jobs in a restored data folder. They are paused, or a run that is due or was in progress
+ * would replace the restored collections at the first start.
  */
 public final class RestoredJobs {
   private RestoredJobs() {}
@@ -21,7 +21,7 @@ public final class RestoredJobs {
     stored.forEach(
         Job.STORED,
         job -> {
-          boolean isPaused = job.get("enabled").sameBytes(Value.FALSE) && !isUnderWay(job);
+          boolean isPaused = job.get("enabled").sameBytes(Value.FALSE) && !isInFlight(job);
           if (job.get("_id").isString() && !isPaused) {
             names.add(job.get("_id").string());
           }
@@ -33,11 +33,11 @@ public final class RestoredJobs {
   public static boolean pause(DocumentEdit edit, String name) {
     Doc job = Job.with(edit.stored().find(Job.STORED, name), "enabled", Value.FALSE);
     job = Job.with(job, "nextRun", Value.MISSING);
-    edit.put(Job.STORED, isUnderWay(job) ? Job.with(job, "lastRun", Value.MISSING) : job);
+    edit.put(Job.STORED, isInFlight(job) ? Job.with(job, "lastRun", Value.MISSING) : job);
     return true;
   }
 
-  private static boolean isUnderWay(Doc job) {
+  private static boolean isInFlight(Doc job) {
     Value run = job.get("lastRun");
     return run.isDocument() && !run.doc().has("ended");
   }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /** Finds links that have stopped or fail, and members that would run them differently. */
 public final class LinkHealth {
-  private static final long PATIENCE_MILLIS = 500;
+  private static final long TIMEOUT_MILLIS = 500;
 
   /** What a new primary must share with the old one for cluster replication to go on. */
   private static final List<String> PARAMETERS =
@@ -49,7 +49,7 @@ public final class LinkHealth {
         peers,
         node.member().view(),
         command.build(),
-        PATIENCE_MILLIS,
+        TIMEOUT_MILLIS,
         answers -> node.workers().execute(() -> done.accept(findings(answers))));
   }
 

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** Makes the replies of {@code replicationReport}. The data must be open. */
 public final class Reports {
-  private static final long PATIENCE_MILLIS = 2000;
+  private static final long TIMEOUT_MILLIS = 2000;
 
   private final NodeContext node;
   private final MemberReport own;
@@ -66,7 +66,7 @@ public final class Reports {
         peers,
         node.member().view(),
         command,
-        PATIENCE_MILLIS,
+        TIMEOUT_MILLIS,
         answers ->
             node.workers()
                 .execute(

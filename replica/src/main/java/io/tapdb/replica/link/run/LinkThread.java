@@ -47,7 +47,7 @@ final class LinkThread {
     this.onRefusal = onRefusal;
   }
 
-  /** Begins a new run soon, once no write is under way. From any thread. */
+  /** Begins a new run soon, once no write is in progress. From any thread. */
   void restart() {
     turns.execute(
         () -> {

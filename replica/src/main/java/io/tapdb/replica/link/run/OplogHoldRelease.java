@@ -20,7 +20,7 @@ final class OplogHoldRelease implements FeedSource.Listener {
   private static final long PAUSE_MILLIS = 3 * FeedRequest.WAIT_MILLIS;
 
   private static final int LOOKS = 20;
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
 
   private final LinkDefinition definition;
   private final LinkHost host;
@@ -58,7 +58,7 @@ final class OplogHoldRelease implements FeedSource.Listener {
       // then the link has never reached it either
       return;
     }
-    host.node().workers().schedule(PATIENCE_MILLIS, origin::close);
+    host.node().workers().schedule(TIMEOUT_MILLIS, origin::close);
     origin.ask(
         definition
             .request(LinkRow.fresh(id), FeedPosition.BEGINNING)

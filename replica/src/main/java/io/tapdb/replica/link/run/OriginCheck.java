@@ -27,7 +27,7 @@ import java.util.function.BiConsumer;
  * warning, and one that does not answer is shown in the report of the link.
  */
 public final class OriginCheck {
-  private static final long PATIENCE_MILLIS = 3000;
+  private static final long TIMEOUT_MILLIS = 3000;
 
   private final LinkHost host;
   private final NodeContext node;
@@ -55,7 +55,7 @@ public final class OriginCheck {
       List<OriginName> remote,
       BiConsumer<TapdbException, List<String>> done) {
     OriginCheck check = new OriginCheck(links.host(), remote.size(), done);
-    check.node.workers().schedule(PATIENCE_MILLIS, () -> check.end(null));
+    check.node.workers().schedule(TIMEOUT_MILLIS, () -> check.end(null));
     try {
       remote.forEach(from -> check.ask(target, from));
     } catch (TapdbException invalid) {

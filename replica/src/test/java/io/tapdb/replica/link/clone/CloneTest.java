@@ -43,8 +43,8 @@ class CloneTest {
 
   private void assertNothingIsLeft() {
     assertThat(node.engine().links().rows(ReadAt.NEWEST)).isEmpty();
-    try (ReadView moment = node.engine().links().readView(LinkId.of(""), ReadAt.NEWEST)) {
-      assertThat(moment.catalog().all()).noneMatch(each -> each.namespace().isUnfinishedClone());
+    try (ReadView view = node.engine().links().readView(LinkId.of(""), ReadAt.NEWEST)) {
+      assertThat(view.catalog().all()).noneMatch(each -> each.namespace().isUnfinishedClone());
     }
   }
 

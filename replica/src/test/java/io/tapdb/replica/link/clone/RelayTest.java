@@ -90,8 +90,8 @@ class RelayTest {
   }
 
   private List<Namespace> collections() {
-    try (ReadView moment = target.engine().links().readView(LinkId.of(""), ReadAt.NEWEST)) {
-      return moment.catalog().inDatabase("test").stream().map(CollectionEntry::namespace).toList();
+    try (ReadView view = target.engine().links().readView(LinkId.of(""), ReadAt.NEWEST)) {
+      return view.catalog().inDatabase("test").stream().map(CollectionEntry::namespace).toList();
     }
   }
 
