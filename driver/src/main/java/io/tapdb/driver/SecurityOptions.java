@@ -162,10 +162,10 @@ final class SecurityOptions {
     if (options.flag(INSECURE) || options.flag(ANY_CERTIFICATE)) {
       return Trust.anyCertificate();
     }
-    X509ExtendedTrustManager authorities =
+    X509ExtendedTrustManager caCertificates =
         options.says(CA_FILE)
             ? Trust.of(Pem.certificates(Path.of(options.text(CA_FILE))))
             : Trust.ofSystem();
-    return options.flag(ANY_HOST) ? Trust.anyHost(authorities) : authorities;
+    return options.flag(ANY_HOST) ? Trust.anyHost(caCertificates) : caCertificates;
   }
 }

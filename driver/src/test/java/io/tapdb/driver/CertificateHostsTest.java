@@ -14,8 +14,8 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
-import io.tapdb.testkit.TestAuthority;
-import io.tapdb.testkit.TestAuthority.Issued;
+import io.tapdb.testkit.TestCa;
+import io.tapdb.testkit.TestCa.Issued;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,8 +33,8 @@ class CertificateHostsTest {
 
   @Test
   void theNamesOfContainersAreCheckedLikeOthers() throws IOException {
-    TestAuthority authority = TestAuthority.create(folder, "ca");
-    Issued node = authority.request("CN=node").hosts("db1", "tap_1").issue("node");
+    TestCa ca = TestCa.create(folder, "ca");
+    Issued node = ca.request("CN=node").hosts("db1", "tap_1").issue("node");
     SslContextBuilder own = SslContextBuilder.forServer(node.key(), node.certificate());
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -42,8 +42,8 @@ class CertificateHostsTest {
             .build()
             .start();
     try {
-      SslContext trusting = trusting(authority);
-      SslContext distrusting = trusting(TestAuthority.create(folder, "other"));
+      SslContext trusting = trusting(ca);
+      SslContext distrusting = trusting(TestCa.create(folder, "other"));
       for (String host : List.of("db1", "tap_1", "TAP_1")) {
         assertThat(call(server, host, trusting)).as(host).isEqualTo(Status.Code.UNIMPLEMENTED);
         assertThat(call(server, host, distrusting)).as(host).isEqualTo(Status.Code.UNAVAILABLE);
@@ -56,8 +56,8 @@ class CertificateHostsTest {
     }
   }
 
-  private static SslContext trusting(TestAuthority authority) {
-    UriOptions options = UriOptions.parse("").with("tlsCAFile", authority.file().toString());
+  private static SslContext trusting(TestCa ca) {
+    UriOptions options = UriOptions.parse("").with("tlsCAFile", ca.file().toString());
     return new SecurityOptions(options, UserInfo.NONE, "").tls();
   }
 

@@ -8,7 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.access.AccessControl;
-import io.tapdb.replica.command.CloneRights;
+import io.tapdb.replica.command.ClonePrivileges;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.clone.CloneCommands;
 import io.tapdb.replica.data.IndexBuildReports;
@@ -80,7 +80,7 @@ public final class ReplicaNode implements AutoCloseable {
     this.links = LinkServices.of(context, ports, rules.links(), settings.volatileStore());
     this.clusters = new ClusterReplication(context, ports, links.links());
     this.commands = Commands.table(context, checkpoints, links, clusters, settings.volatileStore());
-    this.jobs = new Jobs(context, CloneRights::checkView);
+    this.jobs = new Jobs(context, ClonePrivileges::checkView);
     CloneCommands.of(context, jobs).forEach(commands::add);
     links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);

@@ -44,7 +44,8 @@ public final class Main implements Callable<Integer> {
 
   @Option(
       names = "--auth",
-      description = "in a set, members and clients log in, and users' rights change during the run")
+      description =
+          "in a set, members and clients log in, and users' privileges change during the run")
   private boolean auth;
 
   @Option(

@@ -10,7 +10,7 @@ import com.mongodb.client.MongoClients;
 import io.tapdb.perf.node.ChildProcess;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.TestCluster;
-import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ public final class SecuredNodes implements AutoCloseable {
   private final Map<Integer, ChildProcess> processes = new ConcurrentHashMap<>();
   private final List<MongoClient> clients = new CopyOnWriteArrayList<>();
   private final Map<String, MongoClient> shared = new ConcurrentHashMap<>();
-  private TestAuthority authority;
+  private TestCa ca;
   private boolean isSet;
   private boolean clientsUseTls;
 
@@ -186,26 +186,25 @@ public final class SecuredNodes implements AutoCloseable {
     return file.toString();
   }
 
-  /** The authority that the nodes and the clients of this class trust. */
-  public TestAuthority authority() throws IOException {
-    if (authority == null) {
-      authority = TestAuthority.create(folder.resolve("tls"), "ca");
-      authority.issue("node", "CN=node," + MEMBERS);
+  /** The CA that the nodes and the clients of this class trust. */
+  public TestCa ca() throws IOException {
+    if (ca == null) {
+      ca = TestCa.create(folder.resolve("tls"), "ca");
+      ca.issue("node", "CN=node," + MEMBERS);
     }
-    return authority;
+    return ca;
   }
 
   /**
-   * The options for TLS with the certificate in node.pem of {@link #authority()}, in which clients
-   * need no certificates, followed by more. With {@code requireTLS} the clients of this class use
-   * it.
+   * The options for TLS with the certificate in node.pem of {@link #ca()}, in which clients need no
+   * certificates, followed by more. With {@code requireTLS} the clients of this class use it.
    */
   public List<String> tlsOptions(String mode, String... more) throws IOException {
-    Path authorities = authority().file();
+    Path caCertificates = ca().file();
     List<String> options = new ArrayList<>(List.of("--tlsMode", mode));
-    options.addAll(List.of("--tlsCAFile", authorities.toString()));
+    options.addAll(List.of("--tlsCAFile", caCertificates.toString()));
     options.addAll(
-        List.of("--tlsCertificateKeyFile", authorities.resolveSibling("node.pem").toString()));
+        List.of("--tlsCertificateKeyFile", caCertificates.resolveSibling("node.pem").toString()));
     options.add("--tlsAllowConnectionsWithoutCertificates");
     options.addAll(List.of(more));
     return options;
@@ -238,7 +237,7 @@ public final class SecuredNodes implements AutoCloseable {
   /** A new client for any URI. */
   public MongoClient connect(String uri) {
     try {
-      return connect(uri, clientsUseTls ? authority().clientContext(null) : null);
+      return connect(uri, clientsUseTls ? ca().clientContext(null) : null);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

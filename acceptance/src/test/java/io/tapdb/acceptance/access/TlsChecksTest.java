@@ -18,8 +18,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
-import io.tapdb.testkit.TestAuthority;
-import io.tapdb.testkit.TestAuthority.Issued;
+import io.tapdb.testkit.TestCa;
+import io.tapdb.testkit.TestCa.Issued;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -97,35 +97,35 @@ class TlsChecksTest {
       assertThat(plain.getInputStream().read()).isEqualTo(-1);
     }
     ping(strict.client("app"));
-    assertRefused(strict, mixed.authority().clientContext(null));
+    assertRefused(strict, mixed.ca().clientContext(null));
   }
 
   @Test
   void check34ClientsNeedACertificateUnlessThatIsWaived() throws IOException {
-    assertRefused(mixed, mixed.authority().clientContext(null));
+    assertRefused(mixed, mixed.ca().clientContext(null));
     mixed.awaitLog(0, "A TLS handshake failed");
-    ping(strict.connect(strict.uri(NOBODY), strict.authority().clientContext(null)));
+    ping(strict.connect(strict.uri(NOBODY), strict.ca().clientContext(null)));
   }
 
   @Test
   void aCertificateThatIsShownIsAlwaysCheckedAndNamedIfRefused() throws IOException {
-    Issued foreign = TestAuthority.create(folder, "other").issue("stranger", "CN=stranger");
-    assertRefused(strict, strict.authority().clientContext(foreign));
+    Issued foreign = TestCa.create(folder, "other").issue("stranger", "CN=stranger");
+    assertRefused(strict, strict.ca().clientContext(foreign));
     assertThat(strict.awaitLog(0, "CN=stranger")).contains("issued by 'CN=other,");
   }
 
   @Test
   void check35ACertificateLogsInAsTheUserOfItsSubject() throws IOException {
-    Issued known = strict.authority().issue("known", "CN=till,OU=apps,O=Shop");
-    Issued unknown = strict.authority().issue("unknown", "CN=other,OU=apps,O=Shop");
+    Issued known = strict.ca().issue("known", "CN=till,OU=apps,O=Shop");
+    Issued unknown = strict.ca().issue("unknown", "CN=other,OU=apps,O=Shop");
     run(
         strict.client("ua"),
         "$external",
         "{createUser: 'CN=till,OU=apps,O=Shop', roles: [{role: 'read', db: 'shop'}]}");
     String uri = strict.uri(NOBODY) + BY_CERTIFICATE;
-    MongoClient till = strict.connect(uri, strict.authority().clientContext(known));
+    MongoClient till = strict.connect(uri, strict.ca().clientContext(known));
     assertThat(code(() -> run(till, "shop", "{find: 'stock'}"))).isZero();
-    MongoClient other = strict.connect(uri, strict.authority().clientContext(unknown));
+    MongoClient other = strict.connect(uri, strict.ca().clientContext(unknown));
     assertThat(code(() -> run(other, "shop", "{find: 'stock'}"))).isEqualTo(18);
 
     assertThat(byGrpc(strict, tls(strict, known), "{find: 'stock'}").get("code")).isNull();
@@ -134,10 +134,9 @@ class TlsChecksTest {
 
   @Test
   void check36PreferTlsTakesBothKindsOfClients() throws IOException {
-    Issued shown = mixed.authority().issue("client", "CN=client");
+    Issued shown = mixed.ca().issue("client", "CN=client");
     ping(mixed.client(NOBODY));
-    MongoClient encrypted =
-        mixed.connect(mixed.uri(NOBODY), mixed.authority().clientContext(shown));
+    MongoClient encrypted = mixed.connect(mixed.uri(NOBODY), mixed.ca().clientContext(shown));
     String large = "x".repeat(3 << 20);
     var stock = encrypted.getDatabase("shop").getCollection("stock");
     stock.insertOne(new Document("text", large));
@@ -163,11 +162,7 @@ class TlsChecksTest {
     MongoClient root = strict.client("root");
     Object connection = run(root, "admin", "{hello: 1}").get("connectionId");
     Issued renewed =
-        strict
-            .authority()
-            .request("CN=node")
-            .expiresIn(Duration.ofHours(10 * 24 + 12))
-            .issue("node");
+        strict.ca().request("CN=node").expiresIn(Duration.ofHours(10 * 24 + 12)).issue("node");
     run(root, "admin", "{rotateCertificates: 1, message: 'yearly'}");
     assertThat(serialAt(strict.port(0))).isEqualTo(renewed.certificate().getSerialNumber());
     assertThat(serialAt(metricsPort())).isEqualTo(renewed.certificate().getSerialNumber());
@@ -209,13 +204,13 @@ class TlsChecksTest {
       request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
     }
     try (HttpClient client =
-        HttpClient.newBuilder().sslContext(strict.authority().clientContext(null)).build()) {
+        HttpClient.newBuilder().sslContext(strict.ca().clientContext(null)).build()) {
       return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
     }
   }
 
   private static BigInteger serialAt(int port) throws IOException {
-    SSLContext tls = strict.authority().clientContext(null);
+    SSLContext tls = strict.ca().clientContext(null);
     try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket("127.0.0.1", port)) {
       return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
     }
@@ -237,7 +232,7 @@ class TlsChecksTest {
 
   private static ChannelCredentials tls(SecuredNodes node, Issued shown) throws IOException {
     return TlsChannelCredentials.newBuilder()
-        .trustManager(node.authority().file().toFile())
+        .trustManager(node.ca().file().toFile())
         .keyManager(shown.file().toFile(), shown.file().toFile())
         .build();
   }

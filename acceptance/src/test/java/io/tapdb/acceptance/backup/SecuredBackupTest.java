@@ -24,14 +24,14 @@ class SecuredBackupTest {
           .startAlone(source.tlsOptions("preferTLS", "--auth", "--storageEngine", "memory"))
           .createUsers();
       SecuredNodes.run(source.client("app"), "shop", "{insert: 'stock', documents: [{_id: 1}]}");
-      String ca = "--tlsCAFile=" + source.authority().file();
+      String caOption = "--tlsCAFile=" + source.ca().file();
       String open = source.uri(SecuredNodes.NOBODY);
 
-      assertThat(tool("backup", open, ca, "--dir", dir))
+      assertThat(tool("backup", open, caOption, "--dir", dir))
           .contains("needs a user with the role backup");
-      assertThat(tool("backup", source.uri("ro"), ca, "--dir", dir))
+      assertThat(tool("backup", source.uri("ro"), caOption, "--dir", dir))
           .contains("lacks the action find on any resource");
-      assertThat(tool("backup", open, ca, "--dir", dir, "-u", "bak", "-p", "mistyped"))
+      assertThat(tool("backup", open, caOption, "--dir", dir, "-u", "bak", "-p", "mistyped"))
           .contains("cannot log in")
           .doesNotContain("mistyped");
       assertThat(
@@ -43,7 +43,8 @@ class SecuredBackupTest {
           .contains("TLS handshake failed")
           .doesNotContain("may not speak TLS");
       assertThat(tool("restore", "--dir", dir, "--check")).contains("has no backup");
-      assertThat(tool("backup", source.uri("bak"), ca, "--dir", dir)).contains(" is complete");
+      assertThat(tool("backup", source.uri("bak"), caOption, "--dir", dir))
+          .contains(" is complete");
 
       assertThat(tool("restore", "--dir", dir, "--dbpath", target.dataFolder(0)))
           .contains("Restored 1 collection");

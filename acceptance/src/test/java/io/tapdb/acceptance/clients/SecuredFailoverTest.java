@@ -15,7 +15,7 @@ import io.tapdb.driver.TapOptions;
 import io.tapdb.perf.set.SetAccess;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
-import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestCa;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,13 +44,12 @@ class SecuredFailoverTest {
 
   @Test
   void bothDriversGoOnWithoutAnError() throws Exception {
-    TestAuthority authority = TestAuthority.create(folder, "ca");
+    TestCa ca = TestCa.create(folder, "ca");
     SetAccess access =
-        SetAccess.withLogins(folder)
-            .withTls(authority.file(), authority.issue("member", "CN=localhost").file());
+        SetAccess.withLogins(folder).withTls(ca.file(), ca.issue("member", "CN=localhost").file());
     try (TestCluster set = TestCluster.start(folder, SetShape.of(3).withHeap(256), access);
         TapClient own = set.connect("&w=majority");
-        MongoClient official = official(set, authority.clientContext(null))) {
+        MongoClient official = official(set, ca.clientContext(null))) {
       for (int i = 0; i < WRITERS; i++) {
         countUp(id -> once(own.database().collection("counters"), id));
         countUp(id -> once(official.getDatabase("test").getCollection("counters"), id));

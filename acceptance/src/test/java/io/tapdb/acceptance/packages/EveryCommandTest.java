@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
@@ -71,8 +71,8 @@ class EveryCommandTest {
 
   private BareShell shell;
   private BareShell.Node node;
-  private TestAuthority authority;
-  private TestAuthority.Issued client;
+  private TestCa ca;
+  private TestCa.Issued client;
 
   @TestFactory
   Stream<DynamicTest> everyCommandRunsFromTheArchive(Packages packages) throws IOException {
@@ -104,10 +104,10 @@ class EveryCommandTest {
   }
 
   private void start() throws Exception {
-    authority = TestAuthority.create(folder, "ca");
-    authority.revoke(authority.issue("revoked", "CN=revoked,O=Clients"));
-    encryptKey(authority.issue("node", "CN=node,O=Nodes"));
-    client = authority.issue("client", SUBJECT);
+    ca = TestCa.create(folder, "ca");
+    ca.revoke(ca.issue("revoked", "CN=revoked,O=Clients"));
+    encryptKey(ca.issue("node", "CN=node,O=Nodes"));
+    client = ca.issue("client", SUBJECT);
     encryptKey(client);
     Files.writeString(folder.resolve("node.conf"), CONFIGURATION);
 
@@ -121,7 +121,7 @@ class EveryCommandTest {
     shell.define("uri", "tapdb://søren:κλειδί@" + place + "&authSource=admin");
   }
 
-  private static void encryptKey(TestAuthority.Issued issued) throws Exception {
+  private static void encryptKey(TestCa.Issued issued) throws Exception {
     JceOpenSSLPKCS8EncryptorBuilder encryption =
         new JceOpenSSLPKCS8EncryptorBuilder(PKCS8Generator.AES_256_CBC)
             .setProvider(new BouncyCastleProvider())
@@ -247,7 +247,7 @@ class EveryCommandTest {
     String port = shell.run("sed -n 's/.*scrapes.*\"port\": *\\([0-9]*\\).*/\\1/p' node.log");
     URI address = URI.create("https://127.0.0.1:" + port.strip() + "/metrics");
     HttpsURLConnection scrape = (HttpsURLConnection) address.toURL().openConnection();
-    scrape.setSSLSocketFactory(authority.clientContext(client).getSocketFactory());
+    scrape.setSSLSocketFactory(ca.clientContext(client).getSocketFactory());
 
     try (InputStream page = scrape.getInputStream()) {
       assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))

@@ -8,7 +8,7 @@ import io.tapdb.perf.set.SetAccess;
 import io.tapdb.perf.set.TemporaryFolder;
 import io.tapdb.perf.transaction.Turns;
 import io.tapdb.perf.transaction.Work;
-import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 public final class AccessBenchmark implements Callable<Integer> {
   private static final int CLIENTS = 64;
   private static final int LOGINS_PER_MINUTE = 1000;
-  private static final double WITH_RIGHTS = 0.98;
+  private static final double WITH_PRIVILEGES = 0.98;
   private static final double WITH_TLS = 0.75;
   private static final double NEXT_TO_LOGINS = 0.95;
 
@@ -72,7 +72,7 @@ public final class AccessBenchmark implements Callable<Integer> {
         Path path = folder.path();
         SetAccess logins = SetAccess.withLogins(path);
         switch (part) {
-          case RIGHTS -> reads(path, logins, "login and rights", WITH_RIGHTS);
+          case RIGHTS -> reads(path, logins, "login and rights", WITH_PRIVILEGES);
           case TLS -> reads(path, withTls(logins, path), "login, rights and TLS", WITH_TLS);
           case LOGINS -> writes(path, logins);
         }
@@ -82,9 +82,8 @@ public final class AccessBenchmark implements Callable<Integer> {
   }
 
   private static SetAccess withTls(SetAccess access, Path folder) throws IOException {
-    TestAuthority authority =
-        TestAuthority.create(Files.createDirectory(folder.resolve("tls")), "ca");
-    return access.withTls(authority.file(), authority.issue("member", "CN=localhost").file());
+    TestCa ca = TestCa.create(Files.createDirectory(folder.resolve("tls")), "ca");
+    return access.withTls(ca.file(), ca.issue("member", "CN=localhost").file());
   }
 
   private void reads(Path folder, SetAccess access, String with, double least) throws IOException {

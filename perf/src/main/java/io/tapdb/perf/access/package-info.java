@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What logins, the checking of rights and TLS cost. */
+/** What logins, the checking of privileges and TLS cost. */
 package io.tapdb.perf.access;

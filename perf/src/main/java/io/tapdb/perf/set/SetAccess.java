@@ -13,7 +13,7 @@ import org.bson.Document;
 
 /**
  * Access control and TLS of a {@link TestCluster}. Its users' clients log in as an application with
- * rights on data only; the test itself controls the members with their key, which also works on
+ * privileges on data only; the test itself controls the members with their key, which also works on
  * arbiters and before there are users.
  */
 public final class SetAccess {
@@ -51,12 +51,12 @@ public final class SetAccess {
   }
 
   /** Returns this access with TLS required, and the same certificate for all members. */
-  public SetAccess withTls(Path authority, Path certificate) {
+  public SetAccess withTls(Path ca, Path certificate) {
     List<String> more = new ArrayList<>(options);
     more.addAll(List.of("--tlsMode", "requireTLS", "--tlsAllowConnectionsWithoutCertificates"));
-    more.addAll(List.of("--tlsCAFile", authority.toString()));
+    more.addAll(List.of("--tlsCAFile", ca.toString()));
     more.addAll(List.of("--tlsCertificateKeyFile", certificate.toString()));
-    return new SetAccess(key, password, more, "&tlsCAFile=" + authority);
+    return new SetAccess(key, password, more, "&tlsCAFile=" + ca);
   }
 
   /** The password of the application's user. */

@@ -47,8 +47,8 @@ public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
   }
 
   /**
-   * Shows this certificate whichever authorities the other end asks for, so that it can name the
-   * one that it refuses.
+   * Shows this certificate whichever CAs the other end asks for, so that it can name the one that
+   * it refuses.
    */
   public X509ExtendedKeyManager keyManager() {
     return new OnlyKey();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * an {@link IOException} whose message names the file and the cause in one line.
  */
 public final class Pem {
-  /** Far more than the authorities of a system take; long revocation lists fit too. */
+  /** Far more than the CAs of a system take; long revocation lists fit too. */
   private static final int MAX_BYTES = 64 << 20;
 
   private static final Pattern BLOCK =

@@ -17,27 +17,28 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public final class Trust {
   private Trust() {}
 
-  /** Accepts certificates that one of these authorities has signed. */
-  public static X509ExtendedTrustManager of(List<X509Certificate> authorities) throws IOException {
+  /** Accepts certificates that one of these CAs has signed. */
+  public static X509ExtendedTrustManager of(List<X509Certificate> caCertificates)
+      throws IOException {
     try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
-      for (X509Certificate each : authorities) {
+      for (X509Certificate each : caCertificates) {
         store.setCertificateEntry("authority-" + store.size(), each);
       }
       return of(store);
     } catch (GeneralSecurityException unusable) {
-      throw new IOException("the authorities cannot be used: " + unusable.getMessage(), unusable);
+      throw new IOException("the CAs cannot be used: " + unusable.getMessage(), unusable);
     }
   }
 
-  /** Accepts certificates that an authority of the JVM has signed. */
+  /** Accepts certificates that a CA of the JVM has signed. */
   public static X509ExtendedTrustManager ofSystem() throws IOException {
     try {
       return of((KeyStore) null);
     } catch (GeneralSecurityException unusable) {
       throw new IOException(
-          "the authorities of the system cannot be used: " + unusable.getMessage(), unusable);
+          "the CAs of the system cannot be used: " + unusable.getMessage(), unusable);
     }
   }
 

@@ -4,8 +4,8 @@ package io.tapdb.proto.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tapdb.testkit.TestAuthority;
-import io.tapdb.testkit.TestAuthority.Issued;
+import io.tapdb.testkit.TestCa;
+import io.tapdb.testkit.TestCa.Issued;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -32,15 +32,15 @@ class KeyedCertificateTest {
   private static final Provider LIBRARY = new BouncyCastleProvider();
 
   @TempDir static Path folder;
-  private static TestAuthority authority;
+  private static TestCa ca;
   private static Issued rsa;
   private static Issued elliptic;
 
   @BeforeAll
   static void issue() throws IOException {
-    authority = TestAuthority.create(folder, "ca");
-    rsa = authority.request("CN=rsa").algorithm("RSA").issue("rsa");
-    elliptic = authority.issue("ec", "CN=ec");
+    ca = TestCa.create(folder, "ca");
+    rsa = ca.request("CN=rsa").algorithm("RSA").issue("rsa");
+    elliptic = ca.issue("ec", "CN=ec");
   }
 
   private static String pem(Object... parts) throws IOException {
@@ -73,7 +73,7 @@ class KeyedCertificateTest {
 
   @Test
   void readsPkcs8OfEveryAlgorithm() throws IOException {
-    Issued edwards = authority.request("CN=ed").algorithm("Ed25519").issue("ed");
+    Issued edwards = ca.request("CN=ed").algorithm("Ed25519").issue("ed");
     for (Issued each : List.of(rsa, elliptic, edwards)) {
       assertRead(Files.readString(each.file()), null, each);
     }
@@ -115,9 +115,9 @@ class KeyedCertificateTest {
 
   @Test
   void takesAnyOrderWithCommentsAndWindowsLineEnds() throws IOException {
-    String text = "Bag Attributes\n" + pem(authority.certificate(), rsa.key(), rsa.certificate());
+    String text = "Bag Attributes\n" + pem(ca.certificate(), rsa.key(), rsa.certificate());
     assertThat(KeyedCertificate.read(file(text.replace("\n", "\r\n  ")), "unneeded").chain())
-        .containsExactly(rsa.certificate(), authority.certificate());
+        .containsExactly(rsa.certificate(), ca.certificate());
   }
 
   @Test

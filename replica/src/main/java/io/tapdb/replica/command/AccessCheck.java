@@ -10,7 +10,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Privilege;
 import io.tapdb.replica.identity.Resource;
-import io.tapdb.replica.identity.Rights;
+import io.tapdb.replica.identity.UserPrivileges;
 
 /**
  * A request whose privileges are being checked.
@@ -19,7 +19,8 @@ import io.tapdb.replica.identity.Rights;
  * @param database where it is sent
  * @param command the request, which may be malformed
  */
-public record AccessCheck(Identity identity, String database, Doc command) implements Rights {
+public record AccessCheck(Identity identity, String database, Doc command)
+    implements UserPrivileges {
   /**
    * Refuses the request unless its sender may run it.
    *

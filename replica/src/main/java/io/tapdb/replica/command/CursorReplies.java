@@ -62,7 +62,7 @@ public final class CursorReplies {
       if (!first.single() && !cursor.isExhausted()) {
         cursor.detach();
         OpenCursor open = cursors.add(namespace, cursor, first.keeping());
-        open.owner(CursorRights.owner(invocation, namespace));
+        open.owner(CursorPrivileges.owner(invocation, namespace));
         open.session(invocation.session());
         if (invocation.transaction() != null) {
           open.transaction(invocation.transaction().number());

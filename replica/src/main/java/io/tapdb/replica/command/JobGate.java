@@ -57,7 +57,7 @@ public final class JobGate {
 
   private static boolean isAccepted(Invocation invocation, Doc job) {
     try {
-      var unused = CloneRights.checkConfigWrite(invocation, Job.STORED, job);
+      var unused = ClonePrivileges.checkConfigWrite(invocation, Job.STORED, job);
       return true;
     } catch (TapdbException reportedByTheWrite) {
       return false;

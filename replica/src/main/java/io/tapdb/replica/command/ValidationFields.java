@@ -22,7 +22,7 @@ final class ValidationFields {
             isSet(command.get("bypassEmptyTsReplacement")))
         .checkingConfig(
             (namespace, before, after) ->
-                CloneRights.checkConfigWrite(
+                ClonePrivileges.checkConfigWrite(
                     invocation,
                     namespace,
                     namespace.equals(Job.STORED)

@@ -72,7 +72,7 @@ public final class Connection {
     local = endpoint;
   }
 
-  /** The peer's certificate; null if it has shown none that a trusted authority has signed. */
+  /** The peer's certificate; null if it has shown none that a trusted CA has signed. */
   public X509Certificate certificate() {
     return certificate;
   }

@@ -146,7 +146,7 @@ final class RelayedClone {
     return target.run("admin", next.build());
   }
 
-  /** The source is used with this user's rights, so the target gets nothing else of it. */
+  /** The source is used with this user's privileges, so the target gets nothing else of it. */
   private Doc answer(Doc asked) {
     FeedRequest round = FeedRequest.parse(asked);
     if (!(round.subject() instanceof FeedSubject.OneCollection one)

@@ -76,7 +76,7 @@ public final class Remote {
   @Option(
       names = "--tlsCAFile",
       paramLabel = "FILE",
-      description = "authorities to trust (default: those of the Java runtime)")
+      description = "CAs to trust (default: those of the Java runtime)")
   private String caFile;
 
   @Option(
@@ -202,17 +202,17 @@ public final class Remote {
   }
 
   private RemoteTls tls(RemoteUri parsed) throws IOException {
-    String authorities = either(caFile, parsed.option("tlsCAFile"));
+    String caCertificates = either(caFile, parsed.option("tlsCAFile"));
     String certificate = either(keyFile, parsed.option("tlsCertificateKeyFile"));
     boolean trustsAll =
         anyCertificate || parsed.flag("tlsAllowInvalidCertificates") || parsed.flag("tlsInsecure");
     boolean trustsHost = trustsAll || anyHost || parsed.flag("tlsAllowInvalidHostnames");
     boolean wanted = tls || parsed.flag("tls") || parsed.flag("ssl");
-    if (!wanted && authorities == null && certificate == null && !trustsHost) {
+    if (!wanted && caCertificates == null && certificate == null && !trustsHost) {
       return RemoteTls.NONE;
     }
     return new RemoteTls.Files(
-            authorities == null ? null : Path.of(authorities),
+            caCertificates == null ? null : Path.of(caCertificates),
             certificate == null ? null : Path.of(certificate),
             either(keyPassword, parsed.option("tlsCertificateKeyFilePassword")),
             trustsHost,

@@ -46,7 +46,7 @@ public enum SecuritySetting {
       "--tlsCAFile",
       "net.tls.CAFile",
       "FILE",
-      "PEM file with the authorities that sign the certificates of clients and members"),
+      "PEM file with the CAs that sign the certificates of clients and members"),
   CRL_FILE("--tlsCRLFile", "net.tls.CRLFile", "FILE", "PEM file with revocation lists"),
   CLUSTER_FILE(
       "--tlsClusterFile",
@@ -59,7 +59,7 @@ public enum SecuritySetting {
       "--tlsClusterCAFile",
       "net.tls.clusterCAFile",
       "FILE",
-      "authorities for incoming connections (default: --tlsCAFile)"),
+      "CAs for incoming connections (default: --tlsCAFile)"),
   WITHOUT_CERTIFICATES(
       "--tlsAllowConnectionsWithoutCertificates",
       "net.tls.allowConnectionsWithoutCertificates",

@@ -117,7 +117,7 @@ final class MetricDefinitions {
         MetricDefinition.gauge(
             "tapdb.certificate.days.left",
             "security.certificateDaysLeft",
-            "days until a certificate of this node, or its authority, expires"));
+            "days until a certificate of this node, or its CA, expires"));
     into.add(
         MetricDefinition.gauge(
             "tapdb.revocation.list.days.left",

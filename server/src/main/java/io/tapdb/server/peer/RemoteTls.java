@@ -28,17 +28,17 @@ public interface RemoteTls {
   /**
    * The files and checks of a client.
    *
-   * @param authorities null for those of the system
+   * @param caCertificates null for those of the system
    * @param certificate the client's certificate with its key; null for none
    * @param password of that key, or null
    */
   record Files(
-      Path authorities,
+      Path caCertificates,
       Path certificate,
       String password,
       boolean allowInvalidHostnames,
       boolean allowInvalidCertificates) {
-    /** The authorities of the system, and no certificate. */
+    /** The CAs of the system, and no certificate. */
     public static final Files SYSTEM = new Files(null, null, null, false, false);
 
     /**
@@ -62,7 +62,9 @@ public interface RemoteTls {
       TrustManager trust =
           allowInvalidCertificates
               ? Trust.anyCertificate()
-              : authorities == null ? Trust.ofSystem() : Trust.of(Pem.certificates(authorities));
+              : caCertificates == null
+                  ? Trust.ofSystem()
+                  : Trust.of(Pem.certificates(caCertificates));
       KeyManager[] keys =
           certificate == null
               ? new KeyManager[0]
@@ -78,7 +80,7 @@ public interface RemoteTls {
 
     @Override
     public String toString() {
-      return "TLS with the authorities " + (authorities == null ? "of the system" : authorities);
+      return "TLS with the CAs " + (caCertificates == null ? "of the system" : caCertificates);
     }
   }
 }

@@ -204,8 +204,8 @@ final class CertificateWatch {
       log.warn(
           NodeLog.Component.NETWORK,
           LOG_LIST_FOREIGN,
-          "A revocation list is not from an authority of this node and cannot be verified; give"
-              + " the right file, or add its issuer to the authorities",
+          "A revocation list is not from a CA of this node and cannot be verified; give"
+              + " the right file, or add its issuer to the CAs",
           new DocWriter().put("issuer", issuer.getName()));
     }
   }

@@ -8,18 +8,18 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Checks certificates against authorities and revocation lists. A refusal names the subject and the
- * issuer, which is what an operator has to know when half of a set has changed its authority.
+ * Checks certificates against CAs and revocation lists. A refusal names the subject and the issuer,
+ * which is what an operator has to know when half of a set has changed its CA.
  */
 final class CheckedTrust extends X509ExtendedTrustManager {
   /** Stands for the key exchange where a chain is checked apart from a handshake. */
   private static final String ANY_EXCHANGE = "UNKNOWN";
 
-  private final X509ExtendedTrustManager authorities;
+  private final X509ExtendedTrustManager caCertificates;
   private final RevocationLists revoked;
 
-  CheckedTrust(X509ExtendedTrustManager authorities, RevocationLists revoked) {
-    this.authorities = authorities;
+  CheckedTrust(X509ExtendedTrustManager caCertificates, RevocationLists revoked) {
+    this.caCertificates = caCertificates;
     this.revoked = revoked;
   }
 
@@ -27,9 +27,9 @@ final class CheckedTrust extends X509ExtendedTrustManager {
     void run() throws CertificateException;
   }
 
-  private void check(X509Certificate[] chain, Check byAuthorities) throws CertificateException {
+  private void check(X509Certificate[] chain, Check byCas) throws CertificateException {
     try {
-      byAuthorities.run();
+      byCas.run();
       for (X509Certificate each : chain) {
         if (revoked.revokes(each)) {
           throw new CertificateException("it is revoked");
@@ -51,8 +51,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
     return switch (refused) {
       case java.security.cert.CertificateExpiredException expired -> "it has expired";
       case java.security.cert.CertificateNotYetValidException early -> "it is not valid yet";
-      case java.security.cert.CertPathBuilderException noPath ->
-          "no authority of this node has signed it";
+      case java.security.cert.CertPathBuilderException noPath -> "no CA of this node has signed it";
       default -> refused.getCause() == null ? refused.getMessage() : reason(refused.getCause());
     };
   }
@@ -73,36 +72,36 @@ final class CheckedTrust extends X509ExtendedTrustManager {
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    check(chain, () -> authorities.checkClientTrusted(chain, type));
+    check(chain, () -> caCertificates.checkClientTrusted(chain, type));
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
-    check(chain, () -> authorities.checkClientTrusted(chain, type, socket));
+    check(chain, () -> caCertificates.checkClientTrusted(chain, type, socket));
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
-    check(chain, () -> authorities.checkClientTrusted(chain, type, engine));
+    check(chain, () -> caCertificates.checkClientTrusted(chain, type, engine));
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    check(chain, () -> authorities.checkServerTrusted(chain, type));
+    check(chain, () -> caCertificates.checkServerTrusted(chain, type));
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
-    check(chain, () -> authorities.checkServerTrusted(chain, type, socket));
+    check(chain, () -> caCertificates.checkServerTrusted(chain, type, socket));
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
-    check(chain, () -> authorities.checkServerTrusted(chain, type, engine));
+    check(chain, () -> caCertificates.checkServerTrusted(chain, type, engine));
   }
 
   /** None, so that a client shows the certificate that it has, and a refusal can name it. */

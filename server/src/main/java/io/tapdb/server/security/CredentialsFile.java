@@ -83,11 +83,11 @@ final class CredentialsFile {
   }
 
   private static RemoteTls tls(Map<String, String> fields) throws IOException {
-    Path authorities = path(fields.get(CA_FILE));
+    Path caCertificates = path(fields.get(CA_FILE));
     Path certificate = path(fields.get(CERTIFICATE));
-    return authorities == null && certificate == null
+    return caCertificates == null && certificate == null
         ? null
-        : new RemoteTls.Files(authorities, certificate, fields.get(KEY_PASSWORD), false, false)
+        : new RemoteTls.Files(caCertificates, certificate, fields.get(KEY_PASSWORD), false, false)
             .read();
   }
 

@@ -50,7 +50,7 @@ final class NodeTls implements Encryption, AutoCloseable {
           Thread.ofPlatform().daemon().name("tls-files").factory());
 
   NodeTls(SecurityOptions options, SecurityParameters parameters, NodeLog log) throws IOException {
-    checkAuthorities(options, parameters.useSystemAuthorities.get());
+    checkCas(options, parameters.useSystemCas.get());
     this.parameters = parameters;
     this.watch =
         new CertificateWatch(
@@ -66,15 +66,14 @@ final class NodeTls implements Encryption, AutoCloseable {
         timer.scheduleWithFixedDelay(watch::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
   }
 
-  private static void checkAuthorities(SecurityOptions options, boolean ofSystem)
-      throws IOException {
+  private static void checkCas(SecurityOptions options, boolean ofSystem) throws IOException {
     if (options.has(SecuritySetting.CA_FILE) == ofSystem) {
       throw new IOException(
           "TLS needs either " + SecuritySetting.CA_FILE + " or --setParameter tlsUseSystemCA=true");
     }
     if (ofSystem && options.clusterAuthMode().takesCertificates()) {
       throw new IOException(
-          "members that log in with certificates need authorities of their own: give "
+          "members that log in with certificates need CAs of their own: give "
               + SecuritySetting.CA_FILE);
     }
   }
@@ -137,7 +136,7 @@ final class NodeTls implements Encryption, AutoCloseable {
   void status(DocWriter into) {
     X509Certificate own = files().certificate();
     into.put("SSLServerSubjectName", own.getSubjectX500Principal().getName())
-        .put("SSLServerHasCertificateAuthority", !parameters.useSystemAuthorities.get())
+        .put("SSLServerHasCertificateAuthority", !parameters.useSystemCas.get())
         .putDate("SSLServerCertificateExpirationDate", TlsFiles.end(own).toEpochMilli())
         .put("certificateDaysLeft", watch.daysLeft(files().firstToExpire()));
     watch.daysLeftOfLists().ifPresent(days -> into.put("revocationListDaysLeft", days.longValue()));

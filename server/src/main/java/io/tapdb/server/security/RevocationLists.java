@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The revocation lists of a file, checked against the authorities of the node.
+ * The revocation lists of a file, checked against the CAs of the node.
  *
- * @param unknownIssuers those that have issued a list and are no authority of the node: either the
- *     file is the wrong one, or they are intermediate authorities that only clients show
+ * @param unknownIssuers those that have issued a list and are no CA of the node: either the file is
+ *     the wrong one, or they are intermediate CAs that only clients show
  */
 record RevocationLists(List<X509CRL> all, List<X500Principal> unknownIssuers) {
   static final RevocationLists NONE = new RevocationLists(List.of(), List.of());
@@ -28,33 +28,33 @@ record RevocationLists(List<X509CRL> all, List<X500Principal> unknownIssuers) {
   /**
    * Reads a file.
    *
-   * @throws IOException also if a list names one of the authorities, which has not signed it
+   * @throws IOException also if a list names one of the CAs, which has not signed it
    */
-  static RevocationLists read(Path file, List<X509Certificate> authorities) throws IOException {
+  static RevocationLists read(Path file, List<X509Certificate> caCertificates) throws IOException {
     List<X509CRL> lists = Pem.revocationLists(file);
     List<X500Principal> unknown = new ArrayList<>();
     for (X509CRL list : lists) {
       X500Principal issuer = list.getIssuerX500Principal();
       List<X509Certificate> named =
-          authorities.stream()
+          caCertificates.stream()
               .filter(each -> each.getSubjectX500Principal().equals(issuer))
               .toList();
       if (named.isEmpty()) {
         unknown.add(issuer);
-      } else if (named.stream().noneMatch(authority -> hasSigned(authority, list))) {
+      } else if (named.stream().noneMatch(ca -> hasSigned(ca, list))) {
         throw new IOException(
             file
                 + " has a revocation list in the name of '"
                 + issuer.getName()
-                + "', which that authority has not signed");
+                + "', which that CA has not signed");
       }
     }
     return new RevocationLists(lists, unknown);
   }
 
-  private static boolean hasSigned(X509Certificate authority, X509CRL list) {
+  private static boolean hasSigned(X509Certificate ca, X509CRL list) {
     try {
-      list.verify(authority.getPublicKey());
+      list.verify(ca.getPublicKey());
       return true;
     } catch (GeneralSecurityException other) {
       return false;

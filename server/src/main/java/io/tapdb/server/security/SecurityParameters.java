@@ -24,7 +24,7 @@ final class SecurityParameters {
   final LinkCredentials links = new LinkCredentials();
   final Parameter<TlsMode> tlsMode;
   final Parameter<ClusterAuthMode> clusterAuthMode;
-  final Parameter<Boolean> useSystemAuthorities = Parameter.flag("tlsUseSystemCA", false, false);
+  final Parameter<Boolean> useSystemCas = Parameter.flag("tlsUseSystemCA", false, false);
 
   final Parameter<Long> warningDays =
       Parameter.number("tlsX509ExpirationWarningThresholdDays", 30, 0, 36_500);
@@ -64,8 +64,7 @@ final class SecurityParameters {
   List<Parameter<?>> all() {
     List<Parameter<?>> all = new ArrayList<>(links.parameters());
     all.addAll(
-        List.of(
-            tlsMode, clusterAuthMode, useSystemAuthorities, warningDays, otherSubject, otherRule));
+        List.of(tlsMode, clusterAuthMode, useSystemCas, warningDays, otherSubject, otherRule));
     return all;
   }
 

@@ -41,9 +41,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The certificates, authorities and revocation lists of a node as they were read at one time, ready
- * for connections. Immutable: a rotation reads all files again, and so also forgets all sessions
- * that could be resumed.
+ * The certificates, CAs and revocation lists of a node as they were read at one time, ready for
+ * connections. Immutable: a rotation reads all files again, and so also forgets all sessions that
+ * could be resumed.
  */
 final class TlsFiles {
   /** The settings that name its files. */
@@ -60,7 +60,7 @@ final class TlsFiles {
   private final String[] protocols;
   private final KeyedCertificate own;
   private final KeyedCertificate forMembers;
-  private final List<X509Certificate> authorities = new ArrayList<>();
+  private final List<X509Certificate> caCertificates = new ArrayList<>();
   private final RevocationLists revoked;
   private final CheckedTrust incomingTrust;
   private final CheckedTrust outgoingTrust;
@@ -69,7 +69,7 @@ final class TlsFiles {
   private final MemberRule members;
 
   /**
-   * Reads the files. Without a file of authorities, those of the system count.
+   * Reads the files. Without a file of CAs, those of the system count.
    *
    * @throws IOException with a line that names the file and the cause
    */
@@ -119,7 +119,7 @@ final class TlsFiles {
       return Trust.ofSystem();
     }
     List<X509Certificate> read = Pem.certificates(options.file(file));
-    authorities.addAll(read);
+    caCertificates.addAll(read);
     return Trust.of(read);
   }
 
@@ -127,7 +127,7 @@ final class TlsFiles {
     if (!options.has(CRL_FILE)) {
       return RevocationLists.NONE;
     }
-    List<X509Certificate> known = new ArrayList<>(authorities);
+    List<X509Certificate> known = new ArrayList<>(caCertificates);
     // those of the system, if there is no file of them
     Collections.addAll(known, trust.getAcceptedIssuers());
     known.addAll(own.chain());
@@ -188,8 +188,8 @@ final class TlsFiles {
     needed.addAll(forMembers.chain());
     for (KeyedCertificate each : List.of(own, forMembers)) {
       X500Principal issuer = each.chain().getLast().getIssuerX500Principal();
-      authorities.stream()
-          .filter(authority -> authority.getSubjectX500Principal().equals(issuer))
+      caCertificates.stream()
+          .filter(ca -> ca.getSubjectX500Principal().equals(issuer))
           .max(Comparator.comparing(TlsFiles::end))
           .ifPresent(needed::add);
     }

@@ -47,7 +47,7 @@ final class ResetFile {
             .put("root", reset.asRoot())
             .put("askedMillis", reset.askedMillis())
             .build();
-    // a temporary file is made without rights for others
+    // a temporary file is made without privileges for others
     Path draft = Files.createTempFile(folder, NAME, ".new");
     try {
       Files.writeString(draft, request + "\n");

@@ -30,7 +30,7 @@ import io.tapdb.server.backup.Tool;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.PeerNetwork;
-import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class LinkLoginsTest {
 
   @TempDir static Path folder;
   private static final List<Throwable> FAULTS = new CopyOnWriteArrayList<>();
-  private static TestAuthority authority;
+  private static TestCa ca;
   private static RunningServer origin;
   private static NodeSecurity target;
   private static PeerNetwork network;
@@ -67,15 +67,15 @@ class LinkLoginsTest {
 
   @BeforeAll
   static void start() throws IOException {
-    authority = TestAuthority.create(folder, "ca");
+    ca = TestCa.create(folder, "ca");
     origin =
         RunningServer.start(
             folder,
             Map.of("clusterReplicationExecutionPassword", PASSWORD),
             Map.of(
                 TLS_MODE, "requireTLS",
-                CERTIFICATE_FILE, authority.issue("a", "CN=a,O=Shop").file().toString(),
-                CA_FILE, authority.file().toString(),
+                CERTIFICATE_FILE, ca.issue("a", "CN=a,O=Shop").file().toString(),
+                CA_FILE, ca.file().toString(),
                 KEY_FILE, secret("keys", "theKeyOfTheSet")));
     for (String user : List.of("reader", "revoked")) {
       ok("shop", "{createUser: '" + user + "', pwd: '" + PASSWORD + "', roles: ['read']}");
@@ -92,9 +92,9 @@ class LinkLoginsTest {
   private static String credentials() throws IOException {
     String tls =
         "tlsCAFile: '"
-            + authority.file()
+            + ca.file()
             + "', tlsCertificateKeyFile: '"
-            + authority.issue("link", SUBJECT).file()
+            + ca.issue("link", SUBJECT).file()
             + "'}";
     String user = "authSource: 'shop', password: '" + PASSWORD + "', " + tls;
     return secret(

@@ -21,7 +21,7 @@ import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.process.NodeProcess;
-import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,11 +45,11 @@ import org.junit.jupiter.api.io.TempDir;
 class MemberLoginsTest {
   @TempDir Path folder;
   private final Map<String, NodeProcess> nodes = new HashMap<>();
-  private TestAuthority authority;
+  private TestCa ca;
 
   @BeforeEach
-  void makeAuthority() throws IOException {
-    authority = TestAuthority.create(folder, "ca");
+  void makeCa() throws IOException {
+    ca = TestCa.create(folder, "ca");
   }
 
   @AfterEach
@@ -93,8 +93,8 @@ class MemberLoginsTest {
       throws IOException {
     return Map.of(
         TLS_MODE, mode,
-        CERTIFICATE_FILE, authority.issue(subject, subject).file().toString(),
-        CA_FILE, authority.file().toString(),
+        CERTIFICATE_FILE, ca.issue(subject, subject).file().toString(),
+        CA_FILE, ca.file().toString(),
         CLUSTER_AUTH_MODE, login,
         KEY_FILE, keyFile());
   }

@@ -17,8 +17,8 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.SecuritySetting;
-import io.tapdb.testkit.TestAuthority;
-import io.tapdb.testkit.TestAuthority.Issued;
+import io.tapdb.testkit.TestCa;
+import io.tapdb.testkit.TestCa.Issued;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -47,22 +47,22 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class TlsFilesTest {
   @TempDir Path folder;
-  private TestAuthority authority;
+  private TestCa ca;
   private Issued node;
   private Instant now = Instant.now();
   private final List<NodeLog.Event> log = new ArrayList<>();
 
   @BeforeEach
   void issue() throws IOException {
-    authority = TestAuthority.create(folder, "ca");
-    node = authority.request("CN=node,OU=a,O=Shop").hosts("db1", "tap_1").issue("node");
+    ca = TestCa.create(folder, "ca");
+    node = ca.request("CN=node,OU=a,O=Shop").hosts("db1", "tap_1").issue("node");
   }
 
   private SecurityOptions options(Map<SecuritySetting, Object> more) {
     Map<SecuritySetting, String> all = new HashMap<>();
     all.put(TLS_MODE, "requireTLS");
     all.put(CERTIFICATE_FILE, node.file().toString());
-    all.put(CA_FILE, authority.file().toString());
+    all.put(CA_FILE, ca.file().toString());
     more.forEach((setting, value) -> all.put(setting, value.toString()));
     return new SecurityOptions(all);
   }
@@ -109,8 +109,8 @@ class TlsFilesTest {
 
   @Test
   void revokedCertificatesAreRefusedInBothDirections() throws IOException {
-    Issued lost = authority.request("CN=lost").hosts("db1").issue("lost");
-    TlsFiles careful = files(Map.of(CRL_FILE, authority.revoke(lost)));
+    Issued lost = ca.request("CN=lost").hosts("db1").issue("lost");
+    TlsFiles careful = files(Map.of(CRL_FILE, ca.revoke(lost)));
     TlsFiles thief = files(Map.of(CERTIFICATE_FILE, lost.file()));
     assertThatThrownBy(() -> connect(thief, "db1", careful)).hasMessageContaining("it is revoked");
     assertThatThrownBy(() -> connect(careful, "db1", thief)).hasMessageContaining("it is revoked");
@@ -118,16 +118,15 @@ class TlsFilesTest {
   }
 
   @Test
-  void anotherAuthorityIsNamedUntilItIsListedToo() throws IOException {
-    TestAuthority next = TestAuthority.create(folder, "next");
+  void anotherCaIsNamedUntilItIsListedToo() throws IOException {
+    TestCa next = TestCa.create(folder, "next");
     TlsFiles renewed = files(Map.of(CLUSTER_FILE, next.issue("renewed", "CN=renewed").file()));
     assertThatThrownBy(() -> connect(renewed, "db1", files(Map.of())))
         .hasMessageContaining("'CN=renewed', issued by 'CN=next,O=Test authorities'")
-        .hasMessageContaining("no authority of this node has signed it");
+        .hasMessageContaining("no CA of this node has signed it");
     Path both =
         Files.writeString(
-            folder.resolve("both"),
-            Files.readString(authority.file()) + Files.readString(next.file()));
+            folder.resolve("both"), Files.readString(ca.file()) + Files.readString(next.file()));
     assertThat(connect(renewed, "db1", files(Map.of(CA_FILE, both))).isValid()).isTrue();
     assertThat(connect(renewed, "db1", files(Map.of(CLUSTER_CA_FILE, next.file()))).isValid())
         .isTrue();
@@ -152,10 +151,9 @@ class TlsFilesTest {
 
   @Test
   void certificatesThatClientsWouldRefuseAreRefusedAtOnce() throws IOException {
-    authority.request("CN=node").expiresIn(Duration.ofDays(-1)).issue("node");
+    ca.request("CN=node").expiresIn(Duration.ofDays(-1)).issue("node");
     assertThatThrownBy(() -> files(Map.of())).hasMessageContaining("valid only from");
-    authority
-        .request("CN=node")
+    ca.request("CN=node")
         .extension("1.3.6.1.5.5.7.1.24", new byte[] {0x30, 3, 2, 1, 5})
         .issue("node");
     assertThatThrownBy(() -> files(Map.of())).hasMessageContaining("must-staple");
@@ -173,7 +171,7 @@ class TlsFilesTest {
     watch.look();
     assertThat(log).singleElement().asString().contains("cannot be used");
     assertThat(watch.files().certificate()).isEqualTo(node.certificate());
-    Issued renewed = authority.issue("node", "CN=renewed");
+    Issued renewed = ca.issue("node", "CN=renewed");
     watch.look();
     assertThat(watch.files().certificate()).isEqualTo(renewed.certificate());
   }
@@ -186,13 +184,13 @@ class TlsFilesTest {
         NodeSecurity told =
             new NodeSecurity(
                 options, Map.of("tlsX509ClusterAuthDNOverride", ofClients), event -> {})) {
-      Issued client = authority.issue("node", ofClients);
+      Issued client = ca.issue("node", ofClients);
       assertThatThrownBy(plain::rotate).hasMessageContaining("would not be taken for a member's");
       assertThat(plain.access().isMemberCertificate())
           .accepts(node.certificate())
           .rejects(client.certificate());
       told.rotate();
-      authority.issue("node", "CN=renewed,OU=a,O=Shop");
+      ca.issue("node", "CN=renewed,OU=a,O=Shop");
       plain.rotate();
     }
   }
@@ -205,7 +203,7 @@ class TlsFilesTest {
                 SecuritySetting.CLUSTER_AUTH_MODE, "x509",
                 SecuritySetting.MEMBER_ATTRIBUTES, "OU=a"));
     try (NodeSecurity security = new NodeSecurity(options, Map.of(), event -> {})) {
-      authority.issue("node", "CN=node,OU=b,O=Shop");
+      ca.issue("node", "CN=node,OU=b,O=Shop");
       assertThatThrownBy(security::rotate).hasMessageContaining("would not be taken");
     }
     assertThatThrownBy(() -> new NodeSecurity(options, Map.of(), event -> {}))
@@ -238,7 +236,7 @@ class TlsFilesTest {
             "CN=y\\,OU=b,OU=a,O=Shop", List.of(false, false))
         .forEach(
             (subject, expected) -> {
-              X509Certificate other = certificate(authority.request(subject));
+              X509Certificate other = certificate(ca.request(subject));
               assertThat(List.of(same.matches(other), named.matches(other)))
                   .as(subject)
                   .isEqualTo(expected);
@@ -249,13 +247,13 @@ class TlsFilesTest {
       byte[] value =
           ("\f" + (char) length + "m".repeat(length)).getBytes(StandardCharsets.US_ASCII);
       X509Certificate marked =
-          certificate(authority.request("CN=x").extension(MemberRule.EXTENSION, value));
+          certificate(ca.request("CN=x").extension(MemberRule.EXTENSION, value));
       assertThat(MemberRule.withExtension("m".repeat(length)).matches(marked)).isTrue();
       assertThat(MemberRule.withExtension("mm").matches(marked)).isFalse();
     }
   }
 
-  private static X509Certificate certificate(TestAuthority.Request request) {
+  private static X509Certificate certificate(TestCa.Request request) {
     try {
       return request.issue("other").certificate();
     } catch (IOException failed) {
@@ -264,8 +262,8 @@ class TlsFilesTest {
   }
 
   @Test
-  void aListThatItsAuthorityHasNotSignedIsRefused() throws IOException {
-    Path forged = TestAuthority.create(folder.resolve("elsewhere"), "ca").revoke();
+  void aListThatItsCaHasNotSignedIsRefused() throws IOException {
+    Path forged = TestCa.create(folder.resolve("elsewhere"), "ca").revoke();
     assertThatThrownBy(() -> files(Map.of(CRL_FILE, forged)))
         .hasMessageContaining("has not signed");
   }
@@ -276,14 +274,14 @@ class TlsFilesTest {
   }
 
   @Test
-  void theLogNamesAListOfAnotherAuthority() throws IOException {
-    watchWith(TestAuthority.create(folder, "other").revoke()).look();
+  void theLogNamesAListOfAnotherCa() throws IOException {
+    watchWith(TestCa.create(folder, "other").revoke()).look();
     assertThat(log).singleElement().asString().contains("cannot be verified", "CN=other");
   }
 
   @Test
   void theLogWarnsOnceADayOfAListThatHasExpired() throws IOException {
-    CertificateWatch watch = watchWith(authority.revoke());
+    CertificateWatch watch = watchWith(ca.revoke());
     Instant end = RevocationLists.end(watch.files().revoked().all().getFirst());
     now = end.minusSeconds(1);
     watch.look();
@@ -300,7 +298,7 @@ class TlsFilesTest {
   @Test
   void theAttributesOfMembersMayHaveTheNamesOfOpenSsl() {
     // the certificate has another ASN.1 type of string than Java would choose
-    X509Certificate member = certificate(authority.request("CN=x,2.5.4.72=#0c026462"));
+    X509Certificate member = certificate(ca.request("CN=x,2.5.4.72=#0c026462"));
     assertThat(MemberRule.withAttributes("role=db").matches(member)).isTrue();
     assertThat(MemberRule.withAttributes("role=app").matches(member)).isFalse();
   }

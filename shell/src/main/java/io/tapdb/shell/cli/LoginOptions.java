@@ -43,7 +43,7 @@ public final class LoginOptions {
   @Option(
       names = "--tlsCAFile",
       paramLabel = "FILE",
-      description = "authorities to trust (default: those of the Java runtime)")
+      description = "CAs to trust (default: those of the Java runtime)")
   private String caFile;
 
   @Option(

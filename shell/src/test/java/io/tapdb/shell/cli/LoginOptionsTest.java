@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.shell.ToolRun;
 import io.tapdb.shell.demo.TestNode;
-import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestCa;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,20 +25,20 @@ class LoginOptionsTest {
       "db.runCommand({connectionStatus: 1}).authInfo.authenticatedUsers";
 
   @TempDir private static Path folder;
-  private static TestAuthority authority;
+  private static TestCa ca;
   private static TestNode node;
 
   @BeforeAll
   static void start() throws Exception {
-    authority = TestAuthority.create(folder, "ca");
+    ca = TestCa.create(folder, "ca");
     node =
         TestNode.start(
             Files.createDirectory(folder.resolve("node")),
             "--auth",
             "--tlsMode=preferTLS",
-            "--tlsCAFile=" + authority.file(),
+            "--tlsCAFile=" + ca.file(),
             "--tlsCertificateKeyFile="
-                + authority.request("CN=node").hosts("127.0.0.1").issue("node").file(),
+                + ca.request("CN=node").hosts("127.0.0.1").issue("node").file(),
             "--tlsAllowConnectionsWithoutCertificates");
     String users =
         """
@@ -161,8 +161,8 @@ class LoginOptionsTest {
             "shell",
             "shop",
             "--authenticationMechanism=MONGODB-X509",
-            "--tlsCAFile=" + authority.file(),
-            "--tlsCertificateKeyFile=" + authority.issue("ann", "CN=ann").file(),
+            "--tlsCAFile=" + ca.file(),
+            "--tlsCertificateKeyFile=" + ca.issue("ann", "CN=ann").file(),
             "--eval",
             WHO);
     assertThat(succeeds(run)).contains("CN=ann", "$external");
@@ -177,8 +177,8 @@ class LoginOptionsTest {
 
   @Test
   void theServersCertificateIsCheckedUnlessThatIsTurnedOff() throws Exception {
-    String trusted = "--tlsCAFile=" + authority.file();
-    String other = "--tlsCAFile=" + TestAuthority.create(folder, "other").file();
+    String trusted = "--tlsCAFile=" + ca.file();
+    String other = "--tlsCAFile=" + TestCa.create(folder, "other").file();
     String anyHost = "--tlsAllowInvalidHostnames";
     assertThat(succeeds(as("app", "export", "shop", "--collection=stock", trusted)))
         .contains("apple");
@@ -190,7 +190,7 @@ class LoginOptionsTest {
 
   @Test
   void statLogsInOrSaysWhatIsMissing() {
-    String trusted = "--tlsCAFile=" + authority.file();
+    String trusted = "--tlsCAFile=" + ca.file();
     assertThat(succeeds(as("root", "stat", "admin", "--count=1", "--interval=0.1", trusted)))
         .contains(node.host());
     assertThat(as("app", "top", "shop", "--count=1").err()).contains("serverStatus");

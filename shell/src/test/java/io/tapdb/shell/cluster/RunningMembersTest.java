@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.shell.ToolRun;
 import io.tapdb.shell.demo.TestNode;
-import io.tapdb.testkit.TestAuthority;
+import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,13 +74,13 @@ class RunningMembersTest {
 
   @Test
   void aMemberThatDemandsTlsIsNotDown() throws Exception {
-    TestAuthority authority = TestAuthority.create(folder, "authority");
-    String key = authority.issue("member", "CN=localhost").file().toString();
+    TestCa ca = TestCa.create(folder, "authority");
+    String key = ca.issue("member", "CN=localhost").file().toString();
     int port =
         start(
             "--tlsMode=requireTLS",
             "--tlsCertificateKeyFile=" + key,
-            "--tlsCAFile=" + authority.file(),
+            "--tlsCAFile=" + ca.file(),
             "--tlsAllowConnectionsWithoutCertificates");
     new Layout(1, false, port, Map.of()).write(folder);
 

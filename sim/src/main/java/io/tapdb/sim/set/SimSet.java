@@ -6,7 +6,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.view.CoreView;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.sim.access.Logins;
-import io.tapdb.sim.access.RightsFollowUsers;
+import io.tapdb.sim.access.PrivilegesFollowUsers;
 import io.tapdb.sim.client.CausalConsistency;
 import io.tapdb.sim.client.ClientWorld;
 import io.tapdb.sim.client.ExactlyOnce;
@@ -154,7 +154,7 @@ final class SimSet {
   private Logins requireLogins() {
     Logins required =
         new Logins(network, hosts, operator.run().owner(), World.random(random.nextLong()));
-    invariants.add(new RightsFollowUsers(timeline, coverage, required));
+    invariants.add(new PrivilegesFollowUsers(timeline, coverage, required));
     return required;
   }
 

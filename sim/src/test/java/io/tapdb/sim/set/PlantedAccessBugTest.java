@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Goal: the simulator notices a member on which a revoked right goes on counting. */
 class PlantedAccessBugTest {
-  /** Members whose connections keep the rights that they had at their login. */
+  /** Members whose connections keep the privileges that they had at their login. */
   private static Dispatcher neverLookingAgain(Dispatcher node) {
     return (connection, database, command, sink) -> {
       Identity user = connection.identity();
@@ -26,7 +26,7 @@ class PlantedAccessBugTest {
   }
 
   @Test
-  void rightsThatAreNeverLookedUpAgainAreFound() {
+  void privilegesThatAreNeverLookedUpAgainAreFound() {
     Strategies faulty = Strategies.HONEST.receiving(PlantedAccessBugTest::neverLookingAgain);
     assertThatThrownBy(
             () -> {

@@ -163,7 +163,7 @@ final class SessionLeg extends ClientCall.Listener<Reply> {
     }
     return "TLS failed: "
         + (root instanceof CertPathBuilderException
-            ? "the server's certificate is not signed by a trusted authority (tlsCAFile)"
+            ? "the server's certificate is not signed by a trusted CA (tlsCAFile)"
             : root.getMessage());
   }
 

@@ -10,21 +10,21 @@ import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.identity.Resource;
-import io.tapdb.replica.identity.Rights;
+import io.tapdb.replica.identity.UserPrivileges;
 import io.tapdb.replica.port.AccessSettings;
 import java.util.function.Consumer;
 
 /**
  * The rule for all that acts later in somebody's name: a link, a clone or a job needs now what its
  * {@link Author} would need to ask for the same by a command. So each kind of work states its needs
- * once, against {@link Rights}, and they are checked for the request that defines it and then here
- * before each step. Work without an author is not checked. Thread-safe.
+ * once, against {@link UserPrivileges}, and they are checked for the request that defines it and
+ * then here before each step. Work without an author is not checked. Thread-safe.
  */
 public final class Authors {
   private final AccessSettings settings;
   private final UserDirectoryCache users;
 
-  private record OfAuthor(Identity identity) implements Rights {
+  private record OfAuthor(Identity identity) implements UserPrivileges {
     @Override
     public TapdbException refusal(String why) {
       return Authors.refusal(identity.name(), why);
@@ -42,7 +42,7 @@ public final class Authors {
    * @throws TapdbException {@link ErrorCode#UNAUTHORIZED} if the author is gone or lacks a
    *     privilege
    */
-  public void check(Author author, Consumer<Rights> needs) {
+  public void check(Author author, Consumer<UserPrivileges> needs) {
     if (!settings.isEnforced() || author.isNone()) {
       return;
     }
@@ -59,7 +59,8 @@ public final class Authors {
 
   /** Refuses the collections that an author may not read, by the names that they have now. */
   public Consumer<Namespace> readable(Author author) {
-    return collection -> check(author, rights -> rights.need(Action.FIND, Resource.of(collection)));
+    return collection ->
+        check(author, privileges -> privileges.need(Action.FIND, Resource.of(collection)));
   }
 
   private static TapdbException refusal(QualifiedName author, String why) {

@@ -104,7 +104,7 @@ final class Proofs {
   Identity byCertificate(Connection connection) {
     X509Certificate certificate = connection.certificate();
     if (certificate == null) {
-      throw refused("the client has shown no certificate that a trusted authority has signed");
+      throw refused("the client has shown no certificate that a trusted CA has signed");
     }
     if (settings.isMemberCertificate().test(certificate)) {
       return member(connection);

@@ -15,7 +15,7 @@ import io.tapdb.replica.port.ProcessFacts;
 import java.io.IOException;
 import java.util.Set;
 
-/** Reads certificates, authorities, revocation lists and the key file again. */
+/** Reads certificates, CAs, revocation lists and the key file again. */
 public final class RotateCertificatesCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("rotateCertificates", "reads the TLS files and the key file again")

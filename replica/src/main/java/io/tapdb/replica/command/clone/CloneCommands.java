@@ -4,7 +4,7 @@ package io.tapdb.replica.command.clone;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
-import io.tapdb.replica.command.CloneRights;
+import io.tapdb.replica.command.ClonePrivileges;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -52,7 +52,9 @@ public final class CloneCommands {
   private Command clone(Clones clones, CommandSpec.Named named) {
     CommandSpec spec =
         named
-            .mayNeed(CloneRights::ofCommand, CloneRights.all(named.name().equals("cloneDatabase")))
+            .mayNeed(
+                ClonePrivileges::ofCommand,
+                ClonePrivileges.all(named.name().equals("cloneDatabase")))
             .adminOnly()
             .writes()
             .build();
@@ -70,7 +72,7 @@ public final class CloneCommands {
   private Command runJob(Jobs jobs) {
     CommandSpec spec =
         CommandSpec.of("runJob", "runs a job of config.jobs now")
-            .mayNeed(CloneRights::ofRunJob, CloneRights.all(false))
+            .mayNeed(ClonePrivileges::ofRunJob, ClonePrivileges.all(false))
             .adminOnly()
             .writes()
             .build();
@@ -81,7 +83,7 @@ public final class CloneCommands {
         jobs.run(
             arguments.requiredString(name()),
             invocation.author(),
-            job -> CloneRights.checkJob(job, invocation),
+            job -> ClonePrivileges.checkJob(job, invocation),
             invocation.operation(),
             outcome(invocation));
       }

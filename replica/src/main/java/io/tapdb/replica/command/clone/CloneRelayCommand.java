@@ -8,7 +8,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
-import io.tapdb.replica.command.CloneRights;
+import io.tapdb.replica.command.ClonePrivileges;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -31,7 +31,7 @@ final class CloneRelayCommand extends Command {
           .needs(Action.FORCE_UUID.onCluster())
           .mayNeed(
               request -> CloneNeeds.ofTarget(parse(request.command()), request),
-              CloneRights.ofTargets(Privilege.Resource.COLLECTION))
+              ClonePrivileges.ofTargets(Privilege.Resource.COLLECTION))
           .adminOnly()
           .writes()
           .withoutTicket()

@@ -30,7 +30,7 @@ public final class CollModCommand extends Command {
       CommandSpec.of("collMod", "changes options of a collection or of one of its indexes")
           .needs(Action.COLL_MOD.onCollection())
           .mayNeed(
-              DefinitionRights::ofCollMod,
+              DefinitionPrivileges::ofCollMod,
               Action.FIND.onCollection(),
               Action.INSERT.onCollection(),
               Action.UPDATE.onCollection(),

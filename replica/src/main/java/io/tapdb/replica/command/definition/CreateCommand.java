@@ -31,7 +31,7 @@ public final class CreateCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("create", "creates a collection")
           .mayNeed(
-              DefinitionRights::ofCreate,
+              DefinitionPrivileges::ofCreate,
               Action.CREATE_COLLECTION.onCollection(),
               Action.INSERT.onCollection(),
               Action.CONVERT_TO_CAPPED.onCollection(),

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public final class ListCollectionsCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("listCollections", "lists the collections of the database")
-          .mayNeed(DefinitionRights::ofListCollections, Action.LIST_COLLECTIONS.onDatabase())
+          .mayNeed(DefinitionPrivileges::ofListCollections, Action.LIST_COLLECTIONS.onDatabase())
           .build();
 
   private static final Set<String> FIELDS =

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 public final class ListDatabasesCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("listDatabases", "lists the databases that are not empty, with their sizes")
-          .mayNeed(DefinitionRights::ofListDatabases, Action.LIST_DATABASES.onCluster())
+          .mayNeed(DefinitionPrivileges::ofListDatabases, Action.LIST_DATABASES.onCluster())
           .adminOnly()
           .build();
 

@@ -23,7 +23,7 @@ public final class RenameCollectionCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("renameCollection", "renames a collection, also to another database")
           .mayNeed(
-              DefinitionRights::ofRename,
+              DefinitionPrivileges::ofRename,
               Action.RENAME_COLLECTION_SAME_DB.onCollection(),
               Action.DROP_COLLECTION.onCollection(),
               Action.FIND.onCollection(),

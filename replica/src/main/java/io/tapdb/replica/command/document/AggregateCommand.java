@@ -18,7 +18,7 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.command.PipelineRights;
+import io.tapdb.replica.command.PipelinePrivileges;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
@@ -31,7 +31,7 @@ public final class AggregateCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("aggregate", "runs an aggregation pipeline")
           .mayNeed(
-              PipelineRights::ofAggregate,
+              PipelinePrivileges::ofAggregate,
               Action.FIND.onCollection(),
               Action.CHANGE_STREAM.onCollection(),
               Action.COLL_STATS.onCollection(),

@@ -10,7 +10,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
-import io.tapdb.replica.command.WriteRights;
+import io.tapdb.replica.command.WritePrivileges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -78,13 +78,13 @@ final class BulkOperations {
       case "insert" -> insert(place, Arguments.part(WHERE, operation, INSERT_FIELDS));
       case "update" -> update(place, Arguments.part(WHERE, operation, UPDATE_FIELDS));
       case "delete" -> delete(place, Arguments.part(WHERE, operation, DELETE_FIELDS));
-      default -> throw WriteRights.unknownOperation(operation);
+      default -> throw WritePrivileges.unknownOperation(operation);
     }
   }
 
   /** The collection at the index in {@code nsInfo} that is the first value of an operation. */
   private Namespace namespace(int place, Arguments operation) {
-    return namespaces.get(WriteRights.target(place, operation.document(), namespaces.size()));
+    return namespaces.get(WritePrivileges.target(place, operation.document(), namespaces.size()));
   }
 
   private void insert(int place, Arguments operation) {

@@ -15,7 +15,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.TaskChain;
 import io.tapdb.replica.command.TransactionParser;
 import io.tapdb.replica.command.WriteParts;
-import io.tapdb.replica.command.WriteRights;
+import io.tapdb.replica.command.WritePrivileges;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.Action;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class BulkWriteCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("bulkWrite", "inserts, updates and deletes documents of any collections")
           .mayNeed(
-              WriteRights::ofBulkWrite,
+              WritePrivileges::ofBulkWrite,
               Action.INSERT.onCollection(),
               Action.UPDATE.onCollection(),
               Action.REMOVE.onCollection(),

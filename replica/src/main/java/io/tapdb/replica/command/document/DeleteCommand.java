@@ -19,7 +19,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
-import io.tapdb.replica.command.WriteRights;
+import io.tapdb.replica.command.WritePrivileges;
 import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
@@ -34,7 +34,7 @@ public final class DeleteCommand extends StatementCommand<DeleteCommand.Statemen
     super(
         CommandSpec.of("delete", "deletes documents of a collection")
             .needs(Action.REMOVE.onCollection())
-            .mayNeed(WriteRights::bypass, Action.BYPASS_DOCUMENT_VALIDATION.onCollection()),
+            .mayNeed(WritePrivileges::bypass, Action.BYPASS_DOCUMENT_VALIDATION.onCollection()),
         parts,
         LIST);
   }

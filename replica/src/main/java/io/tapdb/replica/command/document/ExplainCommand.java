@@ -17,11 +17,11 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.GenericFields;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.command.PipelineRights;
+import io.tapdb.replica.command.PipelinePrivileges;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
-import io.tapdb.replica.command.WriteRights;
+import io.tapdb.replica.command.WritePrivileges;
 import io.tapdb.replica.command.admin.BuildInfoCommand;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.port.ProcessFacts;
@@ -61,18 +61,18 @@ public final class ExplainCommand extends Command {
     AccessCheck request = new AccessCheck(outer.identity(), outer.database(), explained.doc());
     switch (explained.doc().firstName()) {
       case "find", "count", "distinct" -> request.need(Action.FIND.onCollection());
-      case "aggregate" -> PipelineRights.ofAggregate(request);
+      case "aggregate" -> PipelinePrivileges.ofAggregate(request);
       case "update" -> {
         request.need(Action.UPDATE.onCollection());
-        WriteRights.ofUpdate(request);
+        WritePrivileges.ofUpdate(request);
       }
       case "delete" -> {
         request.need(Action.REMOVE.onCollection());
-        WriteRights.bypass(request);
+        WritePrivileges.bypass(request);
       }
       case "findAndModify", "findandmodify" -> {
         request.need(Action.FIND.onCollection());
-        WriteRights.ofFindAndModify(request);
+        WritePrivileges.ofFindAndModify(request);
       }
       default -> throw unknown(explained.doc().firstName());
     }

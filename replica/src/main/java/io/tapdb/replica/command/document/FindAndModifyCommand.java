@@ -23,7 +23,7 @@ import io.tapdb.replica.command.JobGate;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
-import io.tapdb.replica.command.WriteRights;
+import io.tapdb.replica.command.WritePrivileges;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
@@ -36,7 +36,7 @@ public final class FindAndModifyCommand extends Command {
       CommandSpec.of("findAndModify", "updates or deletes one document and returns it")
           .needs(Action.FIND.onCollection())
           .mayNeed(
-              WriteRights::ofFindAndModify,
+              WritePrivileges::ofFindAndModify,
               Action.UPDATE.onCollection(),
               Action.REMOVE.onCollection(),
               Action.INSERT.onCollection(),

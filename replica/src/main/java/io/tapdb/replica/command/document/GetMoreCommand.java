@@ -15,8 +15,8 @@ import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.CursorPrivileges;
 import io.tapdb.replica.command.CursorReplies;
-import io.tapdb.replica.command.CursorRights;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
@@ -70,7 +70,7 @@ public final class GetMoreCommand extends Command {
   private static void check(AccessCheck request, Cursors cursors) {
     Value id = request.arguments().first();
     if (id.isNumber()) {
-      CursorRights.toRead(request, cursors.find(Numbers.toLong(id)));
+      CursorPrivileges.toRead(request, cursors.find(Numbers.toLong(id)));
     }
   }
 
@@ -213,7 +213,7 @@ public final class GetMoreCommand extends Command {
     Identity now = access.identity(invocation.connection());
     if (invocation.isRestricted() && now != invocation.identity()) {
       try {
-        CursorRights.toRead(
+        CursorPrivileges.toRead(
             new AccessCheck(now, invocation.database(), invocation.command()), open);
       } catch (TapdbException refused) {
         replies.cursors().finish(open);

@@ -16,7 +16,7 @@ import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
-import io.tapdb.replica.command.WriteRights;
+import io.tapdb.replica.command.WritePrivileges;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.Action;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class InsertCommand extends Command {
               "insert",
               "inserts documents into a collection, which is created if it does not exist")
           .needs(Action.INSERT.onCollection())
-          .mayNeed(WriteRights::bypass, Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
+          .mayNeed(WritePrivileges::bypass, Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
           .writes()
           .retryable()
           .transactional()

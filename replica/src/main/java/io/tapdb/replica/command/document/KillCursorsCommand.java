@@ -10,7 +10,7 @@ import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
-import io.tapdb.replica.command.CursorRights;
+import io.tapdb.replica.command.CursorPrivileges;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
@@ -35,7 +35,7 @@ public final class KillCursorsCommand extends Command {
 
   private static void check(AccessCheck request, Cursors cursors) {
     for (long id : ids(request.arguments())) {
-      CursorRights.toKill(request, cursors.find(id));
+      CursorPrivileges.toKill(request, cursors.find(id));
     }
   }
 

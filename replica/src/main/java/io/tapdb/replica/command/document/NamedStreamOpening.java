@@ -60,9 +60,9 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
   void begin() {
     if (invocation.isRestricted()) {
       // it stores its place, which others rely on
-      AccessCheck rights =
+      AccessCheck privileges =
           new AccessCheck(invocation.identity(), invocation.database(), invocation.command());
-      rights.need(Action.UPDATE.onCollection());
+      privileges.need(Action.UPDATE.onCollection());
     }
     NamedReaders readers = node.feeds().readers();
     readers.requirePrimary();

@@ -21,7 +21,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
-import io.tapdb.replica.command.WriteRights;
+import io.tapdb.replica.command.WritePrivileges;
 import io.tapdb.replica.identity.Action;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
         CommandSpec.of("update", "updates documents of a collection")
             .needs(Action.UPDATE.onCollection())
             .mayNeed(
-                WriteRights::ofUpdate,
+                WritePrivileges::ofUpdate,
                 Action.INSERT.onCollection(),
                 Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
             .mirrored(),

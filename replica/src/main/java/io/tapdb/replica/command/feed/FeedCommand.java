@@ -98,7 +98,7 @@ public final class FeedCommand extends Command {
   }
 
   private void serve(Invocation invocation, FeedRequest request) {
-    AccessCheck rights =
+    AccessCheck privileges =
         new AccessCheck(invocation.identity(), invocation.database(), invocation.command());
     feeds.serve(
         request,
@@ -107,7 +107,7 @@ public final class FeedCommand extends Command {
             invocation.author().toString(),
             collection -> {
               if (invocation.isRestricted()) {
-                need(rights, resource(collection));
+                need(privileges, resource(collection));
               }
             },
             message -> invocation.reply(message.toReply()),

@@ -42,7 +42,7 @@ final class RoleChangeCommands {
             CommandSpec.of("createRole", "creates a role")
                 .needs(Action.CREATE_ROLE.onDatabase())
                 .mayNeed(
-                    AccountRights::create,
+                    AccountPrivileges::create,
                     Action.GRANT_ROLE.onDatabase(),
                     Action.SET_AUTHENTICATION_RESTRICTION.onDatabase()),
             OF_WHOLE_ROLE,
@@ -50,7 +50,7 @@ final class RoleChangeCommands {
         command(
             CommandSpec.of("updateRole", "replaces the privileges, roles or restrictions of a role")
                 .mayNeed(
-                    AccountRights::updateRole,
+                    AccountPrivileges::updateRole,
                     Action.GRANT_ROLE.onDatabase(),
                     Action.REVOKE_ROLE.onDatabase(),
                     Action.SET_AUTHENTICATION_RESTRICTION.onDatabase()),
@@ -99,11 +99,11 @@ final class RoleChangeCommands {
   }
 
   private static CommandSpec.Builder granting(CommandSpec.Named command) {
-    return command.mayNeed(AccountRights::grant, Action.GRANT_ROLE.onDatabase());
+    return command.mayNeed(AccountPrivileges::grant, Action.GRANT_ROLE.onDatabase());
   }
 
   private static CommandSpec.Builder revoking(CommandSpec.Named command) {
-    return command.mayNeed(AccountRights::revoke, Action.REVOKE_ROLE.onDatabase());
+    return command.mayNeed(AccountPrivileges::revoke, Action.REVOKE_ROLE.onDatabase());
   }
 
   /** The privileges to grant or revoke. There must be some, as for {@code someRoles}. */

@@ -27,7 +27,7 @@ import java.util.Set;
 final class RolesInfoCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("rolesInfo", "shows roles")
-          .mayNeed(AccountRights::rolesInfo, Action.VIEW_ROLE.onDatabase())
+          .mayNeed(AccountPrivileges::rolesInfo, Action.VIEW_ROLE.onDatabase())
           .runsOn(RunsOn.ANY_MEMBER)
           .onExternal()
           .build();

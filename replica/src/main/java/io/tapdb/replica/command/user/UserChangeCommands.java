@@ -46,7 +46,7 @@ final class UserChangeCommands {
             CommandSpec.of("createUser", "creates a user")
                 .needs(Action.CREATE_USER.onDatabase())
                 .mayNeed(
-                    AccountRights::create,
+                    AccountPrivileges::create,
                     Action.GRANT_ROLE.onDatabase(),
                     Action.SET_AUTHENTICATION_RESTRICTION.onDatabase()),
             UserFields.NAMES,
@@ -54,7 +54,7 @@ final class UserChangeCommands {
         command(
             CommandSpec.of("updateUser", "replaces the password, roles or other fields of a user")
                 .mayNeed(
-                    AccountRights::updateUser,
+                    AccountPrivileges::updateUser,
                     Action.CHANGE_PASSWORD.onDatabase(),
                     Action.CHANGE_OWN_PASSWORD.onDatabase(),
                     Action.CHANGE_CUSTOM_DATA.onDatabase(),
@@ -76,13 +76,13 @@ final class UserChangeCommands {
                 writes.many(call, true, edit -> writes.users(edit).dropAll(call.database()))),
         command(
             CommandSpec.of("grantRolesToUser", "gives a user more roles")
-                .mayNeed(AccountRights::grant, Action.GRANT_ROLE.onDatabase()),
+                .mayNeed(AccountPrivileges::grant, Action.GRANT_ROLE.onDatabase()),
             ROLES,
             (call, arguments) ->
                 writes.user(call, (edits, user) -> edits.grantRoles(user, someRoles(call)))),
         command(
             CommandSpec.of("revokeRolesFromUser", "takes roles from a user")
-                .mayNeed(AccountRights::revoke, Action.REVOKE_ROLE.onDatabase()),
+                .mayNeed(AccountPrivileges::revoke, Action.REVOKE_ROLE.onDatabase()),
             ROLES,
             (call, arguments) ->
                 writes.user(call, (edits, user) -> edits.revokeRoles(user, someRoles(call)))));

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 final class UsersInfoCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("usersInfo", "shows users")
-          .mayNeed(AccountRights::usersInfo, Action.VIEW_USER.onDatabase())
+          .mayNeed(AccountPrivileges::usersInfo, Action.VIEW_USER.onDatabase())
           .runsOn(RunsOn.ANY_MEMBER)
           .onExternal()
           .build();

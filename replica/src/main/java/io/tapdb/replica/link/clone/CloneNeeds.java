@@ -6,7 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Resource;
-import io.tapdb.replica.identity.Rights;
+import io.tapdb.replica.identity.UserPrivileges;
 import java.util.List;
 
 /** The privileges that a clone needs: of the sender of its request, and then of its author. */
@@ -26,7 +26,7 @@ public final class CloneNeeds {
   /**
    * Checks target and origin. Another set is read with the credentials that the node has stored.
    */
-  public static void check(CloneRequest request, Rights user) {
+  public static void check(CloneRequest request, UserPrivileges user) {
     ofTarget(request, user);
     if (request.origin().isRemote()) {
       user.need(Action.REPL_SET_CONFIGURE, Resource.CLUSTER);
@@ -36,7 +36,7 @@ public final class CloneNeeds {
   }
 
   /** Checks the privileges on the target. One who may replace all of it may replace a part. */
-  public static void ofTarget(CloneRequest request, Rights user) {
+  public static void ofTarget(CloneRequest request, UserPrivileges user) {
     Resource target = resource(request, request.target());
     OF_TARGET.forEach(action -> user.need(action, target));
     if (request.isDatabase()) {
@@ -52,7 +52,7 @@ public final class CloneNeeds {
   }
 
   /** Checks that the user could replace the definition of an existing view. */
-  static void toReplace(Namespace view, Rights user) {
+  static void toReplace(Namespace view, UserPrivileges user) {
     if (!user.has(Action.DROP_COLLECTION, Resource.of(view))) {
       user.need(Action.COLL_MOD, Resource.of(view));
     }

@@ -10,7 +10,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.identity.Rights;
+import io.tapdb.replica.identity.UserPrivileges;
 import io.tapdb.replica.link.feed.FeedMessage;
 import io.tapdb.replica.link.feed.FeedPosition;
 import io.tapdb.replica.link.feed.FeedRequest;
@@ -134,7 +134,7 @@ final class DatabaseClone {
 
   /** The view will read the collections of the target's database, which its origin could not. */
   private void checkAuthor(Map.Entry<Namespace, Doc> view, boolean replaces) {
-    Consumer<Rights> needs =
+    Consumer<UserPrivileges> needs =
         author -> {
           CloneNeeds.check(request, author);
           viewNeeds.check(author.identity(), view.getKey(), view.getValue());

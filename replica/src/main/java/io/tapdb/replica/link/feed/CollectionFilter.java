@@ -20,13 +20,13 @@ final class CollectionFilter implements EntryFilter {
   private final Selection selection;
   private final Versions versions;
   private final FeedRules rules;
-  private final Consumer<Namespace> rights;
+  private final Consumer<Namespace> privileges;
   private Value checked = Value.MISSING;
 
   /**
    * The filter of one round.
    *
-   * @param rights refuses a name of the collection that the reader may not read
+   * @param privileges refuses a name of the collection that the reader may not read
    */
   CollectionFilter(
       FeedSubject.OneCollection subject,
@@ -34,14 +34,14 @@ final class CollectionFilter implements EntryFilter {
       Selection selection,
       Versions versions,
       FeedRules rules,
-      Consumer<Namespace> rights) {
+      Consumer<Namespace> privileges) {
     this.subject = subject;
     this.position = position;
     this.uuid = CollectionEntry.valueOf(position.collection());
     this.selection = selection;
     this.versions = versions;
     this.rules = rules;
-    this.rights = rights;
+    this.privileges = privileges;
   }
 
   @Override
@@ -63,7 +63,7 @@ final class CollectionFilter implements EntryFilter {
   private void checkName(Value name) {
     if (!name.sameBytes(checked)) {
       String[] parts = name.string().split("\\.", 2);
-      rights.accept(new Namespace(parts[0], parts[1]));
+      privileges.accept(new Namespace(parts[0], parts[1]));
       checked = name;
     }
   }

@@ -39,12 +39,12 @@ public final class Feed {
    * called, once, on a worker.
    *
    * @param user whose share of the rows of readers it takes; empty if nothing limits that
-   * @param rights throws if the caller may not read that collection
+   * @param privileges throws if the caller may not read that collection
    */
   public record Caller(
       RunningOperation operation,
       String user,
-      Consumer<Namespace> rights,
+      Consumer<Namespace> privileges,
       Consumer<FeedMessage> answered,
       Consumer<RuntimeException> failed) {}
 

@@ -48,7 +48,7 @@ public final class Feeds {
             parts,
             request,
             new Feed.Caller(
-                caller.operation(), caller.user(), caller.rights(), answered, caller.failed()))
+                caller.operation(), caller.user(), caller.privileges(), answered, caller.failed()))
         .look();
   }
 
@@ -77,10 +77,10 @@ public final class Feeds {
   /**
    * A source of feeds of this member, for links inside the set.
    *
-   * @param rights throws if the reader may not read that collection
+   * @param privileges throws if the reader may not read that collection
    */
-  public FeedSource here(Consumer<Namespace> rights) {
-    return new OwnSet(this, parts.ports(), rights);
+  public FeedSource here(Consumer<Namespace> privileges) {
+    return new OwnSet(this, parts.ports(), privileges);
   }
 
   /** A source of feeds of another set. */

@@ -15,12 +15,12 @@ final class OwnSet implements FeedSource {
 
   private final Feeds feeds;
   private final NodePorts ports;
-  private final Consumer<Namespace> rights;
+  private final Consumer<Namespace> privileges;
   private volatile RunningOperation running;
   private volatile boolean closed;
 
-  OwnSet(Feeds feeds, NodePorts ports, Consumer<Namespace> rights) {
-    this.rights = rights;
+  OwnSet(Feeds feeds, NodePorts ports, Consumer<Namespace> privileges) {
+    this.privileges = privileges;
     this.feeds = feeds;
     this.ports = ports;
   }
@@ -40,7 +40,7 @@ final class OwnSet implements FeedSource {
           new Feed.Caller(
               operation,
               "",
-              rights,
+              privileges,
               listener::received,
               failure -> failed(failure, request, listener)));
     }

@@ -152,7 +152,7 @@ final class Round {
     if (request.subject() instanceof FeedSubject.Databases databases) {
       return databases.names().contains(found.namespace().database()) ? found : null;
     }
-    caller.rights().accept(found.namespace());
+    caller.privileges().accept(found.namespace());
     return found;
   }
 
@@ -166,7 +166,7 @@ final class Round {
               selection,
               new Versions(engine.states(), latest, position.collection()),
               parts.rules(),
-              caller.rights());
+              caller.privileges());
     };
   }
 

@@ -4,7 +4,7 @@ package io.tapdb.replica.link.run;
 import io.tapdb.engine.link.OriginName;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
-import io.tapdb.replica.identity.Rights;
+import io.tapdb.replica.identity.UserPrivileges;
 
 /**
  * The privileges that a link needs: of the user who defines it, and then of its author. One inside
@@ -19,7 +19,8 @@ public final class LinkNeeds {
    * @param replaces whether the link overwrites documents that it has not inserted. One who may
    *     drop the target may replace a part of it
    */
-  public static void check(Resource target, OriginName origin, boolean replaces, Rights user) {
+  public static void check(
+      Resource target, OriginName origin, boolean replaces, UserPrivileges user) {
     user.need(Action.INSERT, target);
     if (replaces && !user.has(Action.DROP_COLLECTION, target)) {
       user.need(Action.UPDATE, target);

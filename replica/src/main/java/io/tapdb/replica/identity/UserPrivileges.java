@@ -4,7 +4,7 @@ package io.tapdb.replica.identity;
 import io.tapdb.document.TapdbException;
 
 /** The privileges of the user who sends a request, or in whose name the node works. */
-public interface Rights {
+public interface UserPrivileges {
   /** The user, with the privileges that it has now. */
   Identity identity();
 

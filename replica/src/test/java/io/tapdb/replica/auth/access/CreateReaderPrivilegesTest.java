@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Who may create a named reader without opening its stream, and of what. */
-class CreateReaderRightsTest {
+class CreateReaderPrivilegesTest {
   private static final String CREATE = "{createReader: 'c', name: 'NEW'}";
 
   private final TestNode node = TestClient.secured().start();
@@ -31,7 +31,7 @@ class CreateReaderRightsTest {
   }
 
   @Test
-  void itNeedsTheRightsOfANamedStreamOrOfARestore() {
+  void itNeedsThePrivilegesOfANamedStreamOrOfARestore() {
     assertThat(user("reads", "'read'").code("shop", CREATE)).isEqualTo(13);
     assertThat(
             user("restores", "{role: 'restore', db: 'admin'}")

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: users can do what their roles allow and no more, and logs show logins but no secrets.
  * Method: the official driver, and TapDB's over gRPC, on a real set of one with {@code --auth}.
  */
-class RightsChecksTest {
+class PrivilegeChecksTest {
   private static final String FIND = "{find: 'items'}";
   private static final String INSERT = "{insert: 'items', documents: [{}]}";
   private static final String LOOKUP =

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.command.rights;
+package io.tapdb.replica.command.privileges;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Goal: a request runs with exactly the privileges that it needs, and not with one fewer. */
-class RequestRightsTest {
+class RequestPrivilegesTest {
   private static final String UUID = "{$uuid: '00000000-0000-4000-8000-000000000001'}";
 
   private final TestNode node = Caller.guardedPrimary(TestNode.with().testCommands());
@@ -37,7 +37,7 @@ class RequestRightsTest {
 
   private static List<Row> rows() throws IOException {
     String other = Identity.uidOf(new QualifiedName("other", "admin")).toString();
-    try (InputStream file = RequestRightsTest.class.getResourceAsStream("requests.txt")) {
+    try (InputStream file = RequestPrivilegesTest.class.getResourceAsStream("requests.txt")) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
@@ -95,7 +95,7 @@ class RequestRightsTest {
       node.ok("admin", request);
       return;
     }
-    List<String> exact = new ArrayList<>(always.stream().map(RequestRightsTest::onC).toList());
+    List<String> exact = new ArrayList<>(always.stream().map(RequestPrivilegesTest::onC).toList());
     if (request.toLowerCase(Locale.ROOT).contains("findandmodify")) {
       exact.add("update admin.c");
     }

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 
 /** The rules of the commands that write documents, for what depends on the request. */
-public final class WriteRights {
+public final class WritePrivileges {
   private static final String BYPASS = "bypassDocumentValidation";
 
-  private WriteRights() {}
+  private WritePrivileges() {}
 
   /** The rule of {@code insert} and {@code delete}. */
   public static void bypass(AccessCheck request) {
@@ -36,7 +36,7 @@ public final class WriteRights {
   public static void ofUpdate(AccessCheck request) {
     Resource target = request.collection();
     if (!request.has(Action.INSERT, target)
-        && request.arguments().documents("updates").stream().anyMatch(WriteRights::upserts)) {
+        && request.arguments().documents("updates").stream().anyMatch(WritePrivileges::upserts)) {
       request.need(Action.INSERT, target);
     }
     bypass(request, target);

@@ -11,8 +11,8 @@ import io.tapdb.replica.identity.Resource;
 import java.util.function.Predicate;
 
 /** The privileges that commands about users and roles need, depending on their fields. */
-final class AccountRights {
-  private AccountRights() {}
+final class AccountPrivileges {
+  private AccountPrivileges() {}
 
   /** For a new user or role, besides the privilege to create it. */
   static void create(AccessCheck request) {

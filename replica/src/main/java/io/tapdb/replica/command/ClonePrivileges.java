@@ -15,8 +15,8 @@ import java.time.ZoneOffset;
 import java.util.stream.Stream;
 
 /** The rules of the commands that begin clones, and of the writes that store jobs. */
-public final class CloneRights {
-  private CloneRights() {}
+public final class ClonePrivileges {
+  private ClonePrivileges() {}
 
   /** What may be needed on the target. */
   public static Privilege[] ofTargets(Privilege.Resource target) {
@@ -58,7 +58,7 @@ public final class CloneRights {
   /** Refuses a view that a clone carries unless that user could create it. */
   public static void checkView(Identity user, Namespace view, Doc options) {
     Doc create = new DocWriter().put("create", view.collection()).copyAll(options).build();
-    PipelineRights.ofView(new AccessCheck(user, view.database(), create));
+    PipelinePrivileges.ofView(new AccessCheck(user, view.database(), create));
   }
 
   /** Checks a document that a client writes to {@code config}, and returns the one to store. */

@@ -9,8 +9,8 @@ import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.node.OpenCursor;
 
 /** The rules for cursors: each belongs to the user that opened it, while that user could do so. */
-public final class CursorRights {
-  private CursorRights() {}
+public final class CursorPrivileges {
+  private CursorPrivileges() {}
 
   /** The owner of a cursor that a request opens. */
   static OpenCursor.Owner owner(Invocation invocation, Namespace namespace) {

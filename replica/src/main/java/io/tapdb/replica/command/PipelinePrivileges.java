@@ -18,7 +18,7 @@ import java.util.Set;
  * twice is refused: so the check cannot miss what the parser of the pipeline sees. What is
  * malformed in other ways is left to that parser.
  */
-public final class PipelineRights {
+public final class PipelinePrivileges {
   /** Stages that take the place of the collection, so that its documents are not read. */
   private static final Set<String> SOURCES =
       Set.of(
@@ -36,7 +36,7 @@ public final class PipelineRights {
 
   private final AccessCheck request;
 
-  private PipelineRights(AccessCheck request) {
+  private PipelinePrivileges(AccessCheck request) {
     this.request = request;
   }
 
@@ -46,7 +46,7 @@ public final class PipelineRights {
         request.arguments().first().isNumber()
             ? Resource.database(request.database())
             : request.collection();
-    new PipelineRights(request).pipeline(source, request.command().get("pipeline"));
+    new PipelinePrivileges(request).pipeline(source, request.command().get("pipeline"));
   }
 
   /** Checks that the sender may read all that the view which the request defines would show. */
@@ -57,7 +57,7 @@ public final class PipelineRights {
     Resource source =
         Resource.collection(request.database(), request.arguments().requiredString("viewOn"));
     request.need(Action.FIND, source);
-    new PipelineRights(request).stages(source, request.command().get("pipeline"));
+    new PipelinePrivileges(request).stages(source, request.command().get("pipeline"));
   }
 
   private void pipeline(Resource source, Value pipeline) {
@@ -157,7 +157,7 @@ public final class PipelineRights {
     for (Action action : actions) {
       request.need(action, target);
     }
-    WriteRights.bypass(request, target);
+    WritePrivileges.bypass(request, target);
   }
 
   /** A collection given by its name or as {@code {db, coll}}; the whole database if malformed. */

@@ -46,7 +46,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  * A certificate authority for tests, with its PEM files in a folder. All keys are made at run time.
  * It needs Bouncy Castle on the class path.
  */
-public final class TestAuthority {
+public final class TestCa {
   private static final Duration VALID = Duration.ofDays(365);
   private static final AtomicLong SERIALS = new AtomicLong(1000);
 
@@ -56,7 +56,7 @@ public final class TestAuthority {
   private final KeyPair keys;
   private final X509Certificate certificate;
 
-  private TestAuthority(Path folder, String name) throws IOException {
+  private TestCa(Path folder, String name) throws IOException {
     this.folder = Files.createDirectories(folder);
     this.name = name;
     this.subject = parse("CN=" + name + ",O=Test authorities");
@@ -70,12 +70,12 @@ public final class TestAuthority {
     Files.writeString(file(), pem(certificate));
   }
 
-  /** Makes an authority and writes its certificate to {@code NAME.pem}. */
-  public static TestAuthority create(Path folder, String name) throws IOException {
-    return new TestAuthority(folder, name);
+  /** Makes a CA and writes its certificate to {@code NAME.pem}. */
+  public static TestCa create(Path folder, String name) throws IOException {
+    return new TestCa(folder, name);
   }
 
-  /** The file with the certificate of the authority. */
+  /** The file with the certificate of the CA. */
   public Path file() {
     return folder.resolve(name + ".pem");
   }
@@ -141,7 +141,7 @@ public final class TestAuthority {
     /** Signs it and writes it with its key, in PKCS#8, to {@code FILE.pem}. */
     public Issued issue(String file) throws IOException {
       KeyPair pair = newKeys(algorithm);
-      GeneralName[] names = hosts.stream().map(TestAuthority::host).toArray(GeneralName[]::new);
+      GeneralName[] names = hosts.stream().map(TestCa::host).toArray(GeneralName[]::new);
       X509v3CertificateBuilder builder =
           builder(parse(holder), pair, left)
               .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
@@ -171,7 +171,7 @@ public final class TestAuthority {
         folder.resolve(name + ".crl"), pem("X509 CRL", list.build(signer()).getEncoded()));
   }
 
-  /** A context for clients that trust this authority and show that certificate, or none if null. */
+  /** A context for clients that trust this CA and show that certificate, or none if null. */
   public SSLContext clientContext(Issued shown) throws IOException {
     try {
       char[] password = new char[0];

@@ -8,14 +8,14 @@ import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.OriginName;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
-import io.tapdb.replica.command.PipelineRights;
+import io.tapdb.replica.command.PipelinePrivileges;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.link.run.LinkNeeds;
 
 /** The rules of the commands that define and list collections, for what depends on the request. */
-final class DefinitionRights {
-  private DefinitionRights() {}
+final class DefinitionPrivileges {
+  private DefinitionPrivileges() {}
 
   /** A user who may insert creates the collection by that, so it may also do so by command. */
   static void ofCreate(AccessCheck request) {
@@ -29,7 +29,7 @@ final class DefinitionRights {
       request.need(Action.CONVERT_TO_CAPPED, created);
     }
     if (isView) {
-      PipelineRights.ofView(request);
+      PipelinePrivileges.ofView(request);
     }
   }
 
@@ -42,7 +42,7 @@ final class DefinitionRights {
           "with access control, a change of a view must give both 'viewOn' and 'pipeline'");
     }
     if (isView) {
-      PipelineRights.ofView(request);
+      PipelinePrivileges.ofView(request);
     }
   }
 

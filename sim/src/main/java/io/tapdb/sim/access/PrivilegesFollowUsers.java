@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * On every member, an open connection has the rights that the member's own data give its user: one
- * that was revoked, dropped or rolled back stops counting, and one that was granted begins to.
+ * On every member, an open connection has the privileges that the member's own data give its user:
+ * one that was revoked, dropped or rolled back stops counting, and one that was granted begins to.
  *
  * <p>Each process is looked at a few times a second while it serves reads. Time is counted in these
  * looks, so that a pause or a rollback does not count.
  */
-public final class RightsFollowUsers implements Invariant {
+public final class PrivilegesFollowUsers implements Invariant {
   private static final long LOOK_MILLIS = 250;
 
   /** Three seconds: a member with a slow disk or clock takes longer than the usual 0.1. */
@@ -46,7 +46,7 @@ public final class RightsFollowUsers implements Invariant {
   private final Conversations conversations;
   private final Map<Integer, Watch> watches = new HashMap<>();
 
-  public RightsFollowUsers(Timeline timeline, Coverage coverage, Logins logins) {
+  public PrivilegesFollowUsers(Timeline timeline, Coverage coverage, Logins logins) {
     this.timeline = timeline;
     this.coverage = coverage;
     this.conversations = logins.conversations();

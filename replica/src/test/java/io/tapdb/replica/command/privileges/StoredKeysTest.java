@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.command.rights;
+package io.tapdb.replica.command.privileges;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
