@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 #
 # To be sourced: fetch_clients ROOT has npm download mongosh and the Node driver, once, and sets modules to the
-# folder from which scripts can import them. Fails with the reason in missing if that is not possible.
+# directory from which scripts can import them. Fails with the reason in missing if that is not possible.
 
 fetch_clients() {
   local wanted=$1/acceptance/clients/package.json

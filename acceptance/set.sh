@@ -7,15 +7,15 @@
 start_set() {
   local root=$1 base
   set_root=$root
-  set_folder=$(mktemp -d)
+  set_directory=$(mktemp -d)
   trap stop_set EXIT
   # below the ephemeral port range
   base=${TAPDB_TEST_PORT:-$((20000 + RANDOM % 12000))}
-  "$root/tapdb" cluster start --dir "$set_folder/set" --base-port "$base" --setParameter enableTestCommands=1 "${@:2}"
+  "$root/tapdb" cluster start --dir "$set_directory/set" --base-port "$base" --setParameter enableTestCommands=1 "${@:2}"
   set_uri="mongodb://127.0.0.1:$base,127.0.0.1:$((base + 1)),127.0.0.1:$((base + 2))/?replicaSet=rs0"
 }
 
 stop_set() {
-  "$set_root/tapdb" cluster stop --dir "$set_folder/set" >/dev/null || true
-  rm -rf "$set_folder"
+  "$set_root/tapdb" cluster stop --dir "$set_directory/set" >/dev/null || true
+  rm -rf "$set_directory"
 }

@@ -5,7 +5,7 @@
 #   docker run -d --name tapdb --stop-timeout 300 -p 127.0.0.1:27017:27017 -v tapdb:/data tapdb
 # Clients have to log in; docs/installing.md shows how to create the first user.
 FROM debian:12-slim
-# The folder may have the archives of several versions.
+# The directory may have the archives of several versions.
 ARG VERSION=0.7.0
 ADD tapdb-${VERSION}-linux-*.tar.gz /opt/
 RUN useradd --system --user-group --uid 999 --home-dir /data --no-create-home --shell /usr/sbin/nologin tapdb \

@@ -12,7 +12,7 @@
   <artifactId>tapdb-dist</artifactId>
   <packaging>pom</packaging>
   <name>TapDB dist</name>
-  <description>Everything that runs in one folder: jars and class path. The launcher builds and uses it.</description>
+  <description>Everything that runs in one directory: jars and class path. The launcher builds and uses it.</description>
 
   <dependencies>
     <dependency>
@@ -56,7 +56,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeTypes>pom</excludeTypes>
-              <!-- the launcher puts the folder in the place of this name -->
+              <!-- the launcher puts the directory in the place of this name -->
               <prefix>@lib@</prefix>
               <fileSeparator>/</fileSeparator>
               <pathSeparator>:</pathSeparator>

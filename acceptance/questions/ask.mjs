@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Loads the documents and asks each question of the primary and of a secondary: node ask.mjs URI FOLDER [TEXT]
+// Loads the documents and asks each question of the primary and of a secondary: node ask.mjs URI DIRECTORY [TEXT]
 
 import assert from 'node:assert/strict';
 import {MongoClient} from 'mongodb';
@@ -10,7 +10,7 @@ import places from './places.mjs';
 import rankings from './rankings.mjs';
 import texts from './texts.mjs';
 
-const [uri, folder, wanted = ''] = process.argv.slice(2);
+const [uri, directory, wanted = ''] = process.argv.slice(2);
 
 /** Like deepEqual, but numbers may differ by rounding, or by the question's relative tolerance. */
 function assertSame(actual, expected, tolerance, path) {
@@ -28,7 +28,7 @@ function assertSame(actual, expected, tolerance, path) {
 
 const client = await new MongoClient(uri, {w: 3}).connect();
 try {
-  const data = await load(client.db('questions'), folder);
+  const data = await load(client.db('questions'), directory);
   const questions = [...joins, ...groups, ...rankings, ...places, ...texts].filter((q) => q.text.includes(wanted));
   let failed = 0;
   for (const {text, ask, expect, tolerance = 1e-9} of questions) {

@@ -42,9 +42,9 @@ function cities(file) {
 }
 
 /** Returns the documents by the name of their collection. */
-export async function load(db, folder) {
-  const data = {cities: cities(`${folder}/cities.json.gz`)};
-  for (const [name, file] of Object.entries(FILES)) data[name] = lines(`${folder}/${file}.json`);
+export async function load(db, directory) {
+  const data = {cities: cities(`${directory}/cities.json.gz`)};
+  for (const [name, file] of Object.entries(FILES)) data[name] = lines(`${directory}/${file}.json`);
   await db.dropDatabase();
   for (const [name, documents] of Object.entries(data)) await db.collection(name).insertMany(documents);
   for (const [name, keys, options] of INDEXES) await db.collection(name).createIndex(keys, options);

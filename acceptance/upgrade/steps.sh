@@ -33,7 +33,7 @@ export TAPDB_JAVA_OPTS="-XX:TieredStopAtLevel=1 ${TAPDB_JAVA_OPTS:-}"
 
 # shellcheck source=../set.sh
 source "$new/acceptance/set.sh"
-# processes unknown to stop_set: the clients, and a member that has not locked its folder yet
+# processes unknown to stop_set: the clients, and a member that has not locked its directory yet
 clients=()
 starting=()
 end_all() {
@@ -62,18 +62,18 @@ look_who_leads() {
 # Stops a member and waits until its process is gone.
 end_member() {
   local pid
-  pid=$(<"$set_folder/set/$1/tapdb.lock")
+  pid=$(<"$set_directory/set/$1/tapdb.lock")
   kill "$pid"
   timeout 60 tail --pid="$pid" -s 0.1 -f /dev/null || fail "the member on port $1 does not end"
 }
 
-# Stops a member, starts the given version on its folder, and waits until it is a secondary. Arguments: the version's
-# folder, the port, then further options.
+# Stops a member, starts the given version on its directory, and waits until it is a secondary. Arguments: the version's
+# directory, the port, then further options.
 restart_with() {
-  local client log=$set_folder/$2.log
+  local client log=$set_directory/$2.log
   end_member "$2"
   rm -f "$log"
-  "$1/tapdb" start --replSet rs0 --dbpath "$set_folder/set/$2" --port "$2" "${@:3}" >"$log" 2>&1 &
+  "$1/tapdb" start --replSet rs0 --dbpath "$set_directory/set/$2" --port "$2" "${@:3}" >"$log" 2>&1 &
   starting=($!)
   until grep -qs 'Waiting for connections' "$log"; do
     kill -0 $! 2>/dev/null || fail "the member on port $2 did not start: $(tail -n 3 "$log")"
@@ -83,7 +83,7 @@ restart_with() {
   at_member "$2" --eval 'while (!/PRIMARY|SECONDARY/.test(rs.status().members.find((one) => one.self).stateStr)) sleep(100)'
   at_set "$here/catalog.js"
   for client in "${clients[@]}"; do
-    kill -0 "$client" 2>/dev/null || fail "a client has ended: $(tail -n 5 "$set_folder"/*.client)"
+    kill -0 "$client" 2>/dev/null || fail "a client has ended: $(tail -n 5 "$set_directory"/*.client)"
   done
   say "the member on port $2 runs $("$1/tapdb" --version) ${*:3}"
 }
@@ -92,7 +92,7 @@ restart_with() {
 start_client() {
   local name=$1
   shift
-  timeout 900 "$@" "${set_uri/\/\?//$name?}&w=majority" --quiet "$here/load.js" >"$set_folder/$name.client" 2>&1 &
+  timeout 900 "$@" "${set_uri/\/\?//$name?}&w=majority" --quiet "$here/load.js" >"$set_directory/$name.client" 2>&1 &
   clients+=($!)
 }
 
@@ -101,10 +101,10 @@ end_clients() {
   local client
   at_set --eval 'db.getSiblingDB("end").now.insertOne({})' >/dev/null
   for client in "${clients[@]}"; do
-    wait "$client" || fail "a client has failed: $(tail -n 5 "$set_folder"/*.client)"
+    wait "$client" || fail "a client has failed: $(tail -n 5 "$set_directory"/*.client)"
   done
   clients=()
-  for client in "$set_folder"/*.client; do
+  for client in "$set_directory"/*.client; do
     say "$(basename "$client" .client): $(tail -n 1 "$client")"
     rm "$client"
   done
@@ -117,7 +117,7 @@ compare_members() {
   # all members have applied this write, and so everything before it
   at_set --eval 'db.getSiblingDB("end").now.insertOne({}, {writeConcern: {w: 3}})' >/dev/null
   for port in "$leader" "${followers[@]}"; do
-    at_member "$port" "$here/content.js" >"$set_folder/$port.content"
-    diff "$set_folder/$leader.content" "$set_folder/$port.content" >&2 || fail "the members on $leader and $port differ"
+    at_member "$port" "$here/content.js" >"$set_directory/$port.content"
+    diff "$set_directory/$leader.content" "$set_directory/$port.content" >&2 || fail "the members on $leader and $port differ"
   done
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// For the origin: turns on the replication of testDB and fills it. Run it from the project's folder.
+// For the origin: turns on the replication of testDB and fills it. Run it from the project's directory.
 db = db.getSiblingDB('testDB');
 db.dropDatabase();
 setDatabaseForClusterReplication(db, true);

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Brings today's documents of db1.mt from cluster A to cluster B by way of a folder.
+# Brings today's documents of db1.mt from cluster A to cluster B by way of a directory.
 # Usage: sync.sh URI_OF_A URI_OF_B BACKUP_DIR RESTORE_DIR
 set -euo pipefail
 
@@ -15,7 +15,7 @@ readonly today='{"Timestamp": {"$gte": "$$TODAY", "$lt": "$$NOW"}}'
 
 "$tapdb" backup "$a" --dir "$backup_dir" --ns db1.mt --query "$today" --keep 7
 
-# Between two machines, give rsync user@host:folder, and run the restore there with ssh.
+# Between two machines, give rsync user@host:directory, and run the restore there with ssh.
 if command -v rsync >/dev/null; then
   rsync -a --delete-after "$backup_dir/" "$restore_dir/"
 else

@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154 # its caller sets variables
 #
-# To be sourced: chooses the JVM flags of a node or a tool for this machine. Expects java_version, and the folder
-# of this file in jvm_folder. Sets flags, memory and processors.
+# To be sourced: chooses the JVM flags of a node or a tool for this machine. Expects java_version, and the directory
+# of this file in jvm_directory. Sets flags, memory and processors.
 
-# Where Linux describes the machine; tests use their own folders instead.
+# Where Linux describes the machine; tests use their own directories instead.
 proc=/proc
 control_groups=/sys/fs/cgroup
 huge_pages=/sys/kernel/mm/transparent_hugepage/enabled
 
-# Calls a function with the folder of each control group of this process, up to the root: for a container or a
+# Calls a function with the directory of each control group of this process, up to the root: for a container or a
 # service, the limits may be set at any level. Version 1 has a tree for each controller.
 each_group() {
   local kinds path
@@ -104,7 +104,7 @@ node_flags() {
     # a runtime without javac lacks that module, and would warn
     [[ $line == *=jdk.compiler/* && -n ${java_home:-} && ! -x $java_home/bin/javac ]] && continue
     [[ $line == --* ]] && flags+=("$line")
-  done <"$jvm_folder/modules.flags"
+  done <"$jvm_directory/modules.flags"
   measure_memory
   count_processors
   heap=$((memory / (processors < 4 ? 24 : 12)))
@@ -141,6 +141,6 @@ tool_flags() {
   # libraries log nothing: the tools report failures themselves
   flags+=(-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=WARN)
   flags+=(-XX:TieredStopAtLevel=1 -Dpolyglot.engine.WarnInterpreterOnly=false)
-  # the shell needs no folder in the home of its user, which a service may not have
+  # the shell needs no directory in the home of its user, which a service may not have
   flags+=(-Dpolyglotimpl.AttachLibraryFailureAction=ignore)
 }

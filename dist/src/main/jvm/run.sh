@@ -3,7 +3,7 @@
 #
 # To be sourced, after flags.sh: runs the processes of TapDB, from a checkout or an installed package. Its caller
 # defines prepare, which sets
-#   current       the folder with the jars in lib/, the class path and the archives of classes
+#   current       the directory with the jars in lib/, the class path and the archives of classes
 #   java_home     the Java runtime, and java_version its feature version
 #   launcher      the script that starts further nodes
 
@@ -57,14 +57,14 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
   shell     a JavaScript shell, interactive or for scripts
   import    imports documents from a file (NDJSON, JSON, CSV, BSON; .gz) into a collection
   export    writes a collection to a file
-  backup    copies a running set into a folder, and can keep following its oplog
+  backup    copies a running set into a directory, and can keep following its oplog
   restore   checks a backup, or restores any moment that it covers
   rollback  lists, shows and puts back the writes that a rollback removed
   stat      prints the activity of a set's members, one line per second
   top       a full-screen view of a set: roles, lag, flow control, slow operations
   report    prints the collections of a set with their mirrors and sources
-  inspect   shows what the data folder of a stopped node holds, and where it is damaged
-  user      resets the password of a user in the data folder of a stopped node
+  inspect   shows what the data directory of a stopped node holds, and where it is damaged
+  user      resets the password of a user in the data directory of a stopped node
   demo      starts a replica set, kills its primary under load, and checks that no data is lost
   sim       runs a node or a whole set with simulated time, network and disk
 TEXT
@@ -72,7 +72,7 @@ TEXT
 
 # --- the class path and archives of classes ---
 
-# Sets class_path from the folder of a build. The tools use that of a node, so none of them can lack a library.
+# Sets class_path from the directory of a build. The tools use that of a node, so none of them can lack a library.
 class_path() {
   local path
   read -r path <"$1/node.classpath" || [[ -n $path ]]
@@ -104,17 +104,17 @@ db.c.find()'
 
 # Starts the node whose classes are archived, and sets its port when it accepts connections.
 start_rehearsal() {
-  local folder=$1 line tries=600
-  class_path "$folder"
+  local directory=$1 line tries=600
+  class_path "$directory"
   node_flags
-  with_natives "$folder"
-  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$folder/recording/node" -cp "$class_path" \
-    io.tapdb.server.Main --dbpath "$folder/recording/data" --port 0 --oplogSize 64 </dev/null >"$folder/node.log" 2>&1 9>&- &
+  with_natives "$directory"
+  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/node" -cp "$class_path" \
+    io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 </dev/null >"$directory/node.log" 2>&1 9>&- &
   node=$!
   port=
   until [[ -n $port ]] || ((tries-- == 0)) || ! kill -0 "$node" 2>/dev/null; do
     sleep 0.1
-    line=$(grep 'Waiting for connections' "$folder/node.log" || true)
+    line=$(grep 'Waiting for connections' "$directory/node.log" || true)
     [[ $line =~ \"port\":\ *([0-9]+) ]] && port=${BASH_REMATCH[1]}
   done
   [[ -n $port ]]
@@ -122,44 +122,44 @@ start_rehearsal() {
 
 # Runs the shell whose classes are archived against that node. A busy machine may need a minute.
 rehearse_shell() {
-  local folder=$1 uri="tapdb://127.0.0.1:$port/test?serverSelectionTimeoutMS=60000"
-  class_path "$folder"
+  local directory=$1 uri="tapdb://127.0.0.1:$port/test?serverSelectionTimeoutMS=60000"
+  class_path "$directory"
   tool_flags
-  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$folder/recording/tools" -cp "$class_path" \
-    io.tapdb.shell.Main shell "$uri" --quiet --json --eval "$rehearsal" </dev/null >"$folder/tools.log" 2>&1 9>&- &
+  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/tools" -cp "$class_path" \
+    io.tapdb.shell.Main shell "$uri" --quiet --json --eval "$rehearsal" </dev/null >"$directory/tools.log" 2>&1 9>&- &
   tool=$!
   wait "$tool"
 }
 
 # The same for a backup of that node.
 rehearse_backup() {
-  local folder=$1
-  class_path "$folder"
+  local directory=$1
+  class_path "$directory"
   backup_tool_flags
-  with_natives "$folder"
-  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$folder/recording/backup" -cp "$class_path" \
-    io.tapdb.server.backup.Main backup "tapdb://127.0.0.1:$port" --dir "$folder/recording/copy" \
-    </dev/null >>"$folder/tools.log" 2>&1 9>&- &
+  with_natives "$directory"
+  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/backup" -cp "$class_path" \
+    io.tapdb.server.backup.Main backup "tapdb://127.0.0.1:$port" --dir "$directory/recording/copy" \
+    </dev/null >>"$directory/tools.log" 2>&1 9>&- &
   tool=$!
   wait "$tool"
 }
 
-# Creates archives of the classes that a node and the tools load in a folder with jars. They only speed up starts;
+# Creates archives of the classes that a node and the tools load in a directory with jars. They only speed up starts;
 # without them, this fails.
 archive_classes() {
-  local folder=$1 node='' tool='' port='' name status=0
-  rm -rf "$folder/recording"
-  mkdir "$folder/recording"
-  if start_rehearsal "$folder"; then
-    rehearse_shell "$folder" || rehearse_shell "$folder" || rm -f "$folder/recording/tools"
-    rehearse_backup "$folder" || rm -f "$folder/recording/backup"
+  local directory=$1 node='' tool='' port='' name status=0
+  rm -rf "$directory/recording"
+  mkdir "$directory/recording"
+  if start_rehearsal "$directory"; then
+    rehearse_shell "$directory" || rehearse_shell "$directory" || rm -f "$directory/recording/tools"
+    rehearse_backup "$directory" || rm -f "$directory/recording/backup"
   fi
   kill "$node" 2>/dev/null || true
   wait "$node" || true
   for name in node tools backup; do
-    mv "$folder/recording/$name" "$folder/$name-$java_version.jsa" 2>/dev/null || status=1
+    mv "$directory/recording/$name" "$directory/$name-$java_version.jsa" 2>/dev/null || status=1
   done
-  rm -rf "$folder/recording"
+  rm -rf "$directory/recording"
   return $status
 }
 

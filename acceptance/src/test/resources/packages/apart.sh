@@ -1,21 +1,21 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Usage: bash apart.sh FOLDER FILE SCRIPT [ARGUMENT]...
+# Usage: bash apart.sh DIRECTORY FILE SCRIPT [ARGUMENT]...
 #
 # Runs a script as root in a copy of this system, in which it may install packages: it sees all files, but what it
-# writes goes to FOLDER, and its processes end with it. FILE is there as /package. Exits with 77 if this system does
+# writes goes to DIRECTORY, and its processes end with it. FILE is there as /package. Exits with 77 if this system does
 # not allow such a copy.
 set -euo pipefail
 
-folder=$(cd "$1" && pwd -P)
+directory=$(cd "$1" && pwd -P)
 package=$(realpath "$2")
 script=$(<"$3")
 shift 3
 ((EUID == 0)) && command -v unshare dpkg setpriv >/dev/null || exit 77
-mkdir -p "$folder"/{changes,work,root}
+mkdir -p "$directory"/{changes,work,root}
 # its name may have characters that mount would misread
-cd "$folder"
+cd "$directory"
 
 copy='
   set -euo pipefail

@@ -18,7 +18,7 @@ import java.util.zip.ZipFile;
 
 /**
  * Prints the file NOTICE of the packages: the works of others that they contain, with licences and
- * notices. Its arguments are the table {@code libraries}, the folder of a build, and the JDK.
+ * notices. Its arguments are the table {@code libraries}, the directory of a build, and the JDK.
  */
 final class Notice {
   private static final Pattern LEGAL_FILE =
@@ -91,7 +91,7 @@ final class Notice {
         """
         OpenJDK %s, built by %s
           Licence: GPL-2.0 with the Classpath Exception
-          Its licence and those of its parts are in the folder runtime/legal.
+          Its licence and those of its parts are in the directory runtime/legal.
           Its sources are at %s, and with its builder.
         """
             .formatted(
@@ -102,7 +102,7 @@ final class Notice {
   }
 
   private void addWorks(List<Work> works, List<String> jars) {
-    heading("The libraries in the folder app");
+    heading("The libraries in the directory app");
     for (Work work : works) {
       List<String> containing = jars.stream().filter(work::isIn).toList();
       if (!containing.isEmpty()) {
@@ -132,10 +132,10 @@ final class Notice {
   }
 
   /** Adds each text once, under the names of all files that have it. */
-  private void addFilesOfJars(Path folder, List<String> jars) throws IOException {
+  private void addFilesOfJars(Path directory, List<String> jars) throws IOException {
     Map<String, List<String>> files = new LinkedHashMap<>();
     for (String jar : jars) {
-      try (ZipFile zip = new ZipFile(folder.resolve(jar).toFile())) {
+      try (ZipFile zip = new ZipFile(directory.resolve(jar).toFile())) {
         for (ZipEntry entry : Collections.list(zip.entries())) {
           if (LEGAL_FILE.matcher(entry.getName()).matches()) {
             files

@@ -29,11 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Method: a server without services on loopback, which the channel knows by other names.
  */
 class CertificateHostsTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void theNamesOfContainersAreCheckedLikeOthers() throws IOException {
-    TestCa ca = TestCa.create(folder, "ca");
+    TestCa ca = TestCa.create(directory, "ca");
     Issued node = ca.request("CN=node").hosts("db1", "tap_1").issue("node");
     SslContextBuilder own = SslContextBuilder.forServer(node.key(), node.certificate());
     Server server =
@@ -43,7 +43,7 @@ class CertificateHostsTest {
             .start();
     try {
       SslContext trusting = trusting(ca);
-      SslContext distrusting = trusting(TestCa.create(folder, "other"));
+      SslContext distrusting = trusting(TestCa.create(directory, "other"));
       for (String host : List.of("db1", "tap_1", "TAP_1")) {
         assertThat(call(server, host, trusting)).as(host).isEqualTo(Status.Code.UNIMPLEMENTED);
         assertThat(call(server, host, distrusting)).as(host).isEqualTo(Status.Code.UNAVAILABLE);

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The file operations that a log needs, all in one folder.
+ * The file operations that a log needs, all in one directory.
  *
  * <p>Creating, deleting and replacing a file is durable when the call returns; what is written into
  * a file only after {@link LogFile#force}. Methods throw {@link DiskFullException} when there is no
@@ -30,7 +30,7 @@ public interface LogDisk {
   void replace(String name, byte[] content) throws IOException;
 
   /**
-   * Makes the folder's current list of files durable: a process that died while it created,
+   * Makes the directory's current list of files durable: a process that died while it created,
    * replaced or deleted a file may have left a state that is visible but not on disk.
    */
   void force() throws IOException;

@@ -273,6 +273,6 @@ final class LogScan {
         "the oplog is damaged: "
             + what
             + ". Entries that were acknowledged may be lost. Restore this member from another"
-            + " member or from a backup; to look at what is left, copy the data folder first.");
+            + " member or from a backup; to look at what is left, copy the data directory first.");
   }
 }

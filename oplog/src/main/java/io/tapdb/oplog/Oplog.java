@@ -52,8 +52,8 @@ public final class Oplog implements Closeable {
   }
 
   /**
-   * Opens or creates the log of that folder and truncates a torn tail. A log with entries opens on
-   * a full disk too: entries can be read, and appended until the newest segment is full.
+   * Opens or creates the log of that directory and truncates a torn tail. A log with entries opens
+   * on a full disk too: entries can be read, and appended until the newest segment is full.
    *
    * <p>Entries that may not have been synced are made durable before this returns: see {@link
    * UnsyncedEntries}.

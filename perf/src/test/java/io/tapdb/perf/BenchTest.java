@@ -15,10 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each benchmark in its shortest form. */
 class BenchTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private List<Document> run(String... arguments) throws IOException {
-    Path json = folder.resolve("findings.json");
+    Path json = directory.resolve("findings.json");
     String[] all =
         Stream.concat(Stream.of(arguments), Stream.of("--json", json.toString()))
             .toArray(String[]::new);
@@ -67,7 +67,7 @@ class BenchTest {
   void backupsAreMeasuredAndWhatIsRestoredIsCompared() throws IOException {
     assertThat(run("backup", "--trial", "--documents=2000", "--rounds=1", "--parts=random,inserts"))
         .extracting(finding -> finding.getString("name"))
-        .contains("random: backup", "random: restore into a folder, until a node serves");
+        .contains("random: backup", "random: restore into a directory, until a node serves");
   }
 
   @Test
@@ -129,7 +129,7 @@ class BenchTest {
   @Test
   @Tag("soak")
   void flowControlIsMeasuredWithEachStrategy() throws IOException {
-    Path plot = folder.resolve("flow.svg");
+    Path plot = directory.resolve("flow.svg");
     List<Document> findings =
         run(
             "flow",

@@ -51,7 +51,10 @@ final class StartCommand implements Callable<Integer> {
 
   private final ShutdownHook end;
 
-  @Option(names = "--dbpath", paramLabel = "DIR", description = "data folder; created if missing")
+  @Option(
+      names = "--dbpath",
+      paramLabel = "DIR",
+      description = "data directory; created if missing")
   private Path dbpath;
 
   @Option(
@@ -222,7 +225,7 @@ final class StartCommand implements Callable<Integer> {
           + switch (file) {
             case NoSuchFileException missing -> " does not exist";
             case AccessDeniedException denied -> " may not be read or written by this user";
-            case FileAlreadyExistsException taken -> " is not a folder";
+            case FileAlreadyExistsException taken -> " is not a directory";
             default -> ": " + file.getReason();
           };
     }
@@ -252,15 +255,15 @@ final class StartCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--storageEngine is rocksdb or memory, not " + engine);
     }
-    String folder = choose(dbpath == null ? null : dbpath.toString(), file.get("dbpath"), null);
-    if (folder == null) {
+    String directory = choose(dbpath == null ? null : dbpath.toString(), file.get("dbpath"), null);
+    if (directory == null) {
       throw new ParameterException(
-          spec.commandLine(), "--dbpath DIR is missing: it names the data folder");
+          spec.commandLine(), "--dbpath DIR is missing: it names the data directory");
     }
     String logFile = choose(logpath == null ? null : logpath.toString(), file.get("logpath"), null);
     return new ServerOptions(
         setName(file.get("replSet")),
-        Path.of(folder),
+        Path.of(directory),
         (int) number("--port", port, file.get("port"), ServerOptions.DEFAULT_PORT, 65_535),
         bindAddress(file.get("bind_ip")),
         number("--oplogSize", oplogSize, file.get("oplogSize"), 0, 1L << 30),

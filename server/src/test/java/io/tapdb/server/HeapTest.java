@@ -41,13 +41,13 @@ class HeapTest {
   private static final int RESOURCE_EXHAUSTED = 402;
   private static final int OBJECT_TOO_LARGE = 10334;
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static ServerProcess node;
   private static RawClient client;
 
   @BeforeAll
   static void start() throws Exception {
-    node = ServerProcess.start(SMALL_HEAP, folder.resolve("small"));
+    node = ServerProcess.start(SMALL_HEAP, directory.resolve("small"));
     client = node.client();
     client.fill("c", 300_000, 200);
   }
@@ -78,7 +78,7 @@ class HeapTest {
   @Test
   @Tag("soak")
   void aScanOfFiveMillionDocumentsGoesThroughADefaultHeap() throws Exception {
-    try (ServerProcess large = ServerProcess.start("512m", folder.resolve("large"));
+    try (ServerProcess large = ServerProcess.start("512m", directory.resolve("large"));
         RawClient reader = large.client()) {
       reader.fill("c", 5_000_000, 200);
       assertThat(reader.countStreamed("{find: 'c'}")).isEqualTo(5_000_000);

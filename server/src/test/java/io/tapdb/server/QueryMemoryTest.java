@@ -28,7 +28,7 @@ class QueryMemoryTest {
   private static final int GROUPS = 1000;
   private static final String RANGE = "{$range: [0, {$add: ['$_id', 4000000]}]}";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void queriesOverSeveralTimesTheMemoryOfAStage() throws Exception {
@@ -42,7 +42,7 @@ class QueryMemoryTest {
   }
 
   private void check(String heap, int kilobytes) throws Exception {
-    try (ServerProcess node = ServerProcess.start(heap, folder.resolve("data"));
+    try (ServerProcess node = ServerProcess.start(heap, directory.resolve("data"));
         RawClient client = node.client()) {
       client.waitUpTo(Duration.ofHours(1));
       client.fill("c", kilobytes, 1000);

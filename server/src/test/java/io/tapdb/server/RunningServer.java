@@ -34,27 +34,27 @@ public final class RunningServer implements AutoCloseable {
         NodeProcess.start(options, List.of(), ServerLog.open(options.logFile())));
   }
 
-  /** Starts a node with its data in that folder. */
-  public static RunningServer start(Path folder, Map<String, String> parameters)
+  /** Starts a node with its data in that directory. */
+  public static RunningServer start(Path directory, Map<String, String> parameters)
       throws IOException {
-    return start(folder, parameters, Map.of());
+    return start(directory, parameters, Map.of());
   }
 
   /** Starts a node with these settings for logins and TLS. */
   public static RunningServer start(
-      Path folder, Map<String, String> parameters, Map<SecuritySetting, String> security)
+      Path directory, Map<String, String> parameters, Map<SecuritySetting, String> security)
       throws IOException {
-    return start("", folder, parameters, security);
+    return start("", directory, parameters, security);
   }
 
   /** Starts a node for the set of that name, which it has yet to initiate or be added to. */
-  public static RunningServer startMember(String set, Path folder) throws IOException {
-    return start(set, folder, Map.of(), Map.of());
+  public static RunningServer startMember(String set, Path directory) throws IOException {
+    return start(set, directory, Map.of(), Map.of());
   }
 
   /** Starts a node, makes it a set of one, and waits until it is the primary. */
-  public static RunningServer startSet(Path folder) throws IOException {
-    RunningServer server = startMember("rs0", folder);
+  public static RunningServer startSet(Path directory) throws IOException {
+    RunningServer server = startMember("rs0", directory);
     try (RawClient client = server.client()) {
       String member = "{_id: 0, host: '127.0.0.1:" + server.port() + "'}";
       client.run("admin", Json.parse("{replSetInitiate: {_id: 'rs0', members: [" + member + "]}}"));
@@ -76,24 +76,24 @@ public final class RunningServer implements AutoCloseable {
 
   private static RunningServer start(
       String set,
-      Path folder,
+      Path directory,
       Map<String, String> parameters,
       Map<SecuritySetting, String> security)
       throws IOException {
     ServerOptions options =
         new ServerOptions(
             set,
-            folder.resolve("data"),
+            directory.resolve("data"),
             0,
             ServerOptions.DEFAULT_BIND_ADDRESS,
             OPLOG_MEGABYTES,
             0,
             64,
             ServerOptions.ROCKSDB,
-            folder.resolve("log"),
+            directory.resolve("log"),
             parameters,
             new SecurityOptions(security));
-    java.nio.file.Files.createDirectories(folder.resolve("data"));
+    java.nio.file.Files.createDirectories(directory.resolve("data"));
     return start(options);
   }
 

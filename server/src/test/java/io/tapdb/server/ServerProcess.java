@@ -77,7 +77,7 @@ public final class ServerProcess implements AutoCloseable {
     return started;
   }
 
-  /** Starts a node on a folder and a free port, and waits until it serves. */
+  /** Starts a node on a directory and a free port, and waits until it serves. */
   public static ServerProcess start(String heap, Path dbpath, String... more)
       throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>();

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class ServerProcessTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void aNodeStartsFromAConfigurationFileServesAndEndsCleanly() throws Exception {
-    Path data = folder.resolve("deep/data");
-    Path log = folder.resolve("node.log");
-    Path config = folder.resolve("tapdb.conf");
+    Path data = directory.resolve("deep/data");
+    Path log = directory.resolve("node.log");
+    Path config = directory.resolve("tapdb.conf");
     Files.writeString(
         config,
         """
@@ -61,11 +61,11 @@ class ServerProcessTest {
 
   @Test
   void aNodeThatIsStoppedBeforeItServesEndsWithSuccess() throws Exception {
-    Path data = folder.resolve("brief");
+    Path data = directory.resolve("brief");
     try (ServerProcess node =
         ServerProcess.launch("128m", List.of("--dbpath", data.toString(), "--port", "0"))) {
       long deadline = System.nanoTime() + 60_000_000_000L;
-      // the start creates the folder first
+      // the start creates the directory first
       while (!Files.exists(data) && node.isAlive()) {
         assertThat(System.nanoTime()).isLessThan(deadline);
         Thread.onSpinWait();

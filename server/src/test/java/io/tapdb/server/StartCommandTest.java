@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StartCommandTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /** Runs the command, which must refuse its options, and returns the line it prints. */
   private String refused(String... arguments) {
@@ -39,11 +39,11 @@ class StartCommandTest {
   }
 
   private String dbpath() {
-    return folder.resolve("data").toString();
+    return directory.resolve("data").toString();
   }
 
   private String config(String yaml) throws IOException {
-    Path file = folder.resolve("tapdb.conf");
+    Path file = directory.resolve("tapdb.conf");
     Files.writeString(file, yaml);
     return file.toString();
   }
@@ -85,7 +85,7 @@ class StartCommandTest {
           line.addAll(List.of(options.split(" ")));
           assertThat(refused(line.toArray(String[]::new))).contains(reason);
         });
-    assertThat(folder.resolve("data")).as("nothing was touched").doesNotExist();
+    assertThat(directory.resolve("data")).as("nothing was touched").doesNotExist();
   }
 
   @Test
@@ -94,8 +94,8 @@ class StartCommandTest {
     assertThat(refused("--dbpath", dbpath(), "--auditPath", "a")).contains("without " + kind);
     assertThat(refused("--dbpath", dbpath(), kind, "syslog")).contains("file or console");
     assertThat(refused("--dbpath", dbpath(), kind, "file")).contains("needs --auditPath");
-    assertThat(refused("--dbpath", dbpath(), kind, "file", "--auditPath", folder.toString()))
-        .contains("the audit log " + folder + " cannot be written");
+    assertThat(refused("--dbpath", dbpath(), kind, "file", "--auditPath", directory.toString()))
+        .contains("the audit log " + directory + " cannot be written");
     for (String filter : new String[] {"{atype: ", "{atype: {$nope: 1}}"}) {
       assertThat(refused("--dbpath", dbpath(), kind, "console", "--auditFilter", filter))
           .contains("--auditFilter is not a query");
@@ -151,36 +151,36 @@ class StartCommandTest {
   }
 
   @Test
-  void aFolderThatCannotBeMadeIsNamedWithTheReason() throws IOException {
-    Path file = folder.resolve("file");
-    Files.writeString(file, "not a folder");
+  void aDirectoryThatCannotBeMadeIsNamedWithTheReason() throws IOException {
+    Path file = directory.resolve("file");
+    Files.writeString(file, "not a directory");
     assertThat(refused("--dbpath", file.toString(), "--port", "0"))
-        .contains(file + " is not a folder");
+        .contains(file + " is not a directory");
     assertThat(refused("--dbpath", file.resolve("below").toString(), "--port", "0"))
         .contains(file.toString())
         .containsIgnoringCase("not a directory");
   }
 
   @Test
-  void aPlaceWhereNoFolderCanBeMadeIsNamedWithTheOption() {
+  void aPlaceWhereNoDirectoryCanBeMadeIsNamedWithTheOption() {
     assertThat(refused("--dbpath", "/proc/tapdb", "--port", "0"))
-        .contains("the data folder /proc/tapdb cannot be created there; give another --dbpath");
+        .contains("the data directory /proc/tapdb cannot be created there; give another --dbpath");
   }
 
   @Test
   void aLogFileThatCannotBeWrittenIsNamedWithTheReason() throws IOException {
-    assertThat(refused("--dbpath", dbpath(), "--port", "0", "--logpath", folder.toString()))
-        .contains("the log file " + folder + " cannot be written: Is a directory");
-    Path file = Files.createFile(folder.resolve("plain"));
+    assertThat(refused("--dbpath", dbpath(), "--port", "0", "--logpath", directory.toString()))
+        .contains("the log file " + directory + " cannot be written: Is a directory");
+    Path file = Files.createFile(directory.resolve("plain"));
     String below = file.resolve("log").toString();
     assertThat(refused("--dbpath", dbpath(), "--port", "0", "--logpath", below))
         .contains("the log file " + below + " cannot be written");
-    assertThat(folder.resolve("data")).as("nothing was touched").doesNotExist();
+    assertThat(directory.resolve("data")).as("nothing was touched").doesNotExist();
   }
 
   @Test
   void aConfigurationFileThatCannotBeReadIsNamedWithTheReason() throws IOException {
-    String missing = folder.resolve("none.conf").toString();
+    String missing = directory.resolve("none.conf").toString();
     assertThat(refused("--config", missing)).contains(missing).contains("does not exist");
     assertThat(refused("--config", config("storage: [unclosed"))).contains("not valid YAML");
     assertThat(refused("--config", config("storage:\n  dbPath: /x\n  journal:\n    enabled: no\n")))
@@ -208,16 +208,16 @@ class StartCommandTest {
 
   @Test
   void aDamagedStoreIsNamedWithWhatToDo() throws IOException {
-    Path base = Files.createDirectories(folder.resolve("data/base"));
+    Path base = Files.createDirectories(directory.resolve("data/base"));
     Files.writeString(base.resolve("CURRENT"), "garbage");
     assertThat(refused("--dbpath", dbpath(), "--port", "0"))
         .contains("the store in " + base + " cannot be opened (")
-        .contains("restore a backup", "if its data folder is emptied");
+        .contains("restore a backup", "if its data directory is emptied");
   }
 
   @Test
   void anUnknownFormatIsRefusedNamingBothVersions() throws IOException {
-    Path data = Files.createDirectories(folder.resolve("data"));
+    Path data = Files.createDirectories(directory.resolve("data"));
     Files.writeString(data.resolve("FORMAT"), "format: 99\nengine: rocksdb\n");
     assertThat(refused("--dbpath", data.toString(), "--port", "0"))
         .contains("format 99")

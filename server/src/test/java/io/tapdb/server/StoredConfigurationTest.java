@@ -24,7 +24,7 @@ class StoredConfigurationTest {
   private static final List<String> HOSTS =
       List.of("127.0.0.256:1", "127.0.0.1_:1", "127.b\u00fccher%/:65535", "localhost:1", "[::1]:1");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static int freePort() throws IOException {
     try (ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -40,7 +40,7 @@ class StoredConfigurationTest {
     for (int i = 0; i < HOSTS.size(); i++) {
       config.addOpen().put("_id", i + 1).put("host", HOSTS.get(i)).close();
     }
-    Path logs = Files.createDirectories(folder.resolve("oplog"));
+    Path logs = Files.createDirectories(directory.resolve("oplog"));
     new MemberFiles(new FileDisk(logs)).storeConfig(config.close().build());
   }
 
@@ -49,7 +49,7 @@ class StoredConfigurationTest {
     int port = freePort();
     store("127.0.0.1:" + port);
     List<String> arguments =
-        List.of("--dbpath", folder.toString(), "--port", "" + port, "--replSet", "rs0");
+        List.of("--dbpath", directory.toString(), "--port", "" + port, "--replSet", "rs0");
     try (ServerProcess node = ServerProcess.launch("256m", arguments)) {
       node.awaitReady();
       try (RawClient client = node.client()) {

@@ -53,17 +53,17 @@ class LauncherBuildTest {
   private static final String MAVEN =
       """
       #!/bin/bash
-      for each; do [[ $each == -Ddist.dir=* ]] && folder=${each#*=}; done
+      for each; do [[ $each == -Ddist.dir=* ]] && directory=${each#*=}; done
       echo '[INFO] Building TapDB dist 1.0 [1/1]'
       [[ -z ${ENDLESS:-} ]] || tail -f /dev/null
-      mkdir "$folder/lib"
-      echo @lib@/a.jar >"$folder/node.classpath"
+      mkdir "$directory/lib"
+      echo @lib@/a.jar >"$directory/node.classpath"
       """;
 
   private record Run(int code, String out, String err) {}
 
-  /** Its name has a blank and a quote, as folders of users may. */
-  @TempDir private Path folder;
+  /** Its name has a blank and a quote, as directories of users may. */
+  @TempDir private Path directory;
 
   private Path root;
   private Path java;
@@ -71,10 +71,10 @@ class LauncherBuildTest {
 
   @BeforeEach
   void checkOut() throws IOException {
-    root = Files.createDirectories(folder.resolve("Tap's folder"));
-    java = folder.resolve("java");
-    path = folder.resolve("path");
-    // the launcher, without the folders where Java may be
+    root = Files.createDirectories(directory.resolve("Tap's directory"));
+    java = directory.resolve("java");
+    path = directory.resolve("path");
+    // the launcher, without the directories where Java may be
     String script =
         Files.readString(PROJECT.resolve("tapdb"))
             .replaceAll(" (/usr/|/opt/|/Library/)", " /none$1");
@@ -99,8 +99,8 @@ class LauncherBuildTest {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  private static void makeOld(Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
+  private static void makeOld(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
       for (Path each : all.toList()) {
         Files.setLastModifiedTime(each, FileTime.from(Instant.EPOCH));
       }
@@ -188,7 +188,7 @@ class LauncherBuildTest {
   private List<String> anotherUser() throws Exception {
     List<String> prefix =
         List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups");
-    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     List<String> look = new ArrayList<>(prefix);
     look.addAll(List.of("test", "-r", root.resolve("pom.xml").toString()));
     int code = -1;

@@ -17,10 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JVM flags that the launcher chooses for a node, on simulated machines. */
 class LauncherFlagsTest {
-  private static final Path FOLDER = Path.of(System.getProperty("tapdb.root"), "dist/src/main/jvm");
+  private static final Path DIRECTORY =
+      Path.of(System.getProperty("tapdb.root"), "dist/src/main/jvm");
   private static final String COMPACT_HEADERS = "UseCompactObjectHeaders";
 
-  /** 64 processors and 256 GiB, with test folders in place of the system's. */
+  /** 64 processors and 256 GiB, with test directories in place of the system's. */
   private static final String LARGE_MACHINE =
       "nproc() { echo 64; }; proc=$root/proc; control_groups=$root/cgroup; java_version=25; ";
 
@@ -32,8 +33,8 @@ class LauncherFlagsTest {
         new ProcessBuilder(
             "bash",
             "-c",
-            "set -euo pipefail; jvm_folder=$0; root=$1; source \"$0/flags.sh\"; " + script,
-            FOLDER.toString(),
+            "set -euo pipefail; jvm_directory=$0; root=$1; source \"$0/flags.sh\"; " + script,
+            DIRECTORY.toString(),
             root.toString());
     builder.environment().keySet().removeIf(name -> name.startsWith("TAPDB_"));
     builder.environment().putAll(environment);

@@ -21,9 +21,9 @@ class LauncherLocaleTest {
   private static final String LAUNCHER =
       """
       set -euo pipefail
-      jvm_folder=$ROOT/dist/src/main/jvm
-      source "$jvm_folder/flags.sh"
-      source "$jvm_folder/run.sh"
+      jvm_directory=$ROOT/dist/src/main/jvm
+      source "$jvm_directory/flags.sh"
+      source "$jvm_directory/run.sh"
       prepare() { current=$PWD launcher=none java_home=$PWD java_version=21; }
       mkdir -p bin
       echo none >node.classpath
@@ -32,7 +32,7 @@ class LauncherLocaleTest {
       chmod +x bin/java
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private record Run(int code, String output) {}
 
@@ -49,8 +49,8 @@ class LauncherLocaleTest {
 
   /** Runs a script from a file, because the locale of this process may know only ASCII. */
   private Run run(String script) throws Exception {
-    Files.writeString(folder.resolve("script"), LAUNCHER + script);
-    ProcessBuilder builder = new ProcessBuilder("bash", "script").directory(folder.toFile());
+    Files.writeString(directory.resolve("script"), LAUNCHER + script);
+    ProcessBuilder builder = new ProcessBuilder("bash", "script").directory(directory.toFile());
     builder.environment().clear();
     builder
         .environment()

@@ -57,7 +57,7 @@ class LauncherTest {
   }
 
   @Test
-  void findsItsFolderThroughALink(@TempDir Path elsewhere) throws Exception {
+  void findsItsDirectoryThroughALink(@TempDir Path elsewhere) throws Exception {
     Path link = Files.createSymbolicLink(elsewhere.resolve("tap"), SCRIPT);
 
     assertThat(run(link, "--version").out()).isEqualTo("tapdb " + Version.TEXT);

@@ -43,21 +43,21 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A certificate authority for tests, with its PEM files in a folder. All keys are made at run time.
- * It needs Bouncy Castle on the class path.
+ * A certificate authority for tests, with its PEM files in a directory. All keys are made at run
+ * time. It needs Bouncy Castle on the class path.
  */
 public final class TestCa {
   private static final Duration VALID = Duration.ofDays(365);
   private static final AtomicLong SERIALS = new AtomicLong(1000);
 
-  private final Path folder;
+  private final Path directory;
   private final String name;
   private final X500Name subject;
   private final KeyPair keys;
   private final X509Certificate certificate;
 
-  private TestCa(Path folder, String name) throws IOException {
-    this.folder = Files.createDirectories(folder);
+  private TestCa(Path directory, String name) throws IOException {
+    this.directory = Files.createDirectories(directory);
     this.name = name;
     this.subject = parse("CN=" + name + ",O=Test authorities");
     this.keys = newKeys("EC");
@@ -71,13 +71,13 @@ public final class TestCa {
   }
 
   /** Makes a CA and writes its certificate to {@code NAME.pem}. */
-  public static TestCa create(Path folder, String name) throws IOException {
-    return new TestCa(folder, name);
+  public static TestCa create(Path directory, String name) throws IOException {
+    return new TestCa(directory, name);
   }
 
   /** The file with the certificate of the CA. */
   public Path file() {
-    return folder.resolve(name + ".pem");
+    return directory.resolve(name + ".pem");
   }
 
   public X509Certificate certificate() {
@@ -150,9 +150,9 @@ public final class TestCa {
             new org.bouncycastle.asn1.ASN1ObjectIdentifier(each.getKey()), false, each.getValue());
       }
       X509Certificate signed = sign(builder);
-      Path part = folder.resolve(file + ".part");
+      Path part = directory.resolve(file + ".part");
       Files.writeString(part, pem(signed) + pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
-      Path whole = folder.resolve(file + ".pem");
+      Path whole = directory.resolve(file + ".pem");
       Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
       return new Issued(whole, signed, pair.getPrivate());
     }
@@ -168,7 +168,7 @@ public final class TestCa {
           each.certificate().getSerialNumber(), fromNow(Duration.ZERO), CRLReason.keyCompromise);
     }
     return Files.writeString(
-        folder.resolve(name + ".crl"), pem("X509 CRL", list.build(signer()).getEncoded()));
+        directory.resolve(name + ".crl"), pem("X509 CRL", list.build(signer()).getEncoded()));
   }
 
   /** A context for clients that trust this CA and show that certificate, or none if null. */

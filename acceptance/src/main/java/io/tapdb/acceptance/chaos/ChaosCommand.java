@@ -72,14 +72,14 @@ public final class ChaosCommand implements Callable<Integer> {
     }
     SetKind shape =
         kind == null ? List.of(SetKind.values()).get((int) (seed % SetKind.values().length)) : kind;
-    Path folder = Files.createTempDirectory("tapdb-chaos");
+    Path directory = Files.createTempDirectory("tapdb-chaos");
     String line = commandLine(shape);
     System.out.println(line);
     ChaosPlan plan = new ChaosPlan(seed, shape, ofSeconds(minutes * 60), rate, ofSeconds(peace));
     Outcome outcome =
         links
-            ? new LinkedChaosRun(plan, folder).run()
-            : new ChaosRun(plan, folder, auth ? SetAccess.withLogins(folder) : SetAccess.OPEN)
+            ? new LinkedChaosRun(plan, directory).run()
+            : new ChaosRun(plan, directory, auth ? SetAccess.withLogins(directory) : SetAccess.OPEN)
                 .run();
     outcome.summary().forEach(System.out::println);
     if (outcome.problems().isEmpty()) {
@@ -93,9 +93,9 @@ public final class ChaosCommand implements Callable<Integer> {
       System.out.println("again with: " + line);
     }
     if (keep || !outcome.problems().isEmpty()) {
-      System.out.println("data and logs are in " + folder);
+      System.out.println("data and logs are in " + directory);
     } else {
-      NodeUnderTest.delete(folder);
+      NodeUnderTest.delete(directory);
     }
     return outcome.problems().isEmpty() ? 0 : 1;
   }

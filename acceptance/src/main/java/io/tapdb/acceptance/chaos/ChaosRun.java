@@ -39,7 +39,7 @@ final class ChaosRun {
   static final String OPTIONS = "&w=majority&wtimeoutMS=6000";
 
   private final ChaosPlan plan;
-  private final Path folder;
+  private final Path directory;
   private final SetAccess access;
   private final List<String> problems = new ArrayList<>();
   private PrintWriter log;
@@ -47,21 +47,22 @@ final class ChaosRun {
   /**
    * A run that has not started.
    *
-   * @param folder for data and logs
+   * @param directory for data and logs
    */
-  ChaosRun(ChaosPlan plan, Path folder, SetAccess access) {
+  ChaosRun(ChaosPlan plan, Path directory, SetAccess access) {
     this.plan = plan;
-    this.folder = folder;
+    this.directory = directory;
     this.access = access;
   }
 
   /** Runs and returns the outcome. */
   Outcome run() throws IOException, InterruptedException {
-    Files.createDirectories(folder);
-    Optional<SmallDisk> disk = SmallDisk.mount(folder.resolve("m0"), DISK_MEGABYTES);
+    Files.createDirectories(directory);
+    Optional<SmallDisk> disk = SmallDisk.mount(directory.resolve("m0"), DISK_MEGABYTES);
     try (PrintWriter lines =
         new PrintWriter(
-            Files.newBufferedWriter(folder.resolve("chaos.log"), StandardCharsets.UTF_8), true)) {
+            Files.newBufferedWriter(directory.resolve("chaos.log"), StandardCharsets.UTF_8),
+            true)) {
       log = lines;
       return run(disk.orElse(null));
     } finally {
@@ -76,7 +77,7 @@ final class ChaosRun {
   }
 
   private Outcome run(SmallDisk disk) throws IOException, InterruptedException {
-    try (TestCluster set = TestCluster.start(folder, plan.shape(), access);
+    try (TestCluster set = TestCluster.start(directory, plan.shape(), access);
         TapClient client = set.connect(OPTIONS);
         CausalSessions diaries = new CausalSessions(client);
         Watchers watchers = new Watchers(set, client)) {

@@ -35,18 +35,18 @@ final class LinkedChaosRun {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
   private final ChaosPlan plan;
-  private final Path folder;
+  private final Path directory;
   private final List<String> problems = new ArrayList<>();
   private final Map<String, Integer> struck = new TreeMap<>();
 
   /**
    * A run that has not started.
    *
-   * @param folder for data and logs
+   * @param directory for data and logs
    */
-  LinkedChaosRun(ChaosPlan plan, Path folder) {
+  LinkedChaosRun(ChaosPlan plan, Path directory) {
     this.plan = plan;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   /** Runs and returns the outcome. */
@@ -62,7 +62,7 @@ final class LinkedChaosRun {
   }
 
   private TestCluster start(String name, String parameter, Object value) throws IOException {
-    Path own = Files.createDirectories(folder.resolve(name));
+    Path own = Files.createDirectories(directory.resolve(name));
     return TestCluster.start(own, plan.shape().withParameter(parameter, value));
   }
 
@@ -109,7 +109,7 @@ final class LinkedChaosRun {
   private void inject(List<Side> sides, ClientThreads crowd)
       throws IOException, InterruptedException {
     try (PrintWriter log =
-        new PrintWriter(Files.newBufferedWriter(folder.resolve("chaos.log")), true)) {
+        new PrintWriter(Files.newBufferedWriter(directory.resolve("chaos.log")), true)) {
       List<FaultInjector> storms = List.of(storm(sides, 0, log), storm(sides, 1, log));
       long end = System.nanoTime() + plan.length().toNanos();
       while (System.nanoTime() < end

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How an operator gets into a node: the first user, and a lost password. */
 @Timeout(300)
 class FirstUserTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private int port;
 
   @BeforeEach
@@ -37,7 +37,7 @@ class FirstUserTest {
 
   private ChildProcess start(Map<String, String> variables, String... options) throws IOException {
     List<String> arguments =
-        new ArrayList<>(List.of("--dbpath", folder.resolve("data").toString()));
+        new ArrayList<>(List.of("--dbpath", directory.resolve("data").toString()));
     arguments.addAll(List.of("--port", String.valueOf(port), "--oplogSize", "64", "--auth"));
     arguments.addAll(List.of(options));
     return NodeUnderTest.process(variables, arguments);
@@ -82,7 +82,7 @@ class FirstUserTest {
             "io.tapdb.server.user.Main",
             "reset",
             "--dbpath",
-            folder.resolve("data").toString(),
+            directory.resolve("data").toString(),
             "boss"));
     Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (OutputStream in = tool.getOutputStream()) {
@@ -102,7 +102,7 @@ class FirstUserTest {
       TestCluster.await("the first user", () -> status(node, "boss:first") == 0);
     }
     reset("second");
-    Path request = folder.resolve("data/user-reset.json");
+    Path request = directory.resolve("data/user-reset.json");
     byte[] copy = Files.readAllBytes(request);
     try (ChildProcess node = start(root("ignored"), options);
         MongoClient boss = connect(node, "boss:second@", "")) {

@@ -39,12 +39,12 @@ class MemberChecksTest {
   private static final String NEW_KEY = "theNewKeyOfTheSet";
   private static final int SIZE = 3;
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static SecuredNodes set;
 
   @BeforeAll
   static void start() throws IOException {
-    set = new SecuredNodes(folder);
+    set = new SecuredNodes(directory);
     set.startSet(SIZE, List.of()).createUsers();
   }
 
@@ -192,7 +192,7 @@ class MemberChecksTest {
   @Test
   @Order(5)
   void check29AKeyFileThatOthersCanReadStopsTheStart() throws IOException {
-    try (SecuredNodes node = new SecuredNodes(folder.resolve("open"))) {
+    try (SecuredNodes node = new SecuredNodes(directory.resolve("open"))) {
       String file = node.keyFile("keys", OLD_KEY);
       Files.setPosixFilePermissions(Path.of(file), PosixFilePermissions.fromString("rw-r--r--"));
       assertThatThrownBy(() -> node.startAlone(List.of("--keyFile", file)))

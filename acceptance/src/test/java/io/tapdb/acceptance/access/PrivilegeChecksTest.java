@@ -37,13 +37,13 @@ class PrivilegeChecksTest {
       "{aggregate: 'items', cursor: {}, pipeline: [{$lookup: {from: {db: 'stock', coll: 'parts'},"
           + " localField: 'a', foreignField: 'b', as: 'c'}}]}";
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static SecuredNodes nodes;
 
   @BeforeAll
   static void start() throws IOException {
-    nodes = new SecuredNodes(folder);
+    nodes = new SecuredNodes(directory);
     List<String> options = new ArrayList<>(List.of("--auth", "--auditDestination", "file"));
     options.addAll(List.of("--auditPath", audit().toString()));
     options.addAll(List.of("--auditFilter", "{atype: 'authenticate'}"));
@@ -59,7 +59,7 @@ class PrivilegeChecksTest {
   }
 
   private static Path audit() {
-    return folder.resolve("audit.json");
+    return directory.resolve("audit.json");
   }
 
   private static int wire(String user, String database, String command) {

@@ -53,7 +53,7 @@ public final class SecuredNodes implements AutoCloseable {
           "app", "{role: 'readWrite', db: 'shop'}",
           "ro", "{role: 'read', db: 'shop'}");
 
-  private final Path folder;
+  private final Path directory;
   private final List<String> jvmFlags =
       new ArrayList<>(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"));
   private final List<Integer> ports = new ArrayList<>();
@@ -65,8 +65,8 @@ public final class SecuredNodes implements AutoCloseable {
   private boolean clientsUseTls;
 
   /** Nothing runs yet. */
-  public SecuredNodes(Path folder) {
-    this.folder = folder;
+  public SecuredNodes(Path directory) {
+    this.directory = directory;
   }
 
   /** Starts a standalone node. */
@@ -123,9 +123,9 @@ public final class SecuredNodes implements AutoCloseable {
    * @throws IOException with its exit code and last line if it refuses to start
    */
   public void start(int member, List<String> options) throws IOException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     List<String> arguments = new ArrayList<>();
-    arguments.addAll(List.of("--dbpath", dataFolder(member).toString()));
+    arguments.addAll(List.of("--dbpath", dataDirectory(member).toString()));
     arguments.addAll(List.of("--port", String.valueOf(port(member))));
     arguments.addAll(List.of("--oplogSize", "64", "--cacheSizeMB", "64"));
     arguments.addAll(List.of("--logpath", logFile(member).toString()));
@@ -180,7 +180,7 @@ public final class SecuredNodes implements AutoCloseable {
 
   /** Writes a key file that only its owner can read, or replaces it, and returns its path. */
   public String keyFile(String name, String... keys) throws IOException {
-    Path file = Files.createDirectories(folder).resolve(name);
+    Path file = Files.createDirectories(directory).resolve(name);
     Files.writeString(file, keys.length == 1 ? keys[0] : "- " + String.join("\n- ", keys));
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     return file.toString();
@@ -189,7 +189,7 @@ public final class SecuredNodes implements AutoCloseable {
   /** The CA that the nodes and the clients of this class trust. */
   public TestCa ca() throws IOException {
     if (ca == null) {
-      ca = TestCa.create(folder.resolve("tls"), "ca");
+      ca = TestCa.create(directory.resolve("tls"), "ca");
       ca.issue("node", "CN=node," + MEMBERS);
     }
     return ca;
@@ -303,12 +303,12 @@ public final class SecuredNodes implements AutoCloseable {
     return processes.get(member);
   }
 
-  public Path dataFolder(int member) {
-    return folder.resolve("m" + member);
+  public Path dataDirectory(int member) {
+    return directory.resolve("m" + member);
   }
 
   private Path logFile(int member) {
-    return folder.resolve("m" + member + ".log");
+    return directory.resolve("m" + member + ".log");
   }
 
   /** The log of a node, across all its starts. */

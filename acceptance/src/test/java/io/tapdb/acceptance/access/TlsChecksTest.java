@@ -50,7 +50,7 @@ class TlsChecksTest {
   private static final String IMPATIENT = "&serverSelectionTimeoutMS=300";
   private static final String BY_CERTIFICATE = "&authMechanism=MONGODB-X509";
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
 
   /** Requires TLS and logins, but no client certificates. */
   private static SecuredNodes strict;
@@ -60,11 +60,11 @@ class TlsChecksTest {
 
   @BeforeAll
   static void start() throws IOException {
-    strict = new SecuredNodes(folder.resolve("strict"));
+    strict = new SecuredNodes(directory.resolve("strict"));
     strict
         .startAlone(strict.tlsOptions("requireTLS", "--auth", "--metricsPort", "0"))
         .createUsers();
-    mixed = new SecuredNodes(folder.resolve("mixed"));
+    mixed = new SecuredNodes(directory.resolve("mixed"));
     List<String> options = mixed.tlsOptions("preferTLS");
     options.remove("--tlsAllowConnectionsWithoutCertificates");
     mixed.startAlone(options);
@@ -109,7 +109,7 @@ class TlsChecksTest {
 
   @Test
   void aCertificateThatIsShownIsAlwaysCheckedAndNamedIfRefused() throws IOException {
-    Issued foreign = TestCa.create(folder, "other").issue("stranger", "CN=stranger");
+    Issued foreign = TestCa.create(directory, "other").issue("stranger", "CN=stranger");
     assertRefused(strict, strict.ca().clientContext(foreign));
     assertThat(strict.awaitLog(0, "CN=stranger")).contains("issued by 'CN=other,");
   }

@@ -37,7 +37,7 @@ class UserChecksTest {
   private static final String FIND = "{find: 'c'}";
   private static final String EVERYWHERE = "writeConcern: {w: 2}}";
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static SecuredNodes set;
   private static List<String> options;
   private static int firstUser;
@@ -45,7 +45,7 @@ class UserChecksTest {
 
   @BeforeAll
   static void start() throws IOException {
-    set = new SecuredNodes(folder);
+    set = new SecuredNodes(directory);
     options = List.of("--keyFile", set.keyFile("key", "membersOnly"));
     set.startSet(2, options);
     firstUser = SecuredNodes.code(set::createUsers);

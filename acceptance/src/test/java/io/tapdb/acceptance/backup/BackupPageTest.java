@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Goal: the recipes of docs/backup.md work. Method: its shell blocks run as one script in an empty
- * folder, on free ports.
+ * directory, on free ports.
  */
 class BackupPageTest {
   private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/backup.md");
@@ -36,7 +36,7 @@ class BackupPageTest {
       trap 'kill $(jobs -p) 2>/dev/null || true; ./tapdb cluster stop --dir drill || true; wait' EXIT
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   @Tag("soak")
@@ -49,12 +49,12 @@ class BackupPageTest {
     int first = freePorts();
     String script =
         PORT.matcher(blocks).replaceAll(port -> "" + (first + Integer.parseInt(port.group(1))));
-    Launcher.write(folder.resolve("tapdb"));
-    Path output = folder.resolve("output");
+    Launcher.write(directory.resolve("tapdb"));
+    Path output = directory.resolve("output");
 
     Process bash =
         new ProcessBuilder("bash", "-c", PRELUDE + script)
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

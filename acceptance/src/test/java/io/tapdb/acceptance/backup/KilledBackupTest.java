@@ -8,8 +8,8 @@ import io.tapdb.perf.backup.BackupTool;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
-import io.tapdb.server.backup.FolderDisk;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.backup.DirectoryDisk;
+import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KilledBackupTest {
   private static final int WRITES_BEFORE_BACKUP = 100;
-  private static final int ROUNDS_OF_FOLDER = 4;
+  private static final int ROUNDS_OF_DIRECTORY = 4;
   private static final int ROUNDS_OF_FOLLOWER = 5;
 
   /** On a busy machine a tool may need longer than it usually waits for a member. */
@@ -56,7 +56,7 @@ class KilledBackupTest {
     TARGET
   }
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final RandomGenerator random = Seeds.random();
   private final Map<String, Integer> outcomes = new TreeMap<>();
@@ -80,7 +80,7 @@ class KilledBackupTest {
   private void run(int members, int rounds, boolean follows) throws Exception {
     SetShape shape =
         SetShape.of(members).withMemory(256, 32).withJvmFlag("-XX:TieredStopAtLevel=1");
-    try (TestCluster started = TestCluster.start(folder.resolve("set"), shape);
+    try (TestCluster started = TestCluster.start(directory.resolve("set"), shape);
         TapClient client = started.connect("&w=majority");
         ChangingLoad changes = new ChangingLoad(client, random)) {
       set = started;
@@ -91,9 +91,9 @@ class KilledBackupTest {
         if (follows && follower == null) {
           follower = start(followedDir(), "follow.lock", "--follow");
         }
-        // a new folder makes the backup long, an old one has it share files
+        // a new directory makes the backup long, an old one has it share files
         round(
-            folder.resolve("backup" + round / ROUNDS_OF_FOLDER),
+            directory.resolve("backup" + round / ROUNDS_OF_DIRECTORY),
             Victim.values()[round % Victim.values().length]);
         if (follows && (round % ROUNDS_OF_FOLLOWER == 0 || round == rounds)) {
           killFollower(followed);
@@ -112,7 +112,7 @@ class KilledBackupTest {
   }
 
   private Path followedDir() {
-    return folder.resolve("followed");
+    return directory.resolve("followed");
   }
 
   private void round(Path dir, Victim victim) throws Exception {
@@ -137,7 +137,7 @@ class KilledBackupTest {
         });
   }
 
-  /** The load waits while Java starts, until the tool has locked the folder. */
+  /** The load waits while Java starts, until the tool has locked the directory. */
   private BackupTool start(Path dir, String lock, String option) throws Exception {
     Files.deleteIfExists(dir.resolve(lock));
     BackupTool tool = BackupTool.start("backup", set.uri(PATIENT), "--dir", dir, option);
@@ -214,14 +214,14 @@ class KilledBackupTest {
 
   private static List<String> names(Path dir) {
     try {
-      return Files.exists(dir) ? FolderDisk.existing(dir).names() : List.of();
+      return Files.exists(dir) ? DirectoryDisk.existing(dir).names() : List.of();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
   private RestoredState restore(Path dir, boolean kills, int write) throws Exception {
-    Path dbpath = folder.resolve("restored");
+    Path dbpath = directory.resolve("restored");
     if (!kills || !survivesKill(dir, dbpath)) {
       assertThat(tool("restore", "--dir", dir, "--dbpath", dbpath, "--drop")).contains("Restored ");
     }
@@ -230,14 +230,14 @@ class KilledBackupTest {
     return state;
   }
 
-  /** Returns whether a node would start on the folder. */
+  /** Returns whether a node would start on the directory. */
   private boolean survivesKill(Path dir, Path dbpath) throws Exception {
     try (BackupTool tool = BackupTool.start("restore", "--dir", dir, "--dbpath", dbpath)) {
       pauseAfter(() -> tool.hasSaid("Starting restore") || !tool.isAlive(), 3000);
       kill(tool);
     }
     try {
-      DataFolder.open(dbpath, ServerOptions.ROCKSDB).close();
+      DataDirectory.open(dbpath, ServerOptions.ROCKSDB).close();
       note("target killed after the end");
       return true;
     } catch (IOException refused) {

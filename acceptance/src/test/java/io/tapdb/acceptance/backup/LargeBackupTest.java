@@ -16,15 +16,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: tools with a heap of 256 MiB back up and restore far more, and say what they have done. */
 class LargeBackupTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   @Tag("soak")
   @org.junit.jupiter.api.Timeout(900)
   void aCollectionOf813MebibytesComesBackEqual() throws IOException, InterruptedException {
-    Path dir = folder.resolve("backup");
+    Path dir = directory.resolve("backup");
     String hash;
-    try (NodeUnderTest source = NodeUnderTest.start(folder.resolve("source"))) {
+    try (NodeUnderTest source = NodeUnderTest.start(directory.resolve("source"))) {
       new Orders(false).insert(source.client(), 208_128);
       hash = hash(source);
 
@@ -36,7 +36,7 @@ class LargeBackupTest {
       assertThat(lines.getLast()).contains(" chunks for 1 collection in ", "813 MiB uncompressed");
       System.out.println(lines.getLast());
     }
-    Path dbpath = folder.resolve("restored");
+    Path dbpath = directory.resolve("restored");
     String last = BackupTool.run("restore", "--dir", dir, "--dbpath", dbpath).lines().getLast();
     assertThat(last).startsWith("Restored 1 collection with 208128 documents");
     System.out.println(last);

@@ -16,7 +16,7 @@ import org.bson.BsonTimestamp;
 import org.bson.Document;
 
 /**
- * What a node on a restored folder says.
+ * What a node on a restored directory says.
  *
  * @param upTo the last entry of the source in it, according to the first entry of its oplog
  * @param hashes its {@code dbHash} of each of {@link ChangingLoad}'s collections

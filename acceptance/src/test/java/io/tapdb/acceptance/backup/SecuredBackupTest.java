@@ -13,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: a backup needs the role backup, works over TLS, and brings users and roles along. */
 class SecuredBackupTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void onlyTheRoleBackupGetsTheFilesAndTheUsersAreInThem() throws IOException {
-    Path dir = folder.resolve("backup");
-    try (SecuredNodes source = new SecuredNodes(folder.resolve("source"));
-        SecuredNodes target = new SecuredNodes(folder.resolve("target"))) {
+    Path dir = directory.resolve("backup");
+    try (SecuredNodes source = new SecuredNodes(directory.resolve("source"));
+        SecuredNodes target = new SecuredNodes(directory.resolve("target"))) {
       source
           .startAlone(source.tlsOptions("preferTLS", "--auth", "--storageEngine", "memory"))
           .createUsers();
@@ -46,7 +46,7 @@ class SecuredBackupTest {
       assertThat(tool("backup", source.uri("bak"), caOption, "--dir", dir))
           .contains(" is complete");
 
-      assertThat(tool("restore", "--dir", dir, "--dbpath", target.dataFolder(0)))
+      assertThat(tool("restore", "--dir", dir, "--dbpath", target.dataDirectory(0)))
           .contains("Restored 1 collection");
       target.startAlone(List.of("--auth"));
       assertThat(SecuredNodes.run(target.client("ro"), "shop", "{count: 'stock'}").getInteger("n"))

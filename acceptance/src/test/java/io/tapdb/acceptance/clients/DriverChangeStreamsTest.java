@@ -27,11 +27,11 @@ class DriverChangeStreamsTest {
   private static final int BEFORE = 200;
   private static final int CHANGES = 1000;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   @Test
   void eachChangeIsShownOnceInOrderAlthoughThePrimaryIsKilled() throws Exception {
-    try (TestCluster set = TestCluster.start(folder, SetShape.of(3));
+    try (TestCluster set = TestCluster.start(directory, SetShape.of(3));
         TapClient client = set.connect("&w=majority");
         ExecutorService threads = Executors.newFixedThreadPool(4)) {
       TapCollection<Document> stock = client.database().collection("stock");

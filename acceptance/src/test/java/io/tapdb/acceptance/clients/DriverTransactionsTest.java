@@ -37,14 +37,14 @@ class DriverTransactionsTest {
   private static final int ACCOUNTS = 5;
   private static final int BALANCE = 100;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestCluster set;
   private static TapClient client;
   private static TapCollection<Document> accounts;
 
   @BeforeAll
   static void start() throws IOException {
-    set = TestCluster.start(folder, SetShape.of(3));
+    set = TestCluster.start(directory, SetShape.of(3));
     client = set.connect("&w=majority");
     accounts = client.database().collection("accounts");
   }

@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OfficialDriverTest {
   private static final int LESS_THAN_ELECTION = 30;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static TestCluster set;
   private static MongoClient client;
@@ -61,7 +61,7 @@ class OfficialDriverTest {
   static void start() throws IOException {
     set =
         TestCluster.start(
-            folder.resolve("set"),
+            directory.resolve("set"),
             SetShape.of(3)
                 .withSetting("electionTimeoutMillis", 2000)
                 .withSetting("heartbeatIntervalMillis", 500));

@@ -36,7 +36,7 @@ class SecuredFailoverTest {
   private static final int MORE = 50;
   private static final Document ONE_UP = Document.parse("{$inc: {n: 1}}");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final List<Writer> writers = new ArrayList<>();
   private volatile boolean enough;
 
@@ -44,10 +44,11 @@ class SecuredFailoverTest {
 
   @Test
   void bothDriversGoOnWithoutAnError() throws Exception {
-    TestCa ca = TestCa.create(folder, "ca");
+    TestCa ca = TestCa.create(directory, "ca");
     SetAccess access =
-        SetAccess.withLogins(folder).withTls(ca.file(), ca.issue("member", "CN=localhost").file());
-    try (TestCluster set = TestCluster.start(folder, SetShape.of(3).withHeap(256), access);
+        SetAccess.withLogins(directory)
+            .withTls(ca.file(), ca.issue("member", "CN=localhost").file());
+    try (TestCluster set = TestCluster.start(directory, SetShape.of(3).withHeap(256), access);
         TapClient own = set.connect("&w=majority");
         MongoClient official = official(set, ca.clientContext(null))) {
       for (int i = 0; i < WRITERS; i++) {

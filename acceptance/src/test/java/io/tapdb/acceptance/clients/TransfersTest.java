@@ -30,7 +30,7 @@ class TransfersTest {
   private static final int TRANSFERRING = 4;
   private static final int MORE = 50;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static TestCluster set;
 
@@ -38,7 +38,7 @@ class TransfersTest {
   static void start() throws IOException {
     set =
         TestCluster.start(
-            folder.resolve("set"),
+            directory.resolve("set"),
             SetShape.of(3)
                 .withSetting("electionTimeoutMillis", 2000)
                 .withSetting("heartbeatIntervalMillis", 500));

@@ -32,7 +32,7 @@ class WatchTest {
   private static final int PART = 100;
   private static final int ALL = 3 * PART;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void eachScopeShowsEachDocumentOnceAlthoughThePrimaryIsKilled() throws Exception {
@@ -40,7 +40,7 @@ class WatchTest {
         SetShape.of(3)
             .withSetting("electionTimeoutMillis", 2000)
             .withSetting("heartbeatIntervalMillis", 500);
-    try (TestCluster set = TestCluster.start(folder, shape);
+    try (TestCluster set = TestCluster.start(directory, shape);
         MongoClient client = MongoClients.create(set.uri("").replace("tapdb:", "mongodb:"))) {
       set.awaitHealthy();
       MongoDatabase database = client.getDatabase("watched");

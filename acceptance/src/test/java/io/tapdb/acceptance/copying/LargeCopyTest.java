@@ -24,7 +24,7 @@ class LargeCopyTest {
   private static final int MEGABYTES = Integer.getInteger("copy.megabytes", 2048);
   private static final int DOCUMENTS_PER_MEGABYTE = 256;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private static void fill(MongoClient client, int megabytes) {
     Random random = new Random(1);
@@ -68,8 +68,8 @@ class LargeCopyTest {
    */
   @Test
   void cloneOfManyTimesTheHeapNeedsLittleMoreMemoryThanInserts() throws IOException {
-    try (SecuredNodes a = new SecuredNodes(folder.resolve("a")).withResidentHeap();
-        SecuredNodes b = new SecuredNodes(folder.resolve("b")).withResidentHeap()) {
+    try (SecuredNodes a = new SecuredNodes(directory.resolve("a")).withResidentHeap();
+        SecuredNodes b = new SecuredNodes(directory.resolve("b")).withResidentHeap()) {
       fill(a.startAlone(List.of()).client(SecuredNodes.NOBODY), MEGABYTES);
       long ofInserts = peakMebibytes(a);
       MongoClient target = b.startAlone(List.of()).client(SecuredNodes.NOBODY);
@@ -83,8 +83,8 @@ class LargeCopyTest {
 
   @Test
   void restoreWithLoginsGoesOnWhenThePrimaryOfItsTargetIsKilled() throws Exception {
-    try (SecuredNodes a = new SecuredNodes(folder.resolve("a"));
-        SecuredNodes b = new SecuredNodes(folder.resolve("b"))) {
+    try (SecuredNodes a = new SecuredNodes(directory.resolve("a"));
+        SecuredNodes b = new SecuredNodes(directory.resolve("b"))) {
       a.startAlone(List.of("--auth")).createUsers();
       b.startSet(3, List.of("--keyFile", b.keyFile("key", "theKeyOfTheSet"))).createUsers();
       String password = SecuredNodes.password("res");
@@ -93,7 +93,7 @@ class LargeCopyTest {
           "admin",
           "{createUser: 'res', pwd: '" + password + "', roles: ['restore']}");
       fill(a.client("root"), Math.max(32, MEGABYTES / 10));
-      Tools tools = new Tools(folder);
+      Tools tools = new Tools(directory);
       int primary = b.primary();
 
       Process restore =

@@ -27,10 +27,10 @@ class NightlySyncTest {
   private static final ZoneId SHANGHAI = ZoneId.of("Asia/Shanghai");
   private static final ZoneId NEW_YORK = ZoneId.of("America/New_York");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private ChildProcess start(String name, ZoneId zone) throws IOException {
-    String data = Files.createDirectory(folder.resolve(name)).toString();
+    String data = Files.createDirectory(directory.resolve(name)).toString();
     return NodeUnderTest.process(
         Map.of("TZ", zone.getId()),
         List.of("--dbpath", data, "--port", "0", "--oplogSize", "64", "--cacheSizeMB", "64"));
@@ -47,7 +47,7 @@ class NightlySyncTest {
 
   @Test
   void eachWayBringsTheDayOfItsServer() throws Exception {
-    Tools tools = new Tools(folder);
+    Tools tools = new Tools(directory);
     List<Long> midnights = List.of(midnight(SHANGHAI), midnight(NEW_YORK));
     try (ChildProcess a = start("a", SHANGHAI);
         ChildProcess b = start("b", NEW_YORK);
@@ -66,7 +66,11 @@ class NightlySyncTest {
       String offline =
           tools.succeeded(
               tools.script(
-                  EXAMPLE.resolve("sync.sh"), uriA, uriB, folder + "/back", folder + "/restore"));
+                  EXAMPLE.resolve("sync.sh"),
+                  uriA,
+                  uriB,
+                  directory + "/back",
+                  directory + "/restore"));
       long restored = copy.countDocuments();
       copy.drop();
       String online =

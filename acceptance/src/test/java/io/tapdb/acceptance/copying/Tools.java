@@ -17,9 +17,9 @@ final class Tools {
   private final Path launcher;
   private final Path output;
 
-  Tools(Path folder) throws IOException {
-    launcher = Files.createDirectories(folder).resolve("tapdb");
-    output = folder.resolve("output");
+  Tools(Path directory) throws IOException {
+    launcher = Files.createDirectories(directory).resolve("tapdb");
+    output = directory.resolve("output");
     Files.writeString(
         launcher,
         String.format(

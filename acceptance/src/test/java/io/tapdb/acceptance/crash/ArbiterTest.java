@@ -24,7 +24,7 @@ class ArbiterTest {
   private static final int NOT_WRITABLE_PRIMARY = 10107;
   private static final int NOT_PRIMARY_OR_SECONDARY = 13436;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void aSetWithAnArbiterSurvivesItsPrimary() throws Exception {
@@ -33,7 +33,7 @@ class ArbiterTest {
             .withArbiter()
             .withSetting("electionTimeoutMillis", 2000)
             .withSetting("heartbeatIntervalMillis", 500);
-    try (TestCluster set = TestCluster.start(folder, shape);
+    try (TestCluster set = TestCluster.start(directory, shape);
         TapClient client = set.connect("")) {
       SetChecks.awaitState(set, 0, "PRIMARY");
       SetChecks.awaitState(set, 1, "SECONDARY");

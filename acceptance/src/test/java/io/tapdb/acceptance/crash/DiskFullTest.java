@@ -35,13 +35,14 @@ class DiskFullTest {
   private static final int MAX_WRITES = 10_000;
   private static final StampedDocuments STAMPED = new StampedDocuments(32 << 10, 256 << 10);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final Ledger ledger = new Ledger();
   private long next = 1;
 
   /**
-   * A disk of that size, mounted on a folder; the test is skipped where mounting is not permitted.
+   * A disk of that size, mounted on a directory; the test is skipped where mounting is not
+   * permitted.
    */
   static SmallDisk mount(Path place, int megabytes) throws IOException {
     Optional<SmallDisk> disk = SmallDisk.mount(place, megabytes);
@@ -55,7 +56,7 @@ class DiskFullTest {
 
   @Test
   void writesAreRefusedUntilThereIsSpaceAgain() throws Exception {
-    try (SmallDisk disk = mount(folder.resolve("disk"), SIZE_MEGABYTES)) {
+    try (SmallDisk disk = mount(directory.resolve("disk"), SIZE_MEGABYTES)) {
       fillAndHeal(disk.place());
     }
   }
@@ -65,7 +66,7 @@ class DiskFullTest {
     Files.write(ballast, new byte[BALLAST_MEGABYTES << 20]);
     NodeInChild.Setup setup =
         new NodeInChild.Setup(
-            folder,
+            directory,
             disk.resolve("data"),
             256,
             List.of("--oplogSize", "990", "--setParameter", "syncdelay=1"));

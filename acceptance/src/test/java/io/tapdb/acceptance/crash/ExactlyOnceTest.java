@@ -26,7 +26,7 @@ class ExactlyOnceTest {
           .withSetting("electionTimeoutMillis", 2000)
           .withSetting("heartbeatIntervalMillis", 500);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void twoFailoversAreNotNoticed() throws Exception {
@@ -40,7 +40,7 @@ class ExactlyOnceTest {
   }
 
   private void failOver(int rounds) throws Exception {
-    try (TestCluster set = TestCluster.start(folder, SHAPE);
+    try (TestCluster set = TestCluster.start(directory, SHAPE);
         TapClient client = set.connect("");
         Loop inserts = new Loop("inserts", new Inserts(client));
         Loop counts = new Loop("counts", new Counts(client))) {

@@ -34,7 +34,7 @@ class FullPrimaryTest {
   private static final String WARNED = "\"id\":7310017";
   private static final String REFUSED = "\"id\":7310010";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private int written;
 
@@ -47,7 +47,7 @@ class FullPrimaryTest {
             .withDuty(0, new Document("priority", 2))
             .withOplog(OPLOG_MEGABYTES)
             .withParameter("syncdelay", 1);
-    try (SmallDisk disk = DiskFullTest.mount(folder.resolve("m0"), DISK_MEGABYTES);
+    try (SmallDisk disk = DiskFullTest.mount(directory.resolve("m0"), DISK_MEGABYTES);
         TestCluster set = TestCluster.start(disk.place().getParent(), shape);
         TapClient client = set.connect("&w=1")) {
       set.awaitHealthy();

@@ -31,13 +31,13 @@ class GrowingSetTest {
   private static final int DOCUMENT_BYTES = 4096;
   private static final int BATCH = 256;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final RandomGenerator random = Seeds.random();
 
   @Test
   void theDataOfASingleNodeBecomeThoseOfASet() throws Exception {
-    try (TestCluster set = TestCluster.begin(folder, SetShape.of(0))) {
+    try (TestCluster set = TestCluster.begin(directory, SetShape.of(0))) {
       int only = set.newMember();
       set.startAlone(only);
       load(set, only, 1, DOCUMENT_BYTES);
@@ -89,7 +89,7 @@ class GrowingSetTest {
   }
 
   private void addMember(int megabytes) throws Exception {
-    try (TestCluster set = TestCluster.start(folder, SetShape.of(1));
+    try (TestCluster set = TestCluster.start(directory, SetShape.of(1));
         TapClient client = set.connect("")) {
       load(set, 0, megabytes, DOCUMENT_BYTES);
       try (SteadyWriter writer = new SteadyWriter(client, "w")) {
@@ -124,7 +124,7 @@ class GrowingSetTest {
             .withDuty(behind, new Document("priority", 0).append("votes", 0))
             .withOplog(128)
             .withParameter("syncdelay", 1);
-    try (TestCluster set = TestCluster.start(folder, shape)) {
+    try (TestCluster set = TestCluster.start(directory, shape)) {
       insertOne(set, 0, "before");
       SetChecks.awaitState(set, behind, "SECONDARY");
       set.process(behind).kill();
@@ -140,7 +140,7 @@ class GrowingSetTest {
       TestCluster.await(
           "it to be too stale", () -> set.status(behind).getBoolean("tooStale", false));
       SetChecks.awaitState(set, behind, "RECOVERING");
-      assertThat(SetChecks.hasLogged(set, behind, "empty its data folder")).isTrue();
+      assertThat(SetChecks.hasLogged(set, behind, "empty its data directory")).isTrue();
     }
   }
 

@@ -37,7 +37,7 @@ class KillTest {
 
   private static final StampedDocuments STAMPED = new StampedDocuments(256 << 10);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final RandomGenerator random = Seeds.random();
   private final Ledger ledger = new Ledger();
@@ -59,7 +59,7 @@ class KillTest {
   void aNodeWithAGigabyteIsBackInFiveSeconds() throws Exception {
     StampedDocuments fourKilobytes = new StampedDocuments(4096, 4096);
     NodeInChild.Setup setup =
-        new NodeInChild.Setup(folder, folder.resolve("data"), 1024, List.of());
+        new NodeInChild.Setup(directory, directory.resolve("data"), 1024, List.of());
     try (NodeInChild node = NodeInChild.start(setup);
         TapClient client = node.connect()) {
       Verification.prepare(client);
@@ -79,8 +79,8 @@ class KillTest {
   private void run(int rounds, int longestMillis) throws Exception {
     NodeInChild.Setup setup =
         new NodeInChild.Setup(
-            folder,
-            folder.resolve("data"),
+            directory,
+            directory.resolve("data"),
             256,
             List.of("--oplogSize", "990", "--setParameter", "syncdelay=1"));
     int documents = 0;

@@ -39,7 +39,7 @@ class KilledCommitTest {
   private static final Document COUNTER = new Document("_id", 1);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static TestCluster set;
   private static TapClient client;
@@ -63,7 +63,7 @@ class KilledCommitTest {
 
   @BeforeAll
   static void start() throws IOException {
-    set = TestCluster.start(folder, SHAPE);
+    set = TestCluster.start(directory, SHAPE);
     client = set.connect("&w=majority");
   }
 

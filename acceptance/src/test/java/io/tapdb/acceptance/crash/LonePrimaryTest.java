@@ -42,7 +42,7 @@ class LonePrimaryTest {
   private static final String GOES_ON = "\"Replaying the oplog goes on\"";
   private static final String REPLAYED = "\"Replayed the oplog\"";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final AtomicInteger written = new AtomicInteger();
 
@@ -60,7 +60,7 @@ class LonePrimaryTest {
 
   private void loseSecondary(int seconds, int documentBytes, boolean comesBack) throws Exception {
     SetShape shape = SetShape.of(3).withArbiter().withHeap(HEAP_MEGABYTES);
-    try (TestCluster set = TestCluster.start(folder, shape);
+    try (TestCluster set = TestCluster.start(directory, shape);
         TapClient client = set.connect("&w=1")) {
       set.awaitHealthy();
       int primary = set.primary();

@@ -55,13 +55,13 @@ class LostPrimaryTest {
   private static final int INVALID_CONFIG = 93;
   private static final int NEW_CONFIG_INCOMPATIBLE = 103;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static TestCluster set;
 
   @BeforeAll
   static void start() throws IOException {
-    set = TestCluster.start(folder.resolve("set"), SHAPE);
+    set = TestCluster.start(directory.resolve("set"), SHAPE);
   }
 
   @AfterAll
@@ -80,7 +80,7 @@ class LostPrimaryTest {
   @Test
   @Tag("soak")
   void aSetOfDefaultSettingsLosesItsPrimaryTenTimes() throws Exception {
-    try (TestCluster own = TestCluster.start(folder.resolve("own"), DEFAULT)) {
+    try (TestCluster own = TestCluster.start(directory.resolve("own"), DEFAULT)) {
       judge(PrimaryLoss.KILL, kill(own, 10));
     }
   }
@@ -90,7 +90,7 @@ class LostPrimaryTest {
   @Tag("soak")
   void aSetOfDefaultSettingsIsSoonWrittenToAgain(PrimaryLoss loss) throws Exception {
     double[] seconds = new double[10];
-    try (TestCluster own = TestCluster.start(folder.resolve(loss.name()), DEFAULT);
+    try (TestCluster own = TestCluster.start(directory.resolve(loss.name()), DEFAULT);
         TapClient client = own.connect("");
         SteadyWriter writer = new SteadyWriter(client, "soon")) {
       for (int round = 0; round < seconds.length; round++) {
@@ -226,7 +226,7 @@ class LostPrimaryTest {
     assertThat(
             SetChecks.refusal(() -> set.admin(primary, new Document("replSetReconfig", renamed))))
         .isIn(INVALID_CONFIG, NEW_CONFIG_INCOMPATIBLE);
-    try (TestCluster stranger = TestCluster.begin(folder.resolve("stranger"), SetShape.of(1))) {
+    try (TestCluster stranger = TestCluster.begin(directory.resolve("stranger"), SetShape.of(1))) {
       Document both =
           new Document("_id", "rs0")
               .append(
@@ -283,7 +283,7 @@ class LostPrimaryTest {
   private static void checkPutBack(int member) {
     TapCollection<Document> parted = majority(set.primary(), "parted");
     parted.insertOne(new Document("_id", "late").append("since", true));
-    String dbpath = set.dataFolder(member).toString();
+    String dbpath = set.dataDirectory(member).toString();
     ToolRun run =
         ToolRun.of("rollback", "restore", set.uri(""), "--dbpath", dbpath, "--ns", "test.parted");
     assertThat(run.out()).contains("test.parted: 1 put back, 0 already there, 1 left");
@@ -294,7 +294,7 @@ class LostPrimaryTest {
   /** The documents in the rollback files of a member's collection, by file name. */
   private static List<String> rolledBack(int member) throws IOException {
     List<String> ids = new ArrayList<>();
-    Path home = set.dataFolder(member).resolve("rollback").resolve("test.parted");
+    Path home = set.dataDirectory(member).resolve("rollback").resolve("test.parted");
     try (Stream<Path> files = Files.list(home)) {
       for (Path file : files.toList()) {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);

@@ -28,11 +28,11 @@ class LostSecondaryTest {
   private static final int UNSATISFIABLE_WRITE_CONCERN = 100;
   private static final int WRITES = 200;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void writesGoOnWithoutTheSecondaryUnlessTheyWaitForIt() throws Exception {
-    try (TestCluster set = TestCluster.start(folder, SetShape.of(3).withArbiter());
+    try (TestCluster set = TestCluster.start(directory, SetShape.of(3).withArbiter());
         TapClient client = set.connect("")) {
       set.awaitHealthy();
       int secondary = 1 - set.primary();

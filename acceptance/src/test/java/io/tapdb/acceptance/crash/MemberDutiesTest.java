@@ -34,11 +34,11 @@ class MemberDutiesTest {
   /** The delay counts from the second of the write. */
   private static final Duration MIN_DELAY = Duration.ofSeconds(2);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void membersDoWhatTheirConfigurationSays() throws Exception {
-    try (TestCluster set = TestCluster.start(folder, SHAPE)) {
+    try (TestCluster set = TestCluster.start(directory, SHAPE)) {
       TestCluster.await("the preferred one to lead", () -> set.primary() == PREFERRED);
       SetChecks.settle(set);
       checkHello(set);

@@ -42,15 +42,15 @@ final class NodeInChild implements AutoCloseable {
   /**
    * How to start a node.
    *
-   * @param folder folder for its output
+   * @param directory directory for its output
    */
-  record Setup(Path folder, Path dataFolder, int heapMegabytes, List<String> options) {
+  record Setup(Path directory, Path dataDirectory, int heapMegabytes, List<String> options) {
     Setup {
       options = List.copyOf(options);
     }
 
     Path log() {
-      return folder.resolve("node.log");
+      return directory.resolve("node.log");
     }
   }
 
@@ -58,7 +58,7 @@ final class NodeInChild implements AutoCloseable {
   static NodeInChild begin(Setup setup) throws IOException {
     List<String> command = JvmFlags.java(List.of("-Xmx" + setup.heapMegabytes() + "m"));
     command.add(Main.class.getName());
-    command.addAll(List.of("--dbpath", setup.dataFolder().toString(), "--port", "0"));
+    command.addAll(List.of("--dbpath", setup.dataDirectory().toString(), "--port", "0"));
     command.addAll(setup.options());
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     return new NodeInChild(process, setup.log());

@@ -35,7 +35,7 @@ class PausedMembersTest {
   private static final int DOCUMENTS = 20_000;
   private static final String PADDING = "x".repeat(400);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final RandomGenerator random = Seeds.random();
   private final CountDownLatch over = new CountDownLatch(1);
@@ -53,7 +53,7 @@ class PausedMembersTest {
   }
 
   private void pause(int seconds) throws Exception {
-    try (TestCluster set = TestCluster.start(folder, SetShape.of(3));
+    try (TestCluster set = TestCluster.start(directory, SetShape.of(3));
         TapClient client = set.connect("")) {
       set.awaitHealthy();
       int primary = set.primary();

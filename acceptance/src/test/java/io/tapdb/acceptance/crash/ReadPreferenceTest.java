@@ -41,7 +41,7 @@ class ReadPreferenceTest {
   /** Far above the minimum for maxStalenessSeconds, and far below the lag of the member. */
   private static final int LEAP_MILLIS = 600_000;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private TestCluster set;
   private TapCollection<Document> collection;
 
@@ -58,7 +58,7 @@ class ReadPreferenceTest {
     // latency on a busy machine must not affect the choice
     String options =
         "&heartbeatFrequencyMS=500&localThresholdMS=60000&serverSelectionTimeoutMS=3000";
-    try (TestCluster started = TestCluster.start(folder, SHAPE)) {
+    try (TestCluster started = TestCluster.start(directory, SHAPE)) {
       set = started;
       TestCluster.await("the preferred one to lead", () -> set.primary() == LEADING);
       SetChecks.settle(set);

@@ -39,7 +39,7 @@ class ResumedCopyTest {
   private static final int BATCH = 512;
   private static final double MAX_RESENT = 0.05;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final RandomGenerator random = Seeds.random();
 
@@ -74,7 +74,7 @@ class ResumedCopyTest {
     private int newcomer;
 
     Scene(int megabytes, int collections) throws IOException {
-      set = TestCluster.start(folder, SetShape.of(1).withParameter("syncdelay", 1));
+      set = TestCluster.start(directory, SetShape.of(1).withParameter("syncdelay", 1));
       client = set.connect("&serverSelectionTimeoutMS=60000");
       load(megabytes, collections);
       TestCluster.await(
@@ -198,7 +198,7 @@ class ResumedCopyTest {
 
     void wipe() throws IOException {
       set.process(newcomer).kill();
-      delete(set.dataFolder(newcomer));
+      delete(set.dataDirectory(newcomer));
       set.startMember(newcomer);
     }
 
@@ -208,9 +208,9 @@ class ResumedCopyTest {
       SetChecks.conclude(set, client, writer, List.of(0, newcomer));
     }
 
-    /** Total size of the files in a folder of a member. */
+    /** Total size of the files in a directory of a member. */
     private long size(String name, int member) {
-      Path home = set.dataFolder(member).resolve(name);
+      Path home = set.dataDirectory(member).resolve(name);
       if (!Files.exists(home)) {
         return 0;
       }

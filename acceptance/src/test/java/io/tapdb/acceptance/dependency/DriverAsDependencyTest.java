@@ -31,7 +31,7 @@ class DriverAsDependencyTest {
   private static final String SAMPLE = "driver/sample";
   private static final String SOURCE = SAMPLE + "/src/main/java/Sample.java";
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static NodeUnderTest node;
   private static NewcomersMachine machine;
@@ -42,10 +42,10 @@ class DriverAsDependencyTest {
   @BeforeAll
   static void followTheReadme() throws IOException {
     assumeTrue(canBeCloned(), "the sources are in a git repository of this user");
-    node = NodeUnderTest.start(folder.resolve("data"), "--oplogSize", "64");
-    machine = new NewcomersMachine(folder.resolve("home"));
-    clone = folder.resolve("clone");
-    machine.run(folder, "git", "clone", "-q", "--depth=1", ROOT.toUri().toString(), "clone");
+    node = NodeUnderTest.start(directory.resolve("data"), "--oplogSize", "64");
+    machine = new NewcomersMachine(directory.resolve("home"));
+    clone = directory.resolve("clone");
+    machine.run(directory, "git", "clone", "-q", "--depth=1", ROOT.toUri().toString(), "clone");
     machine.run(clone, command("mvn install "));
     try (Stream<Path> files = Files.walk(machine.repository())) {
       filesOfTheInstallation = files.map(Path::toString).collect(Collectors.toSet());
@@ -72,11 +72,11 @@ class DriverAsDependencyTest {
     }
   }
 
-  /** A folder outside of the clone, with the sample where the README's command looks for it. */
+  /** A directory outside of the clone, with the sample where the README's command looks for it. */
   private static Path copyOfTheSample() throws IOException {
-    Path elsewhere = folder.resolve("elsewhere");
+    Path elsewhere = directory.resolve("elsewhere");
     Files.createDirectories(elsewhere.resolve(SOURCE).getParent());
-    // Maven's settings of a project are in the next folder above that has this one
+    // Maven's settings of a project are in the next directory above that has this one
     Files.createDirectories(elsewhere.resolve(".mvn"));
     Files.copy(clone.resolve(SAMPLE + "/pom.xml"), elsewhere.resolve(SAMPLE + "/pom.xml"));
     Files.writeString(elsewhere.resolve(SOURCE), program());
@@ -112,7 +112,7 @@ class DriverAsDependencyTest {
 
   @Test
   void aNamedModuleCanUseTheDriver() throws IOException {
-    Path module = Files.createDirectories(folder.resolve("module"));
+    Path module = Files.createDirectories(directory.resolve("module"));
     Files.writeString(module.resolve("Sample.java"), "package sample;\n" + program());
     Files.writeString(
         module.resolve("module-info.java"),

@@ -11,8 +11,8 @@ import java.util.List;
 import org.bson.Document;
 
 /**
- * A home folder with an empty Maven repository, and commands that run with it. Maven takes what it
- * would download from the repository of this build, as far as it is there.
+ * A home directory with an empty Maven repository, and commands that run with it. Maven takes what
+ * it would download from the repository of this build, as far as it is there.
  */
 final class NewcomersMachine {
   private final Path home;
@@ -55,12 +55,12 @@ final class NewcomersMachine {
     return home.resolve(".m2/repository");
   }
 
-  /** Runs a command in a folder and returns what it prints. */
-  String run(Path folder, String... command) throws IOException {
+  /** Runs a command in a directory and returns what it prints. */
+  String run(Path directory, String... command) throws IOException {
     Path output = Files.createTempFile(home, "output", ".txt");
     ProcessBuilder builder =
         new ProcessBuilder(List.of(command))
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     builder.environment().put("JDK_JAVA_OPTIONS", "\"-Duser.home=" + home + "\"");

@@ -47,7 +47,7 @@ public final class Launcher {
             absolute(System.getProperty("java.class.path")));
   }
 
-  /** The class path may be relative to the folder of this test. */
+  /** The class path may be relative to the directory of this test. */
   private static String absolute(String classPath) {
     StringBuilder all = new StringBuilder();
     for (String each : classPath.split(":")) {

@@ -21,21 +21,21 @@ final class Machines implements AutoCloseable {
   private static final int FIRST = 11;
   private static final String READY = "ready";
 
-  private final Path folder;
+  private final Path directory;
   private final Process holder;
   private final List<Process> running = new ArrayList<>();
 
-  private Machines(Path folder, Process holder) {
-    this.folder = folder;
+  private Machines(Path directory, Process holder) {
+    this.directory = directory;
     this.holder = holder;
   }
 
   /**
-   * Starts machines whose files are below a folder.
+   * Starts machines whose files are below a directory.
    *
    * @return empty if this user may not create network namespaces
    */
-  static Optional<Machines> start(int count, Path folder) throws IOException {
+  static Optional<Machines> start(int count, Path directory) throws IOException {
     String build = script(FIRST, FIRST + count - 1);
     Process holder;
     try {
@@ -46,7 +46,7 @@ final class Machines implements AutoCloseable {
     } catch (IOException noSuchTool) {
       return Optional.empty();
     }
-    Machines machines = new Machines(folder, holder);
+    Machines machines = new Machines(directory, holder);
     BufferedReader said = holder.inputReader(StandardCharsets.UTF_8);
     if (!READY.equals(said.readLine())) {
       machines.close();
@@ -76,9 +76,9 @@ final class Machines implements AutoCloseable {
         .formatted(first, last, NETWORK);
   }
 
-  /** Prepares a command line on the machine with that address, in its own folder. */
+  /** Prepares a command line on the machine with that address, in its own directory. */
   private ProcessBuilder on(String address, String line) throws IOException {
-    Path home = Files.createDirectories(folder.resolve(address));
+    Path home = Files.createDirectories(directory.resolve(address));
     Path launcher = home.resolve("tapdb");
     if (!Files.exists(launcher)) {
       Launcher.write(launcher);

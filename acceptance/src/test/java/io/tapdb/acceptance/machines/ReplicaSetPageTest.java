@@ -39,7 +39,7 @@ class ReplicaSetPageTest {
       }
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private String machine;
   private String shell;
   private String said;
@@ -47,7 +47,7 @@ class ReplicaSetPageTest {
   @Test
   @Timeout(400)
   void everyLineOfThePageDoesWhatItSays() throws IOException, InterruptedException {
-    Optional<Machines> started = Machines.start(6, folder);
+    Optional<Machines> started = Machines.start(6, directory);
     assumeTrue(started.isPresent(), "this user may not create network namespaces (unshare, ip)");
     try (Machines machines = started.get()) {
       StringBuilder script = new StringBuilder();
@@ -89,9 +89,9 @@ class ReplicaSetPageTest {
   private void type(Machines machines, StringBuilder script)
       throws IOException, InterruptedException {
     if (!script.isEmpty()) {
-      Path file = folder.resolve("typed.js");
+      Path file = directory.resolve("typed.js");
       Files.writeString(file, script);
-      Path passwords = Files.writeString(folder.resolve("passwords"), "secret\nsecret\n");
+      Path passwords = Files.writeString(directory.resolve("passwords"), "secret\nsecret\n");
       said = machines.run(machine, shell + " --quiet " + file + " <" + passwords);
       assertThat(said).as("%s", script).startsWith("0 ");
       script.setLength(0);

@@ -33,7 +33,7 @@ class SecurityPageTest {
       """
           .formatted(PASSWORD);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   @Tag("soak")
@@ -47,10 +47,10 @@ class SecurityPageTest {
   }
 
   private String type(String page) throws IOException, InterruptedException {
-    Optional<Machines> started = Machines.start(1, folder);
+    Optional<Machines> started = Machines.start(1, directory);
     assumeTrue(started.isPresent(), "this user may not create network namespaces (unshare, ip)");
     try (Machines machines = started.get()) {
-      Path script = Files.writeString(folder.resolve("typed.sh"), script(page));
+      Path script = Files.writeString(directory.resolve("typed.sh"), script(page));
       String said = machines.run("10.0.0.11", "bash " + script);
       assertThat(said).startsWith("0 ");
       return said;

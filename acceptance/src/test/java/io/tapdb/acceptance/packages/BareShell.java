@@ -30,7 +30,7 @@ final class BareShell implements AutoCloseable {
   /** All that the launcher needs of the system. */
   private static final List<String> PROGRAMS = List.of("bash", "env", "nproc", "readlink");
 
-  private final Path folder;
+  private final Path directory;
   private final List<Process> nodes = new ArrayList<>();
   private final StringBuilder definitions = new StringBuilder();
 
@@ -42,10 +42,12 @@ final class BareShell implements AutoCloseable {
     }
   }
 
-  /** Works in a folder; {@code $few} is a PATH with only a link to the launcher and its needs. */
-  BareShell(Path archive, Path folder) throws IOException {
-    this.folder = folder;
-    Path few = Files.createDirectory(folder.resolve("few"));
+  /**
+   * Works in a directory; {@code $few} is a PATH with only a link to the launcher and its needs.
+   */
+  BareShell(Path archive, Path directory) throws IOException {
+    this.directory = directory;
+    Path few = Files.createDirectory(directory.resolve("few"));
     Files.createSymbolicLink(few.resolve("tapdb"), archive.resolve("bin/tapdb"));
     for (String program : PROGRAMS) {
       Path real = Path.of("/usr/bin", program);
@@ -93,15 +95,15 @@ final class BareShell implements AutoCloseable {
 
   /** The commands of the launcher that have run. */
   Set<String> commands() throws IOException {
-    return Set.copyOf(Files.readAllLines(folder.resolve("commands")));
+    return Set.copyOf(Files.readAllLines(directory.resolve("commands")));
   }
 
   private ProcessBuilder bash(String lines) throws IOException {
-    Path script = Files.createTempFile(folder, "lines", ".sh");
+    Path script = Files.createTempFile(directory, "lines", ".sh");
     Files.writeString(script, definitions + lines);
     ProcessBuilder builder = new ProcessBuilder("bash", script.toString());
     builder.environment().clear();
-    return builder.directory(folder.toFile());
+    return builder.directory(directory.toFile());
   }
 
   @Override

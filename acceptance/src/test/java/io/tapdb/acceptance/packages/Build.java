@@ -14,7 +14,7 @@ final class Build {
 
   private Build() {}
 
-  static Path folder() {
+  static Path directory() {
     Path build =
         Path.of(
             System.getProperty("tapdb.build", PROJECT.resolve("target/dist/current").toString()));
@@ -25,7 +25,7 @@ final class Build {
 
   /** The class path that the launcher gives to nodes and tools. */
   static List<Path> classPath() throws IOException {
-    Path build = folder();
+    Path build = directory();
     return Stream.of(Files.readString(build.resolve("node.classpath")).strip().split(":"))
         .map(entry -> build.resolve(entry.replace("@lib@", "lib")))
         .toList();

@@ -67,7 +67,7 @@ class EveryCommandTest {
           allowConnectionsWithoutCertificates: true
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private BareShell shell;
   private BareShell.Node node;
@@ -76,7 +76,7 @@ class EveryCommandTest {
 
   @TestFactory
   Stream<DynamicTest> everyCommandRunsFromTheArchive(Packages packages) throws IOException {
-    shell = new BareShell(packages.unpacked(), folder);
+    shell = new BareShell(packages.unpacked(), directory);
     return Stream.of(
         dynamicTest("start", this::start),
         dynamicTest("shell", this::queries),
@@ -104,12 +104,12 @@ class EveryCommandTest {
   }
 
   private void start() throws Exception {
-    ca = TestCa.create(folder, "ca");
+    ca = TestCa.create(directory, "ca");
     ca.revoke(ca.issue("revoked", "CN=revoked,O=Clients"));
     encryptKey(ca.issue("node", "CN=node,O=Nodes"));
     client = ca.issue("client", SUBJECT);
     encryptKey(client);
-    Files.writeString(folder.resolve("node.conf"), CONFIGURATION);
+    Files.writeString(directory.resolve("node.conf"), CONFIGURATION);
 
     node =
         shell.start(
@@ -192,7 +192,7 @@ class EveryCommandTest {
             "IBM037", "From a mainframe");
     for (Map.Entry<String, String> text : texts.entrySet()) {
       String table = "name,text\n" + text.getKey() + "," + text.getValue() + "\n";
-      Files.writeString(folder.resolve("table.csv"), table, Charset.forName(text.getKey()));
+      Files.writeString(directory.resolve("table.csv"), table, Charset.forName(text.getKey()));
       String named = text.getKey().startsWith("IBM") ? " --encoding " + text.getKey() : "";
       shell.run("tapdb import $uri --collection texts --file table.csv" + named);
     }
@@ -276,7 +276,7 @@ class EveryCommandTest {
     ByteBuffer changes = ByteBuffer.allocate(200);
     Stream.of("{format: 1, ns: 'shop.lost'}", "{after: {_id: 7}}", "{end: {$numberLong: '1'}}")
         .forEach(json -> changes.put(RawBsonDocument.parse(json).getByteBuffer().asNIO()));
-    Path saved = Files.createDirectories(folder.resolve("former/rollback.changes/shop.lost"));
+    Path saved = Files.createDirectories(directory.resolve("former/rollback.changes/shop.lost"));
     Files.write(
         saved.resolve("2026-03-04T05-06-07.0.bson"),
         Arrays.copyOf(changes.array(), changes.position()));

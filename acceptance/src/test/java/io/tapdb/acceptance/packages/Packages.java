@@ -13,9 +13,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** The packages of this build, with the archive unpacked in a folder whose name has a blank. */
+/** The packages of this build, with the archive unpacked in a directory whose name has a blank. */
 final class Packages implements AutoCloseable {
-  private final Path folder;
+  private final Path directory;
 
   /** The exit code of a process, and all that it has printed. */
   record Run(int code, String output) {
@@ -42,7 +42,7 @@ final class Packages implements AutoCloseable {
 
     @Override
     public Packages resolveParameter(ParameterContext parameter, ExtensionContext context) {
-      Path build = Build.folder();
+      Path build = Build.directory();
       return context
           .getRoot()
           .getStore(ExtensionContext.Namespace.GLOBAL)
@@ -59,10 +59,10 @@ final class Packages implements AutoCloseable {
   }
 
   private Packages(Path build) throws IOException, InterruptedException {
-    folder = Files.createTempDirectory("packages").toRealPath();
+    directory = Files.createTempDirectory("packages").toRealPath();
     Path make = Build.PROJECT.resolve("dist/src/main/package/make");
     ProcessBuilder making =
-        new ProcessBuilder(make.toString(), build.toString(), "--dir", folder.toString());
+        new ProcessBuilder(make.toString(), build.toString(), "--dir", directory.toString());
     making.environment().put("JAVA_HOME", System.getProperty("java.home"));
     assertThat(Run.of(making).succeeded()).doesNotContain("warning");
     String place = Files.createDirectory(unpacked()).toString();
@@ -73,18 +73,18 @@ final class Packages implements AutoCloseable {
 
   /** The package whose name has this ending. */
   Path file(String ending) throws IOException {
-    try (Stream<Path> all = Files.list(folder)) {
+    try (Stream<Path> all = Files.list(directory)) {
       return all.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
     }
   }
 
   /** The content of the archive. */
   Path unpacked() {
-    return folder.resolve("my programs");
+    return directory.resolve("my programs");
   }
 
   @Override
   public void close() throws IOException {
-    new ProcessBuilder("rm", "-rf", folder.toString()).start().onExit().join();
+    new ProcessBuilder("rm", "-rf", directory.toString()).start().onExit().join();
   }
 }

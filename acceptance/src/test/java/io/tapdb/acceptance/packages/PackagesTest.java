@@ -25,8 +25,8 @@ class PackagesTest {
   private static final int NOT_POSSIBLE_HERE = 77;
   private static final Pattern LINK = Pattern.compile("\\]\\((?!\\w+:)([^)#]+)");
 
-  private static List<Path> files(Path folder, String ending) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
+  private static List<Path> files(Path directory, String ending) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
       return all.filter(file -> file.toString().endsWith(ending)).toList();
     }
   }

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A data folder in which 0.6.0 has restored the users ann, bob and eve and the roles clerk and
+ * A data directory in which 0.6.0 has restored the users ann, bob and eve and the roles clerk and
  * payroll, granted eve a role, created dan, and was killed before it had flushed any of that.
  */
 class DamagedUsersTest {
-  private static final Path FOLDER =
+  private static final Path DIRECTORY =
       Path.of("src/test/resources/released/damaged-users" + Packed.ENDING);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private TapClient client;
 
   private Document run(String database, String command) {
@@ -31,9 +31,9 @@ class DamagedUsersTest {
 
   @Test
   void itOpensSaysSoAndIsRepaired() throws IOException {
-    Packed.unpack(FOLDER, folder);
-    try (ChildProcess node = NodeOnFolder.process(folder, List.of("--replSet", "rs0"));
-        TapClient connected = NodeOnFolder.connect(node)) {
+    Packed.unpack(DIRECTORY, directory);
+    try (ChildProcess node = NodeOnDirectory.process(directory, List.of("--replSet", "rs0"));
+        TapClient connected = NodeOnDirectory.connect(node)) {
       client = connected;
       String member = "{_id: 0, host: '127.0.0.1:" + node.port() + "'}";
       run("admin", "{replSetInitiate: {_id: 'rs0', members: [" + member + "]}}");

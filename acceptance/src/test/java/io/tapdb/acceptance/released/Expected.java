@@ -47,8 +47,8 @@ final class Expected {
 
   private final BsonDocument all;
 
-  Expected(Path folder) throws IOException {
-    all = BsonDocument.parse(Files.readString(folder.resolve("expected.json")));
+  Expected(Path directory) throws IOException {
+    all = BsonDocument.parse(Files.readString(directory.resolve("expected.json")));
   }
 
   /** The keys that have no check of their own, and so must be inventories. */
@@ -78,7 +78,7 @@ final class Expected {
     Inventory.compare(Inventory.take(node), plain(all.getDocument(name)));
   }
 
-  void checkLocal(RunningFolders set) {
+  void checkLocal(RunningDirectories set) {
     for (BsonDocument byPort : list("local")) {
       byPort.forEach(
           (port, inventory) -> {
@@ -104,11 +104,11 @@ final class Expected {
     list("refused").forEach(write -> checkCode(primary, write));
   }
 
-  void checkUsers(RunningFolders set) {
+  void checkUsers(RunningDirectories set) {
     for (BsonDocument user : list("users")) {
       try (TapClient client = set.primaryAs(login(user), text(user, "db"))) {
         List<Document> roles =
-            RunningFolders.run(client, "admin", "{connectionStatus: 1}")
+            RunningDirectories.run(client, "admin", "{connectionStatus: 1}")
                 .get("authInfo", Document.class)
                 .getList("authenticatedUserRoles", Document.class);
         assertThat(roles)
@@ -158,7 +158,7 @@ final class Expected {
       String target = text(link, "target");
       Document inserted = plain(link.getDocument("insert"));
       primary.database(database(origin)).collection(collection(origin)).insertOne(inserted);
-      RunningFolders.awaitIn(primary, database(target), collection(target), inserted);
+      RunningDirectories.awaitIn(primary, database(target), collection(target), inserted);
     }
   }
 
@@ -179,7 +179,7 @@ final class Expected {
     }
   }
 
-  /** Reads the files of a member in the folder of its set. */
+  /** Reads the files of a member in the directory of its set. */
   void checkRollback(Path set) {
     for (BsonDocument rollback : list("rollback")) {
       String dbpath = set.resolve(text(rollback, "folder")).toString();

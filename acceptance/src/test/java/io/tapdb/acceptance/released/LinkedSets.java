@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.released;
 
-import static io.tapdb.acceptance.released.RunningFolders.awaitIn;
-import static io.tapdb.acceptance.released.RunningFolders.run;
+import static io.tapdb.acceptance.released.RunningDirectories.awaitIn;
+import static io.tapdb.acceptance.released.RunningDirectories.run;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.perf.set.TestCluster;
@@ -16,7 +16,7 @@ import org.bson.Document;
 import org.bson.json.JsonWriterSettings;
 
 /**
- * Two sets in one folder. East has one member. West has two and a spare, is a replica of east's
+ * Two sets in one directory. East has one member. West has two and a spare, is a replica of east's
  * databases {@code shop} and {@code old}, and has links from east's {@code sales.orders}. Their
  * data name each other's addresses, so the ports are fixed.
  */
@@ -34,29 +34,29 @@ final class LinkedSets {
   private static final int SECOND = 28_603;
   private static final String ORDERS = "'tapdb://127.0.0.1:" + EAST + "/sales.orders'";
 
-  private final Path folder;
+  private final Path directory;
 
-  LinkedSets(Path folder) {
-    this.folder = folder;
+  LinkedSets(Path directory) {
+    this.directory = directory;
   }
 
-  RunningFolders east() throws IOException {
-    return start("east", Map.of(folder.resolve("east"), EAST), "clusterReplicationSlaveNum=1");
+  RunningDirectories east() throws IOException {
+    return start("east", Map.of(directory.resolve("east"), EAST), "clusterReplicationSlaveNum=1");
   }
 
-  RunningFolders west() throws IOException {
+  RunningDirectories west() throws IOException {
     return start(
         "west",
         Map.of(
-            folder.resolve("west0"), FIRST,
-            folder.resolve("west1"), SECOND,
-            folder.resolve("west2"), SPARE),
+            directory.resolve("west0"), FIRST,
+            directory.resolve("west1"), SECOND,
+            directory.resolve("west2"), SPARE),
         "clusterReplicationMasterCtl=127.0.0.1:" + EAST);
   }
 
-  private static RunningFolders start(String name, Map<Path, Integer> ports, String parameter)
+  private static RunningDirectories start(String name, Map<Path, Integer> ports, String parameter)
       throws IOException {
-    return RunningFolders.start(
+    return RunningDirectories.start(
         ports, List.of("--replSet", name, "--oplogSize", "64", "--setParameter", parameter), "");
   }
 
@@ -65,9 +65,9 @@ final class LinkedSets {
    */
   void write(Path kept) throws IOException {
     Document inventory = new Document();
-    try (RunningFolders east = east()) {
+    try (RunningDirectories east = east()) {
       initiate(east, "east", member(0, EAST, ""));
-      try (RunningFolders west = west()) {
+      try (RunningDirectories west = west()) {
         String voters = member(0, FIRST, "") + ", " + member(1, SECOND, "");
         initiate(west, "west", voters + ", " + member(2, SPARE, ", spare: true"));
         replicate(east.primary(), west.primary());
@@ -82,16 +82,16 @@ final class LinkedSets {
       run(east.primary(), "old", "{insert: 'notes', documents: [{_id: 'unsent'}]}");
       inventory.append("east", Inventory.take(east.primary()));
     }
-    Packed.pack(folder, Files.createDirectories(kept).resolve(PACKED));
+    Packed.pack(directory, Files.createDirectories(kept).resolve(PACKED));
     JsonWriterSettings indented = JsonWriterSettings.builder().indent(true).build();
-    Files.writeString(kept.resolve(FolderWriter.INVENTORY), inventory.toJson(indented) + "\n");
+    Files.writeString(kept.resolve(DirectoryWriter.INVENTORY), inventory.toJson(indented) + "\n");
   }
 
   private static String member(int id, int port, String more) {
     return "{_id: " + id + ", host: '127.0.0.1:" + port + "'" + more + "}";
   }
 
-  private static void initiate(RunningFolders set, String name, String members) {
+  private static void initiate(RunningDirectories set, String name, String members) {
     set.all().forEach(member -> run(member, "admin", "{hello: 1}"));
     String config = "{_id: '" + name + "', members: [" + members + "]}";
     run(set.all().getFirst(), "admin", "{replSetInitiate: " + config + "}");

@@ -22,7 +22,7 @@ final class OutputNames {
   /**
    * The current names.
    *
-   * @param cluster a folder as {@code cluster start} creates it, with one running member
+   * @param cluster a directory as {@code cluster start} creates it, with one running member
    * @param log that member's log file
    */
   static Set<String> today(String uri, Path cluster, Path log) throws IOException {
@@ -60,14 +60,14 @@ final class OutputNames {
     fields("shell, " + what + ": ", Document.parse(run.err()));
   }
 
-  private void cluster(Path folder) {
-    ToolRun run = ToolRun.of("cluster", "status", "--json", "--dir", folder.toString());
+  private void cluster(Path directory) {
+    ToolRun run = ToolRun.of("cluster", "status", "--json", "--dir", directory.toString());
     today.add("cluster status with a primary: exit " + run.code());
     List<Document> members =
         Document.parse("{all: " + run.out() + "}").getList("all", Document.class);
     fields("cluster status --json: ", members.getFirst());
     today.add("cluster status --json: state is " + members.getFirst().get("state"));
-    ToolRun none = ToolRun.of("cluster", "status", "--dir", folder.resolve("none").toString());
+    ToolRun none = ToolRun.of("cluster", "status", "--dir", directory.resolve("none").toString());
     today.add("cluster status without a set: exit " + none.code());
   }
 

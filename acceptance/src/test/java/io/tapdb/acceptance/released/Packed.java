@@ -14,24 +14,24 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A folder in one file: a ZIP archive inside a GZIP file. Most of an oplog is zeros, which compress
- * a thousandfold once, and further the second time.
+ * A directory in one file: a ZIP archive inside a GZIP file. Most of an oplog is zeros, which
+ * compress a thousandfold once, and further the second time.
  */
 final class Packed {
   static final String ENDING = ".zip.gz";
 
   private Packed() {}
 
-  static void pack(Path folder, Path file) throws IOException {
-    try (Stream<Path> all = Files.walk(folder);
+  static void pack(Path directory, Path file) throws IOException {
+    try (Stream<Path> all = Files.walk(directory);
         ZipOutputStream out =
             new ZipOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
       out.setLevel(Deflater.BEST_COMPRESSION);
-      List<Path> inOrder = all.filter(each -> !each.equals(folder)).sorted().toList();
+      List<Path> inOrder = all.filter(each -> !each.equals(directory)).sorted().toList();
       for (Path each : inOrder) {
-        boolean isFolder = Files.isDirectory(each);
-        out.putNextEntry(new ZipEntry(folder.relativize(each) + (isFolder ? "/" : "")));
-        if (!isFolder) {
+        boolean isDirectory = Files.isDirectory(each);
+        out.putNextEntry(new ZipEntry(directory.relativize(each) + (isDirectory ? "/" : "")));
+        if (!isDirectory) {
           Files.copy(each, out);
         }
         out.closeEntry();
@@ -39,10 +39,10 @@ final class Packed {
     }
   }
 
-  static void unpack(Path file, Path folder) throws IOException {
+  static void unpack(Path file, Path directory) throws IOException {
     try (ZipInputStream in = new ZipInputStream(new GZIPInputStream(Files.newInputStream(file)))) {
       for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-        Path place = folder.resolve(entry.getName());
+        Path place = directory.resolve(entry.getName());
         if (entry.isDirectory()) {
           Files.createDirectories(place);
         } else {

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The folder with the names and data of released versions. */
+/** The directory with the names and data of released versions. */
 final class Released {
   static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
   static final Path KEPT = ROOT.resolve("acceptance/src/test/resources/released");

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Goal: data folders written by released versions open completely. Method: folders of each release
- * are kept, with an inventory made by that release. This version opens them, has to find the same,
- * continues to write, and finds everything again after a restart.
+ * Goal: data directories written by released versions open completely. Method: directories of each
+ * release are kept, with an inventory made by that release. This version opens them, has to find
+ * the same, continues to write, and finds everything again after a restart.
  */
 @Tag("full")
 class ReleasedDataTest {
@@ -32,16 +32,16 @@ class ReleasedDataTest {
 
   @TempDir private static Path scratch;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeAll
   static void writeThoseOfThisVersion() throws IOException {
     if (Released.REWRITE) {
-      new FolderWriter(scratch, KEPT.resolve(Released.version())).write();
+      new DirectoryWriter(scratch, KEPT.resolve(Released.version())).write();
     }
   }
 
-  static List<Path> folders() throws IOException {
+  static List<Path> directories() throws IOException {
     try (Stream<Path> all = Files.walk(KEPT)) {
       return all.filter(each -> each.toString().endsWith(Packed.ENDING))
           .map(KEPT::relativize)
@@ -51,19 +51,19 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @MethodSource("folders")
-  void aFolderOfAReleaseOpensWhole(Path packed) throws IOException {
+  @MethodSource("directories")
+  void aDirectoryOfAReleaseOpensWhole(Path packed) throws IOException {
     String name = packed.getFileName().toString().replace(Packed.ENDING, "");
     Path release = KEPT.resolve(packed).getParent();
     Document inventory =
-        Document.parse(Files.readString(release.resolve(FolderWriter.INVENTORY)))
+        Document.parse(Files.readString(release.resolve(DirectoryWriter.INVENTORY)))
             .get(name, Document.class);
     assertThat(inventory).hasSizeGreaterThan(5);
-    Packed.unpack(KEPT.resolve(packed), folder);
-    boolean isMember = name.equals(FolderWriter.MEMBER);
+    Packed.unpack(KEPT.resolve(packed), directory);
+    boolean isMember = name.equals(DirectoryWriter.MEMBER);
     List<String> options = isMember ? List.of("--replSet", "rs0") : List.of();
-    try (ChildProcess node = NodeOnFolder.process(folder, options);
-        TapClient client = NodeOnFolder.connect(node)) {
+    try (ChildProcess node = NodeOnDirectory.process(directory, options);
+        TapClient client = NodeOnDirectory.connect(node)) {
       if (isMember) {
         leadAlone(node, client);
         SampleData.writeNumbered(client);
@@ -73,8 +73,8 @@ class ReleasedDataTest {
       client.database("shop").collection("items").insertOne(new Document("_id", "new"));
       client.database("shop").collection("items").deleteOne(new Document("_id", "new"));
     }
-    try (ChildProcess node = NodeOnFolder.process(folder, options);
-        TapClient client = NodeOnFolder.connect(node)) {
+    try (ChildProcess node = NodeOnDirectory.process(directory, options);
+        TapClient client = NodeOnDirectory.connect(node)) {
       if (isMember) {
         leadAlone(node, client);
       }

@@ -4,8 +4,8 @@ package io.tapdb.acceptance.released;
 import static io.tapdb.acceptance.released.LinkedSets.SENT;
 import static io.tapdb.acceptance.released.LinkedSets.SPARE;
 import static io.tapdb.acceptance.released.LinkedSets.WRITTEN;
-import static io.tapdb.acceptance.released.RunningFolders.awaitIn;
-import static io.tapdb.acceptance.released.RunningFolders.run;
+import static io.tapdb.acceptance.released.RunningDirectories.awaitIn;
+import static io.tapdb.acceptance.released.RunningDirectories.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +34,7 @@ class ReleasedLinksTest {
 
   @TempDir private static Path scratch;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeAll
   static void writeThoseOfThisVersion() throws IOException {
@@ -53,15 +53,15 @@ class ReleasedLinksTest {
   @MethodSource("releases")
   void linkedSetsOfAReleaseGoOnWorking(String release) throws IOException {
     Path kept = KEPT.resolve(release);
-    Packed.unpack(kept.resolve(LinkedSets.PACKED), folder);
-    Document inventory = Document.parse(Files.readString(kept.resolve(FolderWriter.INVENTORY)));
-    LinkedSets sets = new LinkedSets(folder);
-    try (RunningFolders west = sets.west()) {
+    Packed.unpack(kept.resolve(LinkedSets.PACKED), directory);
+    Document inventory = Document.parse(Files.readString(kept.resolve(DirectoryWriter.INVENTORY)));
+    LinkedSets sets = new LinkedSets(directory);
+    try (RunningDirectories west = sets.west()) {
       west.awaitEqual();
       for (TapClient member : west.all()) {
         Inventory.compare(Inventory.take(member), inventory.get("west", Document.class));
       }
-      try (RunningFolders east = sets.east()) {
+      try (RunningDirectories east = sets.east()) {
         Inventory.compare(Inventory.take(east.primary()), inventory.get("east", Document.class));
         checkLinks(east.primary(), west.primary());
         checkReplica(east.primary(), west.primary());
@@ -112,7 +112,7 @@ class ReleasedLinksTest {
     assertThat(run(west, "shop", "{insert: 'empty', documents: [{}]}")).containsEntry("n", 1);
   }
 
-  private static void checkSpare(RunningFolders west) {
+  private static void checkSpare(RunningDirectories west) {
     TapClient primary = west.primary();
     assertThat(run(west.at(SPARE), "admin", "{hello: 1}")).containsEntry("hidden", true);
     String itself = run(primary, "admin", "{hello: 1}").getString("me");
@@ -126,6 +126,6 @@ class ReleasedLinksTest {
     TestCluster.await(
         "the spare to take the vote",
         () -> !run(west.at(SPARE), "admin", "{hello: 1}").getBoolean("hidden", false));
-    assertThat(RunningFolders.status(primary)).containsEntry("votingMembersCount", 2);
+    assertThat(RunningDirectories.status(primary)).containsEntry("votingMembersCount", 2);
   }
 }

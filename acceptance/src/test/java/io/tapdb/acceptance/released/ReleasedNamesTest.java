@@ -24,25 +24,25 @@ import org.junit.jupiter.api.io.TempDir;
  * adds the current names.
  */
 class ReleasedNamesTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static ChildProcess node;
   private static TapClient client;
 
-  /** A single-member set in the folder layout of {@code tapdb cluster}. */
+  /** A single-member set in the directory layout of {@code tapdb cluster}. */
   @BeforeAll
   static void start() throws IOException {
-    Path data = folder.resolve("data");
+    Path data = directory.resolve("data");
     node =
-        NodeOnFolder.process(
+        NodeOnDirectory.process(
             data, List.of("--replSet", "rs0", "--oplogSize", "64", "--logpath", log().toString()));
-    client = NodeOnFolder.connect(node);
+    client = NodeOnDirectory.connect(node);
     String host = "127.0.0.1:" + node.port();
     admin("{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '" + host + "'}]}}");
     TestCluster.await("a primary", () -> admin("{hello: 1}").getBoolean("isWritablePrimary"));
-    Files.createSymbolicLink(folder.resolve("" + node.port()), data);
+    Files.createSymbolicLink(directory.resolve("" + node.port()), data);
     Files.writeString(
-        folder.resolve("cluster.json"),
+        directory.resolve("cluster.json"),
         "{\"members\": 1, \"arbiter\": false, \"basePort\": %d, \"setParameter\": {}}"
             .formatted(node.port()));
   }
@@ -54,7 +54,7 @@ class ReleasedNamesTest {
   }
 
   private static Path log() {
-    return folder.resolve("node.log");
+    return directory.resolve("node.log");
   }
 
   private static Document admin(String command) {
@@ -111,7 +111,7 @@ class ReleasedNamesTest {
 
   @Test
   void whatScriptsRead() throws IOException {
-    check("output", OutputNames.today(uri(), folder, log()));
+    check("output", OutputNames.today(uri(), directory, log()));
   }
 
   @Test

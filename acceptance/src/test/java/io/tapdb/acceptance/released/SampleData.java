@@ -18,7 +18,7 @@ import org.bson.BsonType;
 import org.bson.BsonValue;
 import org.bson.Document;
 
-/** The data that goes into a folder to keep: something of each kind. */
+/** The data that goes into a directory to keep: something of each kind. */
 final class SampleData {
   private static final int ITEMS = 600;
   private static final int LONG_TEXT = 1_200_000;

@@ -37,14 +37,14 @@ class CompatibilityTest {
   private static final Path PAGE = ROOT.resolve("docs/compatibility.md");
   private static final Pattern ROW = Pattern.compile("\\| `(.+?)` \\| (.+?) \\| `(.+)` \\|");
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static NodeUnderTest node;
   private static MongoClient client;
 
   @BeforeAll
   static void startNode() throws IOException {
-    node = NodeUnderTest.start(folder.resolve("data"), "--oplogSize", "64");
+    node = NodeUnderTest.start(directory.resolve("data"), "--oplogSize", "64");
     client = MongoClients.create("mongodb://127.0.0.1:" + node.port());
     run("{insert: 'c', documents: [{_id: 1, n: 1, s: 'a', a: [1, 2], o: {}}, {_id: 2, n: 2}]}");
     run(
@@ -76,7 +76,7 @@ class CompatibilityTest {
         now.add(line);
       }
     }
-    Files.write(folder.resolve("compatibility.md"), now);
+    Files.write(directory.resolve("compatibility.md"), now);
     Files.createDirectories(ROOT.resolve("target"));
     Files.write(ROOT.resolve("target/compatibility.md"), now);
     assertThat(tried).isGreaterThan(300);

@@ -34,13 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 class DocsOnNodeTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static NodeUnderTest node;
 
   @BeforeAll
   static void startNode() throws IOException {
-    node = NodeUnderTest.start(folder.resolve("data"), "--oplogSize", "64", "--replSet", "rs0");
+    node = NodeUnderTest.start(directory.resolve("data"), "--oplogSize", "64", "--replSet", "rs0");
     TapDatabase admin = node.client().database("admin");
     Document member = new Document("_id", 0).append("host", "127.0.0.1:" + node.port());
     admin.runCommand(
@@ -92,7 +92,7 @@ class DocsOnNodeTest {
 
   @Test
   void theTransactionOfItsPageMovesMoney() throws Exception {
-    try (TestCluster set = TestCluster.start(folder.resolve("set"), SetShape.of(1));
+    try (TestCluster set = TestCluster.start(directory.resolve("set"), SetShape.of(1));
         TapClient client = set.connect("")) {
       TapDatabase bank = client.database("bank");
       for (String collection : List.of("checking", "savings")) {
@@ -164,7 +164,7 @@ class DocsOnNodeTest {
         }
         """
             .formatted(name, statements.replace("127.0.0.1:27017", address));
-    Path file = folder.resolve(name + ".java");
+    Path file = directory.resolve(name + ".java");
     Files.writeString(file, program);
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     int result =
@@ -177,7 +177,7 @@ class DocsOnNodeTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 "-d",
-                folder.toString(),
+                directory.toString(),
                 file.toString());
     assertThat(result).as(messages.toString(StandardCharsets.UTF_8)).isZero();
     return outputOf(name).lines().toList();
@@ -186,7 +186,7 @@ class DocsOnNodeTest {
   private static String outputOf(String name) throws Exception {
     PrintStream before = System.out;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
       System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
       loader.loadClass(name).getMethod("main", String[].class).invoke(null, (Object) new String[0]);
     } finally {

@@ -113,9 +113,9 @@ class DocsTest {
   @Test
   void everyLinkHasATarget() {
     for (Source page : pages) {
-      Path folder = ROOT.resolve(page.folder());
+      Path directory = ROOT.resolve(page.directory());
       for (String link : Docs.links(page)) {
-        assertThat(folder.resolve(link)).as(page.path()).exists();
+        assertThat(directory.resolve(link)).as(page.path()).exists();
       }
     }
   }
@@ -140,7 +140,7 @@ class DocsTest {
   void everyPublicClassOfTheDriverIsShown() throws IOException {
     Set<String> classes = new TreeSet<>();
     for (Source code : Source.under(ROOT.resolve("driver/src/main/java/io/tapdb/driver"))) {
-      if (code.isJava() && code.folder().isEmpty()) {
+      if (code.isJava() && code.directory().isEmpty()) {
         classes.addAll(Docs.found(code, "(?m)^public [a-z -]*(?:class|record|enum) (\\w+)"));
       }
     }

@@ -11,22 +11,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A text file of the project: its lines, and its path from the root folder with slashes. */
+/** A text file of the project: its lines, and its path from the root directory with slashes. */
 record Source(String path, List<String> lines) {
-  private static final Set<String> SKIPPED_FOLDERS = Set.of("target", ".git", ".idea", ".vscode");
+  private static final Set<String> SKIPPED_DIRECTORIES =
+      Set.of("target", ".git", ".idea", ".vscode");
   private static final Set<String> TEXTS =
       Set.of(
           "java", "xml", "md", "proto", "sh", "txt", "yml", "yaml", "js", "properties", "config");
 
-  /** All text files below a folder, except generated ones. */
+  /** All text files below a directory, except generated ones. */
   static List<Source> under(Path root) throws IOException {
     List<Source> found = new ArrayList<>();
     Files.walkFileTree(
         root,
         new SimpleFileVisitor<>() {
           @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return SKIPPED_FOLDERS.contains(folder.getFileName().toString())
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            return SKIPPED_DIRECTORIES.contains(directory.getFileName().toString())
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;
           }
@@ -66,8 +67,8 @@ record Source(String path, List<String> lines) {
     return path.substring(0, Math.max(0, path.indexOf('/')));
   }
 
-  /** The folder of the file. */
-  String folder() {
+  /** The directory of the file. */
+  String directory() {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
 

@@ -41,8 +41,8 @@ final class TidyRules {
       List.of(
           "TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK", "for" + " now", "simpli" + "fied");
 
-  /** Folders that exist on one machine only. */
-  static final List<String> MACHINE_FOLDERS =
+  /** Directories that exist on one machine only. */
+  static final List<String> MACHINE_DIRECTORIES =
       List.of("/wo" + "rk/", "/ro" + "ot/", "/ho" + "me/", "/Us" + "ers/", "/tmp" + "/wt");
 
   static final List<String> REGISTRIES =
@@ -75,9 +75,10 @@ final class TidyRules {
           found.add(where + "says \"" + mark + "\": finish the work or remove the remark");
         }
       }
-      for (String folder : MACHINE_FOLDERS) {
-        if (containsFolder(line, folder)) {
-          found.add(where + "names " + folder + ", a folder of one machine: use a relative path");
+      for (String directory : MACHINE_DIRECTORIES) {
+        if (containsDirectory(line, directory)) {
+          found.add(
+              where + "names " + directory + ", a directory of one machine: use a relative path");
         }
       }
       for (String registry : REGISTRIES) {
@@ -96,9 +97,9 @@ final class TidyRules {
     return found;
   }
 
-  /** Whether a path in the line begins with this folder: {@code /src/work/} does not count. */
-  private static boolean containsFolder(String line, String folder) {
-    int at = line.indexOf(folder);
+  /** Whether a path in the line begins with this directory: {@code /src/work/} does not count. */
+  private static boolean containsDirectory(String line, String directory) {
+    int at = line.indexOf(directory);
     return at == 0 || (at > 0 && !Character.isLetterOrDigit(line.charAt(at - 1)));
   }
 
@@ -192,32 +193,32 @@ final class TidyRules {
     Map<String, Boolean> described = new TreeMap<>();
     Set<String> inMain = new TreeSet<>();
     for (Source source : sources) {
-      if (source.isJava() && !source.folder().endsWith("/java")) {
+      if (source.isJava() && !source.directory().endsWith("/java")) {
         described.merge(
-            source.folder(), source.path().endsWith("/package-info.java"), Boolean::logicalOr);
+            source.directory(), source.path().endsWith("/package-info.java"), Boolean::logicalOr);
         if (source.isMain()) {
-          inMain.add(packageOf(source.folder()));
+          inMain.add(packageOf(source.directory()));
         }
       }
     }
     List<String> found = new ArrayList<>();
     described.forEach(
-        (folder, isDescribed) -> {
+        (directory, isDescribed) -> {
           boolean isDescribedInMain =
-              folder.contains("/src/test/") && inMain.contains(packageOf(folder));
+              directory.contains("/src/test/") && inMain.contains(packageOf(directory));
           if (!isDescribed && !isDescribedInMain) {
-            found.add(folder + " has no package-info.java: add one that says what it is for");
+            found.add(directory + " has no package-info.java: add one that says what it is for");
           }
         });
     return found;
   }
 
-  private static String packageOf(String folder) {
-    return folder.replaceAll(".*/java/", "");
+  private static String packageOf(String directory) {
+    return directory.replaceAll(".*/java/", "");
   }
 
-  /** Files in the root folder that do not belong there, and docs that are missing. */
-  static List<String> rootFolder(Set<String> names) {
+  /** Files in the root directory that do not belong there, and docs that are missing. */
+  static List<String> rootDirectory(Set<String> names) {
     List<String> found = new ArrayList<>();
     for (String name : names) {
       if (!name.startsWith(".")
@@ -225,12 +226,13 @@ final class TidyRules {
           && !ROOT_DOCS.contains(name)
           && !OTHER_ROOT_FILES.contains(name)) {
         found.add(
-            name + " does not belong in the root folder: move it, or add it to TidyRules.MODULES");
+            name
+                + " does not belong in the root directory: move it, or add it to TidyRules.MODULES");
       }
     }
     for (String doc : ROOT_DOCS) {
       if (!names.contains(doc)) {
-        found.add(doc + " is missing in the root folder: restore it");
+        found.add(doc + " is missing in the root directory: restore it");
       }
     }
     return found;

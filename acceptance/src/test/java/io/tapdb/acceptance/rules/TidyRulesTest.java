@@ -124,9 +124,9 @@ class TidyRulesTest {
       assertThat(TidyRules.words(main("// " + mark + ": more"))).as(mark).hasSize(1);
       assertThat(TidyRules.words(main("// an" + mark + "s: more"))).as(mark).isEmpty();
     }
-    for (String folder : TidyRules.MACHINE_FOLDERS) {
-      assertThat(TidyRules.words(main("read(\"" + folder + "a\")"))).as(folder).hasSize(1);
-      assertThat(TidyRules.words(main("read(\"/src" + folder + "a\")"))).as(folder).isEmpty();
+    for (String directory : TidyRules.MACHINE_DIRECTORIES) {
+      assertThat(TidyRules.words(main("read(\"" + directory + "a\")"))).as(directory).hasSize(1);
+      assertThat(TidyRules.words(main("read(\"/src" + directory + "a\")"))).as(directory).isEmpty();
     }
     for (String registry : TidyRules.REGISTRIES) {
       assertThat(TidyRules.words(main("https://" + registry + "org"))).as(registry).hasSize(1);
@@ -146,17 +146,17 @@ class TidyRulesTest {
   }
 
   @Test
-  void unknownFilesAndMissingDocsInTheRootFolderAreFound() {
+  void unknownFilesAndMissingDocsInTheRootDirectoryAreFound() {
     Set<String> names = new TreeSet<>(TidyRules.ROOT_DOCS);
     names.addAll(List.of("engine", "tapdb", "docs", "pom.xml", ".ci", "target"));
-    assertThat(TidyRules.rootFolder(names)).isEmpty();
+    assertThat(TidyRules.rootDirectory(names)).isEmpty();
     names.add("scratch.txt");
     names.remove("LICENSE");
-    assertThat(TidyRules.rootFolder(names))
+    assertThat(TidyRules.rootDirectory(names))
         .containsExactly(
-            "scratch.txt does not belong in the root folder: move it, or add it to"
+            "scratch.txt does not belong in the root directory: move it, or add it to"
                 + " TidyRules.MODULES",
-            "LICENSE is missing in the root folder: restore it");
+            "LICENSE is missing in the root directory: restore it");
   }
 
   @Test

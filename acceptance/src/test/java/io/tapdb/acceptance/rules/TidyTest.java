@@ -55,11 +55,11 @@ class TidyTest {
   }
 
   @Test
-  void theRootFolderHasOnlyModulesAndDocs() throws IOException {
+  void theRootDirectoryHasOnlyModulesAndDocs() throws IOException {
     try (Stream<Path> entries = Files.list(ROOT)) {
       Set<String> names =
           entries.map(path -> path.getFileName().toString()).collect(Collectors.toSet());
-      assertThat(TidyRules.rootFolder(names)).isEmpty();
+      assertThat(TidyRules.rootDirectory(names)).isEmpty();
       assertThat(names).containsAll(TidyRules.MODULES);
     }
   }

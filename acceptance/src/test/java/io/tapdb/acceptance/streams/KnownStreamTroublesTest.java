@@ -40,14 +40,14 @@ class KnownStreamTroublesTest {
   private static final int KILOBYTE = 1000;
   private static final int WAIT_MILLIS = 60_000;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static TestCluster set;
   private static TapClient client;
 
   @BeforeAll
   static void start() throws IOException {
-    set = TestCluster.start(folder.resolve("one"), SetShape.of(1).withHeap(512));
+    set = TestCluster.start(directory.resolve("one"), SetShape.of(1).withHeap(512));
     client = set.connect("&w=majority");
   }
 
@@ -186,7 +186,7 @@ class KnownStreamTroublesTest {
 
   @Test
   void aTurnOfTheOplogFreesImagesAndKeepsThePlaceOfASilentCollection() throws IOException {
-    try (TestCluster small = TestCluster.start(folder.resolve("small"), TurnedLog.shape());
+    try (TestCluster small = TestCluster.start(directory.resolve("small"), TurnedLog.shape());
         TapClient user = small.connect("&w=majority")) {
       TurnedLog log = new TurnedLog(small, user);
       TurnedLog.Space space = log.space(5000);

@@ -44,7 +44,7 @@ class KnownTroublesTest {
   private static final int MEMTABLE_BYTES = HEAP_MEGABYTES * MEGABYTE / 16;
   private static final Document CHANGE = new Document("$inc", new Document("n", 1));
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static TestCluster set;
   private static TapClient client;
@@ -57,7 +57,7 @@ class KnownTroublesTest {
             .withParameter("syncdelay", 1)
             // however busy the machine is
             .withParameter("transactionWaitMillis", 30_000);
-    set = TestCluster.start(folder.resolve("one"), shape);
+    set = TestCluster.start(directory.resolve("one"), shape);
     client = set.connect("&w=majority");
   }
 
@@ -168,7 +168,7 @@ class KnownTroublesTest {
 
   /** Bytes of live objects, and bytes of spilled versions. */
   private static long[] memory() {
-    try (Stream<Path> scratch = Files.walk(set.dataFolder(0).resolve("scratch"))) {
+    try (Stream<Path> scratch = Files.walk(set.dataDirectory(0).resolve("scratch"))) {
       return new long[] {
         LiveHeap.bytes(set.process(0).pid()),
         scratch.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum()
@@ -181,7 +181,7 @@ class KnownTroublesTest {
   @Test
   void aTransactionThatIsTooLargeFailsAtTheStatement() throws IOException {
     try (TestCluster three =
-            TestCluster.start(folder.resolve("three"), SetShape.of(3).withHeap(1024));
+            TestCluster.start(directory.resolve("three"), SetShape.of(3).withHeap(1024));
         TapClient large = three.connect("")) {
       three.awaitHealthy();
       CommandSession session = new CommandSession(large);

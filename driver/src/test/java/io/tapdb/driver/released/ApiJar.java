@@ -27,7 +27,7 @@ final class ApiJar {
   /**
    * Writes a jar.
    *
-   * @param classes the folder of the package
+   * @param classes the directory of the package
    * @param keeps selects the methods to include besides public and protected ones
    */
   static void write(Path classes, Predicate<String> keeps, Path jar) throws IOException {

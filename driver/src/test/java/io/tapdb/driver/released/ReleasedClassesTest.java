@@ -30,11 +30,11 @@ class ReleasedClassesTest {
   private static final Path RELEASED =
       Path.of(System.getProperty("tapdb.root"), "driver/src/test/resources/released/driver.jar");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void programsThatWereCompiledAgainstTheReleasedDriverRun() throws Exception {
-    Path today = folder.resolve("today.jar");
+    Path today = directory.resolve("today.jar");
     ApiJar.write(classes(), method -> true, today);
     assertThat(broken(RELEASED, today)).isEmpty();
     if (REWRITE) {
@@ -44,7 +44,7 @@ class ReleasedClassesTest {
 
   @Test
   void aMethodThatIsMissingIsNoticed() throws Exception {
-    Path less = folder.resolve("less.jar");
+    Path less = directory.resolve("less.jar");
     ApiJar.write(classes(), method -> !method.equals("insertOne"), less);
     assertThat(broken(RELEASED, less)).contains("REMOVED METHOD", "TapCollection", "insertOne(");
   }

@@ -11,11 +11,11 @@ import java.net.URISyntaxException;
  * crashes on a host name that its network library refuses. A configuration with such a name has
  * level {@value #NAMES} and is kept from that version in three ways. It is installed only when all
  * members have reported that they support the level. Heartbeats carry it in a field that 0.1.0 does
- * not read. And a member marks its data folder before it stores the configuration, so that 0.1.0
- * does not open the folder.
+ * not read. And a member marks its data directory before it stores the configuration, so that 0.1.0
+ * does not open the directory.
  *
  * <p>While such a name is in use, an old member cannot be added, and one that is started on an
- * empty folder in place of a newer member never receives the configuration. The level does not
+ * empty directory in place of a newer member never receives the configuration. The level does not
  * apply to the replicated data: once the name is removed, the set can have old members again.
  */
 public final class ConfigLevel {

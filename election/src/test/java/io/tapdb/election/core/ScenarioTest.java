@@ -17,13 +17,13 @@ import org.junit.jupiter.api.TestFactory;
  * expected transcripts are overwritten with the actual ones, to be reviewed as a diff.
  */
 class ScenarioTest {
-  private static final Path FOLDER = Path.of("src/test/resources/scenarios");
+  private static final Path DIRECTORY = Path.of("src/test/resources/scenarios");
   private static final boolean REWRITE = "rewrite".equals(System.getProperty("scenarios"));
 
   @TestFactory
   List<DynamicTest> everyScenarioGoesAsWritten() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    try (Stream<Path> files = Files.list(FOLDER)) {
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
       for (Path file : files.sorted().toList()) {
         tests.add(DynamicTest.dynamicTest(file.getFileName().toString(), () -> play(file)));
       }

@@ -18,21 +18,23 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Sorted runs and scratch space in temporary files of a folder, deleted when they are closed. */
+/**
+ * Sorted runs and scratch space in temporary files of a directory, deleted when they are closed.
+ */
 public final class FileSpill implements Spill {
   private static final int BUFFER_BYTES = 1 << 16;
 
-  private final Path folder;
+  private final Path directory;
 
-  public FileSpill(Path folder) {
-    this.folder = folder;
+  public FileSpill(Path directory) {
+    this.directory = directory;
   }
 
   @Override
   public KeyedRows write(KeyedRows rows) {
     Path file = null;
     try {
-      file = Files.createTempFile(folder, "sort-", ".run");
+      file = Files.createTempFile(directory, "sort-", ".run");
       try (DataOutputStream out =
           new DataOutputStream(
               new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES))) {
@@ -62,7 +64,7 @@ public final class FileSpill implements Spill {
   public Scratch scratch() {
     Path file = null;
     try {
-      file = Files.createTempFile(folder, "window-", ".rows");
+      file = Files.createTempFile(directory, "window-", ".rows");
       return new ScratchFile(file, new RandomAccessFile(file.toFile(), "rw"));
     } catch (IOException failure) {
       delete(file);
@@ -80,7 +82,7 @@ public final class FileSpill implements Spill {
 
   private static void delete(Path file) {
     if (file != null && !file.toFile().delete()) {
-      // the file is in a folder that is emptied at the next start
+      // the file is in a directory that is emptied at the next start
       file.toFile().deleteOnExit();
     }
   }

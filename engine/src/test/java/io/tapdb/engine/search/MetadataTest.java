@@ -120,9 +120,10 @@ class MetadataTest {
   }
 
   @Test
-  void metadataSurvivesTheDisk(@TempDir Path folder) {
+  void metadataSurvivesTheDisk(@TempDir Path directory) {
     StageContext tight =
-        new StageContext(Operation.UNSTOPPABLE, 2000, new FileSpill(folder), Seeds.random(), null);
+        new StageContext(
+            Operation.UNSTOPPABLE, 2000, new FileSpill(directory), Seeds.random(), null);
     for (String stages :
         List.of(
             "{$sort: {_id: -1}}",

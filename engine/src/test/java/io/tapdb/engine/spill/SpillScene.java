@@ -51,16 +51,16 @@ final class SpillScene {
   private final Engine engine;
   private final Flusher flusher;
 
-  private SpillScene(Path folder) throws IOException {
+  private SpillScene(Path directory) throws IOException {
     long heap = Runtime.getRuntime().maxMemory();
     engine =
         Engine.open(
             EngineSettings.ofHeap(heap),
             new EnginePorts(
-                RocksStableStore.open(folder.resolve("base"), 8 << 20),
-                new RocksSpillStore(folder.resolve("scratch")),
+                RocksStableStore.open(directory.resolve("base"), 8 << 20),
+                new RocksSpillStore(directory.resolve("scratch")),
                 new CaffeineCache(heap / 4),
-                RocksStableStore.openLogged(folder.resolve("local"), 8 << 20),
+                RocksStableStore.openLogged(directory.resolve("local"), 8 << 20),
                 () -> null,
                 new Forgetful(),
                 InstantSource.system(),
@@ -111,7 +111,7 @@ final class SpillScene {
     Runtime.getRuntime().halt(3);
   }
 
-  /** Arguments: the folder, and how many megabytes to write. */
+  /** Arguments: the directory, and how many megabytes to write. */
   public static void main(String[] arguments) throws Exception {
     SpillScene scene = new SpillScene(Path.of(arguments[0]));
     int megabytes = Integer.parseInt(arguments[1]);

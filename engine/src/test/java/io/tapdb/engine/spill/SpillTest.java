@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * holds several times as many and reads among them; it ends without closing anything.
  */
 class SpillTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void twoHundredMegabytesOfVersionsFitAHeapOfNinetySix() throws Exception {
@@ -33,7 +33,7 @@ class SpillTest {
   @Test
   void whatWasSpilledIsDeletedAtTheNextStart() throws Exception {
     run(96, 100);
-    Path scratch = folder.resolve("scratch");
+    Path scratch = directory.resolve("scratch");
     assertThat(bytesIn(scratch)).isGreaterThan(40L << 20);
     new RocksSpillStore(scratch).close();
     assertThat(bytesIn(scratch)).isZero();
@@ -55,7 +55,7 @@ class SpillTest {
     command.add("-Xmx" + heapMegabytes + "m");
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(
-        List.of(SpillScene.class.getName(), folder.toString(), Integer.toString(megabytes)));
+        List.of(SpillScene.class.getName(), directory.toString(), Integer.toString(megabytes)));
     command.addAll(List.of(more));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -63,8 +63,8 @@ class SpillTest {
     return output;
   }
 
-  private static long bytesIn(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
+  private static long bytesIn(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
       return files.filter(Files::isRegularFile).mapToLong(SpillTest::size).sum();
     }
   }

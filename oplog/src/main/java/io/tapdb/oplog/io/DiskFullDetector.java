@@ -30,10 +30,10 @@ final class DiskFullDetector {
   /**
    * The failure, as a {@link DiskFullException} if there was no room.
    *
-   * @param folder the folder that was written to
+   * @param directory the directory that was written to
    * @param wanted how many bytes were to be written
    */
-  static IOException asDiskFull(IOException failure, Path folder, long wanted) {
+  static IOException asDiskFull(IOException failure, Path directory, long wanted) {
     String text = String.valueOf(failure.getMessage());
     if (failure instanceof DiskFullException || text.contains(FAILURE)) {
       return failure;
@@ -41,7 +41,7 @@ final class DiskFullDetector {
     boolean full =
         WORDS.stream().anyMatch(text::contains)
             || text.contains(localMessage())
-            || hasLessThan(wanted, folder);
+            || hasLessThan(wanted, directory);
     if (!full) {
       return failure;
     }
@@ -62,9 +62,9 @@ final class DiskFullDetector {
     return WORDS.getFirst();
   }
 
-  private static boolean hasLessThan(long wanted, Path folder) {
+  private static boolean hasLessThan(long wanted, Path directory) {
     try {
-      return Files.getFileStore(folder).getUsableSpace() < wanted;
+      return Files.getFileStore(directory).getUsableSpace() < wanted;
     } catch (IOException unknown) {
       return false;
     }

@@ -17,12 +17,12 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * The files of one folder.
+ * The files of one directory.
  *
  * <p>New files are filled with zeros before use: appending into existing blocks costs a fraction of
  * growing a file. They get their name only when they are complete, so no file is ever found half
- * written. Linux guarantees a file name only after an fsync of the folder, so creating, replacing
- * and deleting do that.
+ * written. Linux guarantees a file name only after an fsync of the directory, so creating,
+ * replacing and deleting do that.
  *
  * <p>Next to the segments, a reserve file holds room for small files: votes and truncations must
  * not fail because the disk is full. It is deleted when that room is needed, and created again with
@@ -35,21 +35,21 @@ public final class FileDisk implements LogDisk {
   private static final String ROOM = "ROOM";
   private static final int ROOM_BYTES = 64 * 1024;
 
-  private final Path folder;
+  private final Path directory;
 
-  /** Creates the folder if it does not exist, and deletes incomplete segments in it. */
-  public FileDisk(Path folder) throws IOException {
-    this.folder = DurableFolders.create(folder);
+  /** Creates the directory if it does not exist, and deletes incomplete segments in it. */
+  public FileDisk(Path directory) throws IOException {
+    this.directory = DurableDirectories.create(directory);
     for (String name : list()) {
       if (name.endsWith(HALF_MADE)) {
-        Files.delete(folder.resolve(name));
+        Files.delete(directory.resolve(name));
       }
     }
   }
 
   @Override
   public List<String> list() throws IOException {
-    try (Stream<Path> paths = Files.list(folder)) {
+    try (Stream<Path> paths = Files.list(directory)) {
       return paths
           .map(path -> path.getFileName().toString())
           .filter(name -> !name.equals(ROOM))
@@ -63,14 +63,14 @@ public final class FileDisk implements LogDisk {
       ensureReserve();
       return make(name, size);
     } catch (IOException failure) {
-      Files.deleteIfExists(folder.resolve(name + NEW_SUFFIX));
-      Files.deleteIfExists(folder.resolve(name));
-      throw DiskFullDetector.asDiskFull(failure, folder, size);
+      Files.deleteIfExists(directory.resolve(name + NEW_SUFFIX));
+      Files.deleteIfExists(directory.resolve(name));
+      throw DiskFullDetector.asDiskFull(failure, directory, size);
     }
   }
 
   private LogFile make(String name, long size) throws IOException {
-    Path fresh = folder.resolve(name + NEW_SUFFIX);
+    Path fresh = directory.resolve(name + NEW_SUFFIX);
     FileChannel channel =
         FileChannel.open(
             fresh,
@@ -80,12 +80,12 @@ public final class FileDisk implements LogDisk {
             StandardOpenOption.WRITE);
     try {
       byte[] zeros = new byte[(int) Math.min(size, CHUNK)];
-      FileOfDisk file = new FileOfDisk(folder, channel, size);
+      FileOfDisk file = new FileOfDisk(directory, channel, size);
       for (long at = 0; at < size; at += zeros.length) {
         file.write(at, zeros, 0, (int) Math.min(zeros.length, size - at));
       }
       channel.force(true);
-      Files.move(fresh, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
       force();
       return file;
     } catch (IOException failure) {
@@ -96,7 +96,7 @@ public final class FileDisk implements LogDisk {
 
   /** Makes sure that there is room for a small file even if the disk fills up. */
   public void ensureReserve() throws IOException {
-    if (!Files.exists(folder.resolve(ROOM))) {
+    if (!Files.exists(directory.resolve(ROOM))) {
       byte[] bytes = new byte[ROOM_BYTES];
       // zeros would take no room on a file system that compresses
       new Random(1).nextBytes(bytes);
@@ -107,19 +107,20 @@ public final class FileDisk implements LogDisk {
   @Override
   public LogFile open(String name) throws IOException {
     FileChannel channel =
-        FileChannel.open(folder.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE);
-    return new FileOfDisk(folder, channel, channel.size());
+        FileChannel.open(
+            directory.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE);
+    return new FileOfDisk(directory, channel, channel.size());
   }
 
   @Override
   public void delete(String name) throws IOException {
-    Files.deleteIfExists(folder.resolve(name));
+    Files.deleteIfExists(directory.resolve(name));
     force();
   }
 
   @Override
   public byte[] read(String name) throws IOException {
-    Path path = folder.resolve(name);
+    Path path = directory.resolve(name);
     return Files.exists(path) ? Files.readAllBytes(path) : null;
   }
 
@@ -128,7 +129,7 @@ public final class FileDisk implements LogDisk {
     try {
       put(name, content);
     } catch (DiskFullException full) {
-      if (!Files.deleteIfExists(folder.resolve(ROOM))) {
+      if (!Files.deleteIfExists(directory.resolve(ROOM))) {
         throw full;
       }
       force();
@@ -137,7 +138,7 @@ public final class FileDisk implements LogDisk {
   }
 
   private void put(String name, byte[] content) throws IOException {
-    Path fresh = folder.resolve(name + NEW_SUFFIX);
+    Path fresh = directory.resolve(name + NEW_SUFFIX);
     try {
       try (FileChannel channel =
           FileChannel.open(
@@ -145,35 +146,35 @@ public final class FileDisk implements LogDisk {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE)) {
-        new FileOfDisk(folder, channel, content.length).write(0, content, 0, content.length);
+        new FileOfDisk(directory, channel, content.length).write(0, content, 0, content.length);
         channel.force(true);
       }
-      Files.move(fresh, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException failure) {
       Files.deleteIfExists(fresh);
-      throw DiskFullDetector.asDiskFull(failure, folder, content.length);
+      throw DiskFullDetector.asDiskFull(failure, directory, content.length);
     }
     force();
   }
 
   @Override
   public void force() throws IOException {
-    DurableFolders.force(folder);
+    DurableDirectories.force(directory);
   }
 
   @Override
   public long usableBytes() throws IOException {
-    return Files.getFileStore(folder).getUsableSpace();
+    return Files.getFileStore(directory).getUsableSpace();
   }
 
   /** One open file. */
   static final class FileOfDisk implements LogFile {
-    private final Path folder;
+    private final Path directory;
     private final FileChannel channel;
     private final long size;
 
-    FileOfDisk(Path folder, FileChannel channel, long size) {
-      this.folder = folder;
+    FileOfDisk(Path directory, FileChannel channel, long size) {
+      this.directory = directory;
       this.channel = channel;
       this.size = size;
     }
@@ -208,7 +209,7 @@ public final class FileDisk implements LogDisk {
           buffer.limit(end);
         }
       } catch (IOException failure) {
-        throw DiskFullDetector.asDiskFull(failure, folder, length);
+        throw DiskFullDetector.asDiskFull(failure, directory, length);
       }
     }
 
@@ -217,7 +218,7 @@ public final class FileDisk implements LogDisk {
       try {
         channel.force(false);
       } catch (IOException failure) {
-        throw DiskFullDetector.asDiskFull(failure, folder, 1);
+        throw DiskFullDetector.asDiskFull(failure, directory, 1);
       }
     }
 

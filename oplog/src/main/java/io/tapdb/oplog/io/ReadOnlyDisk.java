@@ -13,32 +13,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files of a folder that must not change: everything that writes is refused. */
+/** The files of a directory that must not change: everything that writes is refused. */
 public final class ReadOnlyDisk implements LogDisk, Closeable {
-  private final Path folder;
+  private final Path directory;
   private final List<FileChannel> opened = new ArrayList<>();
 
-  public ReadOnlyDisk(Path folder) {
-    this.folder = folder;
+  public ReadOnlyDisk(Path directory) {
+    this.directory = directory;
   }
 
   @Override
   public List<String> list() throws IOException {
-    try (Stream<Path> paths = Files.list(folder)) {
+    try (Stream<Path> paths = Files.list(directory)) {
       return paths.map(path -> path.getFileName().toString()).toList();
     }
   }
 
   @Override
   public LogFile open(String name) throws IOException {
-    FileChannel channel = FileChannel.open(folder.resolve(name), StandardOpenOption.READ);
+    FileChannel channel = FileChannel.open(directory.resolve(name), StandardOpenOption.READ);
     opened.add(channel);
-    return new FileDisk.FileOfDisk(folder, channel, channel.size());
+    return new FileDisk.FileOfDisk(directory, channel, channel.size());
   }
 
   @Override
   public byte[] read(String name) throws IOException {
-    Path path = folder.resolve(name);
+    Path path = directory.resolve(name);
     return Files.exists(path) ? Files.readAllBytes(path) : null;
   }
 
@@ -48,7 +48,7 @@ public final class ReadOnlyDisk implements LogDisk, Closeable {
 
   @Override
   public long usableBytes() throws IOException {
-    return Files.getFileStore(folder).getUsableSpace();
+    return Files.getFileStore(directory).getUsableSpace();
   }
 
   @Override
@@ -67,7 +67,7 @@ public final class ReadOnlyDisk implements LogDisk, Closeable {
   }
 
   private UnsupportedOperationException refused(String name) {
-    return new UnsupportedOperationException(folder.resolve(name) + " is open for reading only");
+    return new UnsupportedOperationException(directory.resolve(name) + " is open for reading only");
   }
 
   /** Closes every file that was opened. */

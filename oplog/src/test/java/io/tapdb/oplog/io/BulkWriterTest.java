@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BulkWriterTest {
   private static final int PIECE = BulkWriter.PIECE_BYTES;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final BulkWriter writer = new BulkWriter();
 
   @Test
@@ -25,7 +25,7 @@ class BulkWriterTest {
     for (int[] pieces : files) {
       byte[] content = new byte[Arrays.stream(pieces).sum()];
       new Random(content.length).nextBytes(content);
-      Path file = folder.resolve("of-" + content.length);
+      Path file = directory.resolve("of-" + content.length);
       int offset = 0;
       for (int length : pieces) {
         byte[] reused = new byte[3 + length];
@@ -45,19 +45,19 @@ class BulkWriterTest {
     new Random(1).nextBytes(content);
     int[] lengths = {PIECE + 17, 0, 3, PIECE, 1, 0};
     for (int i = 0; i < lengths.length; i++) {
-      writer.write(folder.resolve("file-" + i), 0, content, 0, lengths[i]);
+      writer.write(directory.resolve("file-" + i), 0, content, 0, lengths[i]);
     }
     writer.await();
 
     for (int i = 0; i < lengths.length; i++) {
-      byte[] found = Files.readAllBytes(folder.resolve("file-" + i));
+      byte[] found = Files.readAllBytes(directory.resolve("file-" + i));
       assertThat(Arrays.mismatch(found, Arrays.copyOf(content, lengths[i]))).isEqualTo(-1);
     }
   }
 
   @Test
   void aFileThatIsDeletedMidwayDoesNotComeBackWithAHole() throws IOException {
-    Path file = folder.resolve("file");
+    Path file = directory.resolve("file");
     byte[] piece = new byte[PIECE];
     writer.write(file, 0, piece, 0, PIECE);
     writer.await();
@@ -71,10 +71,10 @@ class BulkWriterTest {
   @Test
   void aPieceThatFailedInTheBackgroundFailsAllLaterCalls() throws IOException {
     byte[] piece = new byte[PIECE];
-    writer.write(folder.resolve("missing/file"), 0, piece, 0, PIECE);
+    writer.write(directory.resolve("missing/file"), 0, piece, 0, PIECE);
     writer.awaitQuietly();
 
-    assertThatThrownBy(() -> writer.write(folder.resolve("other"), 0, piece, 0, PIECE))
+    assertThatThrownBy(() -> writer.write(directory.resolve("other"), 0, piece, 0, PIECE))
         .isInstanceOf(NoSuchFileException.class);
     assertThatThrownBy(writer::await).isInstanceOf(NoSuchFileException.class);
   }

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DiskFullDetectorTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private boolean isFull(IOException failure, long wanted) {
-    return DiskFullDetector.asDiskFull(failure, folder, wanted) instanceof DiskFullException;
+    return DiskFullDetector.asDiskFull(failure, directory, wanted) instanceof DiskFullException;
   }
 
   @Test

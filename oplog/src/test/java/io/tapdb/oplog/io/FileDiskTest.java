@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileDiskTest extends LogDiskContract {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Override
   protected LogDisk disk() throws IOException {
-    return new FileDisk(folder.resolve("log"));
+    return new FileDisk(directory.resolve("log"));
   }
 
   @Test
   void aSegmentThatWasBeingMadeWhenPowerFailedIsGoneAtTheNextStart() throws IOException {
-    Path log = Files.createDirectories(folder.resolve("log"));
+    Path log = Files.createDirectories(directory.resolve("log"));
     Files.write(log.resolve("0000000000000001.log.new"), new byte[100]);
     assertThat(disk().list()).isEmpty();
   }
@@ -39,7 +39,7 @@ class FileDiskTest extends LogDiskContract {
     try (Oplog oplog = Oplog.open(disk(), settings, OpTime.NULL)) {
       oplog.append(OpTime.of(1000, 1, 1), new byte[] {1});
     }
-    Files.write(folder.resolve("log").resolve("0000000000000002.log"), new byte[0]);
+    Files.write(directory.resolve("log").resolve("0000000000000002.log"), new byte[0]);
     try (Oplog again = Oplog.open(disk(), settings, OpTime.NULL)) {
       assertThat(again.recoveryMessage()).isNull();
       assertThat(again.last()).isEqualTo(OpTime.of(1000, 1, 1));
@@ -51,7 +51,7 @@ class FileDiskTest extends LogDiskContract {
   private void fill(String name) throws IOException {
     Path full = Path.of("/dev/full");
     assumeThat(full).exists();
-    Files.createSymbolicLink(folder.resolve("log").resolve(name), full);
+    Files.createSymbolicLink(directory.resolve("log").resolve(name), full);
   }
 
   @Test

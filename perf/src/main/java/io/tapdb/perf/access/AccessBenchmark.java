@@ -5,7 +5,7 @@ import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.set.SetAccess;
-import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TemporaryDirectory;
 import io.tapdb.perf.transaction.Turns;
 import io.tapdb.perf.transaction.Work;
 import io.tapdb.testkit.TestCa;
@@ -68,8 +68,8 @@ public final class AccessBenchmark implements Callable<Integer> {
     report = options.report("access");
     for (Part part : parts) {
       // new processes for each part, so that both sides have compiled their code for equally long
-      try (TemporaryFolder folder = TemporaryFolder.of("access")) {
-        Path path = folder.path();
+      try (TemporaryDirectory directory = TemporaryDirectory.of("access")) {
+        Path path = directory.path();
         SetAccess logins = SetAccess.withLogins(path);
         switch (part) {
           case RIGHTS -> reads(path, logins, "login and rights", WITH_PRIVILEGES);
@@ -81,14 +81,15 @@ public final class AccessBenchmark implements Callable<Integer> {
     return report.conclude();
   }
 
-  private static SetAccess withTls(SetAccess access, Path folder) throws IOException {
-    TestCa ca = TestCa.create(Files.createDirectory(folder.resolve("tls")), "ca");
+  private static SetAccess withTls(SetAccess access, Path directory) throws IOException {
+    TestCa ca = TestCa.create(Files.createDirectory(directory.resolve("tls")), "ca");
     return access.withTls(ca.file(), ca.issue("member", "CN=localhost").file());
   }
 
-  private void reads(Path folder, SetAccess access, String with, double least) throws IOException {
-    try (PointLoad open = PointLoad.start(folder.resolve("open"), SetAccess.OPEN);
-        PointLoad secured = PointLoad.start(folder.resolve("secured"), access)) {
+  private void reads(Path directory, SetAccess access, String with, double least)
+      throws IOException {
+    try (PointLoad open = PointLoad.start(directory.resolve("open"), SetAccess.OPEN);
+        PointLoad secured = PointLoad.start(directory.resolve("secured"), access)) {
       String name = "point reads with " + with;
       Turns.Outcome share = compare(name, open.reads(), secured.reads());
       share.processor().judgeAtLeast(report.targets(), name + ": CPU time", least);
@@ -97,8 +98,8 @@ public final class AccessBenchmark implements Callable<Integer> {
   }
 
   /** The rate has no target: it includes the new clients' own work on this machine. */
-  private void writes(Path folder, SetAccess access) throws IOException {
-    try (PointLoad load = PointLoad.start(folder.resolve("secured"), access);
+  private void writes(Path directory, SetAccess access) throws IOException {
+    try (PointLoad load = PointLoad.start(directory.resolve("secured"), access);
         NextToLogins disturbed =
             new NextToLogins(
                 load.writes(),

@@ -42,9 +42,9 @@ final class PointLoad implements AutoCloseable {
     set.awaitEqual();
   }
 
-  static PointLoad start(Path folder, SetAccess access) throws IOException {
+  static PointLoad start(Path directory, SetAccess access) throws IOException {
     SetShape shape = SetShape.of(3).withHeap(HEAP_MEGABYTES);
-    TestCluster set = TestCluster.start(Files.createDirectories(folder), shape, access);
+    TestCluster set = TestCluster.start(Files.createDirectories(directory), shape, access);
     try {
       return new PointLoad(set);
     } catch (RuntimeException failed) {

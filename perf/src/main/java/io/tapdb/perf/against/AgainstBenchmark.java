@@ -12,7 +12,7 @@ import io.tapdb.perf.set.MajorityInserts;
 import io.tapdb.perf.set.PrimaryLoss;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.SteadyWriter;
-import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TemporaryDirectory;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.perf.ycsb.CoreMix;
 import io.tapdb.perf.ycsb.YcsbTable;
@@ -126,9 +126,9 @@ public final class AgainstBenchmark implements Callable<Integer> {
   }
 
   private void ycsb() throws IOException, InterruptedException {
-    try (TemporaryFolder folder = TemporaryFolder.of("against");
-        NodeUnderTest thisNode = NodeUnderTest.start(folder.path().resolve(THIS));
-        NodeUnderTest otherNode = NodeUnderTest.start(other(), folder.path().resolve(OTHER))) {
+    try (TemporaryDirectory directory = TemporaryDirectory.of("against");
+        NodeUnderTest thisNode = NodeUnderTest.start(directory.path().resolve(THIS));
+        NodeUnderTest otherNode = NodeUnderTest.start(other(), directory.path().resolve(OTHER))) {
       YcsbTable ours = new YcsbTable(thisNode.client(), records);
       YcsbTable theirs = new YcsbTable(otherNode.client(), records);
       for (CoreMix mix : workloads) {
@@ -150,9 +150,9 @@ public final class AgainstBenchmark implements Callable<Integer> {
 
   private void onSets(OnSets measurement) throws IOException, InterruptedException {
     SetShape three = SetShape.of(3);
-    try (TemporaryFolder folder = TemporaryFolder.of("against");
-        TestCluster ours = TestCluster.start(folder.path().resolve(THIS), three);
-        TestCluster theirs = TestCluster.start(folder.path().resolve(OTHER), three, other())) {
+    try (TemporaryDirectory directory = TemporaryDirectory.of("against");
+        TestCluster ours = TestCluster.start(directory.path().resolve(THIS), three);
+        TestCluster theirs = TestCluster.start(directory.path().resolve(OTHER), three, other())) {
       measurement.run(ours, theirs);
     }
   }

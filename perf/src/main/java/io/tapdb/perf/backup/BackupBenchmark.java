@@ -9,7 +9,7 @@ import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.query.PostgresServer;
 import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TemporaryDirectory;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public final class BackupBenchmark implements Callable<Integer> {
 
   private static final String BACKUP = "backup";
   private static final String WITH_START = "backup, with the start of the tool";
-  private static final String INTO_FOLDER = "restore into a folder, until a node serves";
+  private static final String INTO_DIRECTORY = "restore into a directory, until a node serves";
   private static final String INTO_SET = "restore into a running set";
   private static final String FLOOR = "floor: copying and forcing a file of the data's size";
   private static final String NATS_BACKUP = "backup of NATS";
@@ -74,7 +74,7 @@ public final class BackupBenchmark implements Callable<Integer> {
 
   /** The parts of the benchmark. */
   enum Part {
-    /** Documents that hardly compress: a backup, a second one, and a restore into a folder. */
+    /** Documents that hardly compress: a backup, a second one, and a restore into a directory. */
     RANDOM,
     /** The same for documents that are all the same. */
     REPETITIVE,
@@ -99,10 +99,10 @@ public final class BackupBenchmark implements Callable<Integer> {
     }
     for (Part data : List.of(Part.RANDOM, Part.REPETITIVE)) {
       if (parts.contains(data)) {
-        try (TemporaryFolder folder = TemporaryFolder.of("backup");
-            TestCluster set = TestCluster.start(folder.path().resolve("set"), SetShape.of(3));
+        try (TemporaryDirectory directory = TemporaryDirectory.of("backup");
+            TestCluster set = TestCluster.start(directory.path().resolve("set"), SetShape.of(3));
             TapClient client = set.connect("&w=majority&timeoutMS=300000")) {
-          new Run(data, folder.path(), set, client).measure();
+          new Run(data, directory.path(), set, client).measure();
         }
       }
     }
@@ -113,19 +113,19 @@ public final class BackupBenchmark implements Callable<Integer> {
   private final class Run {
     private final String data;
     private final boolean repetitive;
-    private final Path folder;
+    private final Path directory;
     private final TestCluster set;
     private final TapClient client;
     private final SetBackups ours;
     private final Orders orders;
 
-    Run(Part kind, Path folder, TestCluster set, TapClient client) {
+    Run(Part kind, Path directory, TestCluster set, TapClient client) {
       this.data = kind.name().toLowerCase(Locale.ROOT) + ": ";
       this.repetitive = kind == Part.REPETITIVE;
-      this.folder = folder;
+      this.directory = directory;
       this.set = set;
       this.client = client;
-      this.ours = new SetBackups(set, folder);
+      this.ours = new SetBackups(set, directory);
       this.orders = new Orders(repetitive);
     }
 
@@ -134,12 +134,12 @@ public final class BackupBenchmark implements Callable<Integer> {
       orders.insert(client, documents);
       set.awaitEqual();
       Alternation backups;
-      Alternation restores = new Alternation().with(INTO_FOLDER, ours::intoFolder);
+      Alternation restores = new Alternation().with(INTO_DIRECTORY, ours::intoDirectory);
       if (parts.contains(Part.RUNNING)) {
         restores.with(INTO_SET, this::intoNewSet);
       }
       try (NatsStream nats =
-          natsProgram.isEmpty() ? null : new NatsStream(natsProgram.get(), folder)) {
+          natsProgram.isEmpty() ? null : new NatsStream(natsProgram.get(), directory)) {
         if (nats != null) {
           report.line("next to NATS " + nats.version());
           nats.fill(new Orders(repetitive), documents);
@@ -154,13 +154,13 @@ public final class BackupBenchmark implements Callable<Integer> {
         note(restores.run(restoreRounds));
       }
       if (restoreRounds > 0) {
-        judge(restores, INTO_FOLDER, NATS_RESTORE, 0.7);
+        judge(restores, INTO_DIRECTORY, NATS_RESTORE, 0.7);
       }
       if (restoreRounds > 0 && parts.contains(Part.RUNNING)) {
         judge(restores, INTO_SET, NATS_RESTORE, 4);
         double offline = backups.median(WITH_START) + restores.median(INTO_SET);
         note("offline: whole backup and restore", offline);
-        report.line(data + "offline: the folder has " + (ours.bytes() >> 20) + " MiB");
+        report.line(data + "offline: the directory has " + (ours.bytes() >> 20) + " MiB");
       }
       if (parts.contains(Part.COPIES)) {
         copies();
@@ -180,7 +180,7 @@ public final class BackupBenchmark implements Callable<Integer> {
         judge(times, WITH_START, NATS_BACKUP, 2.5);
         return times;
       }
-      times.with(FLOOR, new DiskFloor(folder, new Orders(false), documents)::secondsToCopy);
+      times.with(FLOOR, new DiskFloor(directory, new Orders(false), documents)::secondsToCopy);
       try (BaseBackups postgres =
           postgresPrograms.isEmpty() ? null : new BaseBackups(postgresPrograms.get())) {
         if (postgres != null) {
@@ -221,7 +221,7 @@ public final class BackupBenchmark implements Callable<Integer> {
 
     /** The set is a new one each time, as after a disaster, so its code is not compiled yet. */
     private double intoNewSet() throws IOException, InterruptedException {
-      try (TemporaryFolder others = TemporaryFolder.of("restored");
+      try (TemporaryDirectory others = TemporaryDirectory.of("restored");
           TestCluster other = TestCluster.start(others.path(), SetShape.of(3))) {
         other.awaitHealthy();
         return ours.intoSet(other);
@@ -229,7 +229,7 @@ public final class BackupBenchmark implements Callable<Integer> {
     }
 
     private void copies() throws IOException, InterruptedException {
-      try (TemporaryFolder others = TemporaryFolder.of("restored");
+      try (TemporaryDirectory others = TemporaryDirectory.of("restored");
           TestCluster other = TestCluster.start(others.path(), SetShape.of(3))) {
         other.awaitHealthy();
         note("online: restore --from", ours.online(other));

@@ -2,7 +2,7 @@
 package io.tapdb.perf.backup;
 
 import io.tapdb.perf.query.PostgresServer;
-import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -10,11 +10,11 @@ import java.sql.SQLException;
 
 /** A PostgreSQL server with the orders, for {@code pg_basebackup}. */
 final class BaseBackups implements AutoCloseable {
-  private final TemporaryFolder folder = TemporaryFolder.of("postgres");
+  private final TemporaryDirectory directory = TemporaryDirectory.of("postgres");
   private final PostgresServer server;
 
   BaseBackups(Path programs) throws IOException {
-    this.server = new PostgresServer(programs, folder.path());
+    this.server = new PostgresServer(programs, directory.path());
   }
 
   void fill(Orders orders, int count) throws SQLException {
@@ -32,7 +32,7 @@ final class BaseBackups implements AutoCloseable {
   }
 
   private double seconds(String... form) throws IOException {
-    try (TemporaryFolder into = TemporaryFolder.of("basebackup")) {
+    try (TemporaryDirectory into = TemporaryDirectory.of("basebackup")) {
       long begun = System.nanoTime();
       server.baseBackup(into.path(), form);
       return (System.nanoTime() - begun) / 1e9;
@@ -42,6 +42,6 @@ final class BaseBackups implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
-    folder.close();
+    directory.close();
   }
 }

@@ -14,9 +14,9 @@ final class DiskFloor {
   private final Path copy;
 
   /** Writes the file with that many orders. */
-  DiskFloor(Path folder, Orders orders, int count) throws IOException {
-    this.original = folder.resolve("floor");
-    this.copy = folder.resolve("floor.copy");
+  DiskFloor(Path directory, Orders orders, int count) throws IOException {
+    this.original = directory.resolve("floor");
+    this.copy = directory.resolve("floor.copy");
     try (FileOutputStream file = new FileOutputStream(original.toFile())) {
       for (int i = 0; i < count; i++) {
         file.write(orders.message());

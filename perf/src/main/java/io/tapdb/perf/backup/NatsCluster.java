@@ -32,14 +32,14 @@ final class NatsCluster implements AutoCloseable {
   private final List<Process> processes = new ArrayList<>();
 
   /** Starts the servers, and waits until JetStream has a leader. */
-  NatsCluster(Path program, Path folder) throws IOException {
+  NatsCluster(Path program, Path directory) throws IOException {
     while (ports.size() < 3 * SERVERS) {
       ports.add(TestCluster.freePort(ports));
     }
     try {
       for (int server = 0; server < SERVERS; server++) {
         processes.add(
-            start(program, Files.createDirectories(folder.resolve("n" + server)), server));
+            start(program, Files.createDirectories(directory.resolve("n" + server)), server));
       }
       TestCluster.await("a leader of NATS", () -> statuses().allMatch(NatsCluster::hasLeader));
     } catch (IOException | RuntimeException failed) {
@@ -52,13 +52,13 @@ final class NatsCluster implements AutoCloseable {
   static Optional<Path> installed() {
     String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
     return Stream.of(path.split(File.pathSeparator, -1))
-        .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, "nats-server"))
+        .filter(directory -> !directory.isEmpty())
+        .map(directory -> Path.of(directory, "nats-server"))
         .filter(Files::isExecutable)
         .findFirst();
   }
 
-  private Process start(Path program, Path folder, int server) throws IOException {
+  private Process start(Path program, Path directory, int server) throws IOException {
     String routes =
         IntStream.range(0, SERVERS).mapToObj(this::route).collect(Collectors.joining(","));
     return new ProcessBuilder(
@@ -68,12 +68,12 @@ final class NatsCluster implements AutoCloseable {
             "--port=" + ports.get(server),
             "--http_port=" + monitoringPort(server),
             "--jetstream",
-            "--store_dir=" + folder,
+            "--store_dir=" + directory,
             "--cluster_name=bench",
             "--cluster=" + route(server),
             "--routes=" + routes)
         .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("log").toFile())
+        .redirectOutput(directory.resolve("log").toFile())
         .start();
   }
 

@@ -42,9 +42,9 @@ final class NatsStream implements AutoCloseable {
   /** The configuration and the state of the stream at the last backup. */
   private Document description;
 
-  NatsStream(Path program, Path folder) throws IOException, InterruptedException {
-    this.snapshot = folder.resolve("stream.tar.s2");
-    this.cluster = new NatsCluster(program, folder);
+  NatsStream(Path program, Path directory) throws IOException, InterruptedException {
+    this.snapshot = directory.resolve("stream.tar.s2");
+    this.cluster = new NatsCluster(program, directory);
     try {
       this.connection = Nats.connect(cluster.uri());
     } catch (IOException | InterruptedException failed) {

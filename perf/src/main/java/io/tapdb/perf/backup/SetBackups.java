@@ -17,15 +17,15 @@ final class SetBackups {
   private static final String NS = Orders.DATABASE + "." + Orders.COLLECTION;
 
   private final TestCluster set;
-  private final Path folder;
+  private final Path directory;
   private final Path dir;
   private final Set<String> checked = new HashSet<>();
   private String original;
 
-  SetBackups(TestCluster set, Path folder) {
+  SetBackups(TestCluster set, Path directory) {
     this.set = set;
-    this.folder = folder;
-    this.dir = folder.resolve("backup");
+    this.directory = directory;
+    this.dir = directory.resolve("backup");
   }
 
   /** Deletes the backup, so that the next one is a first one. */
@@ -41,7 +41,7 @@ final class SetBackups {
 
   /** Seconds for a backup of the collection alone. */
   double partial() throws IOException, InterruptedException {
-    Path part = folder.resolve("part");
+    Path part = directory.resolve("part");
     double seconds = BackupTool.run("backup", set.uri(""), "--dir", part, "--ns", NS).seconds();
     NodeUnderTest.delete(part);
     return seconds;
@@ -54,9 +54,9 @@ final class SetBackups {
     }
   }
 
-  /** Seconds until a node serves the restored folder. */
-  double intoFolder() throws IOException, InterruptedException {
-    Path dbpath = folder.resolve("restored");
+  /** Seconds until a node serves the restored directory. */
+  double intoDirectory() throws IOException, InterruptedException {
+    Path dbpath = directory.resolve("restored");
     double seconds = BackupTool.run("restore", "--dir", dir, "--dbpath", dbpath).seconds();
     try (NodeUnderTest node = NodeUnderTest.start(dbpath)) {
       seconds += node.readyAfter().toNanos() / 1e9;

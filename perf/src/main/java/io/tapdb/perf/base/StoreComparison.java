@@ -47,19 +47,19 @@ public final class StoreComparison {
 
   /** Runs the comparison; needs about 1 GB in addition to the heap. */
   public static void main(String[] arguments) throws IOException {
-    Path folder = Files.createTempDirectory("base");
+    Path directory = Files.createTempDirectory("base");
     try (StableStore store =
         switch (arguments[0]) {
           case "chronicle" ->
               ChronicleStableStore.open(
                   new ChronicleStableStore.Limits(2L << 30, 1L << 30),
                   java.nio.file.Path.of("target", "copies"));
-          case "rocksdb" -> RocksStableStore.open(folder, BLOCK_CACHE_BYTES, OPEN_FILES);
+          case "rocksdb" -> RocksStableStore.open(directory, BLOCK_CACHE_BYTES, OPEN_FILES);
           default -> new PlainMap();
         }) {
       System.out.println(arguments[0] + " " + measure(store));
     } finally {
-      NodeUnderTest.delete(folder);
+      NodeUnderTest.delete(directory);
     }
   }
 

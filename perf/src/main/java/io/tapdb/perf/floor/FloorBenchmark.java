@@ -50,18 +50,18 @@ public final class FloorBenchmark implements Callable<Integer> {
     report.fact("inFlight", inFlight);
     report.fact("records", records);
     FloorRatios ratios = new FloorRatios();
-    Path folder = Files.createTempDirectory("tapdb-floor");
-    try (NodeUnderTest node = NodeUnderTest.start(folder.resolve("node"))) {
+    Path directory = Files.createTempDirectory("tapdb-floor");
+    try (NodeUnderTest node = NodeUnderTest.start(directory.resolve("node"))) {
       PointOperations operations = new PointOperations(node.client(), records);
       report.line("loading " + records + " documents");
       operations.load();
       for (int round = 1; round <= rounds; round++) {
         report.line("round " + round);
-        floor(folder, node.jvmFlags(), operations, ratios);
+        floor(directory, node.jvmFlags(), operations, ratios);
         node(operations, ratios);
       }
     } finally {
-      NodeUnderTest.delete(folder);
+      NodeUnderTest.delete(directory);
     }
     boolean valid = ratios.conclude(report);
     report.close();
@@ -73,13 +73,13 @@ public final class FloorBenchmark implements Callable<Integer> {
         inFlight, new ClosedLoop.Seconds(warmUp), new ClosedLoop.Seconds(seconds));
   }
 
-  private void floor(Path folder, List<String> flags, PointOperations like, FloorRatios ratios)
+  private void floor(Path directory, List<String> flags, PointOperations like, FloorRatios ratios)
       throws IOException, InterruptedException {
     List<String> arguments =
         List.of(
             String.valueOf(like.readReplyBytes()),
             String.valueOf(like.writeReplyBytes()),
-            folder.toString());
+            directory.toString());
     byte[] read = new byte[like.readRequestBytes()];
     byte[] write = new byte[like.writeRequestBytes()];
     try (ChildProcess server = ChildProcess.start(FloorServer.class, flags, "ready", arguments);

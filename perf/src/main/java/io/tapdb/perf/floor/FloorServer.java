@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class FloorServer {
   private FloorServer() {}
 
-  /** Arguments: size of a read's reply, size of a write's reply, folder for the file. */
+  /** Arguments: size of a read's reply, size of a write's reply, directory for the file. */
   public static void main(String[] arguments) throws Exception {
     byte[] readReply = new byte[Integer.parseInt(arguments[0])];
     byte[] writeReply = new byte[Integer.parseInt(arguments[1])];

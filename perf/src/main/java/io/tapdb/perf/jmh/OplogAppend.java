@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Appends entries of 1 KiB to an oplog in a temporary folder, which drops its oldest entries
+ * Appends entries of 1 KiB to an oplog in a temporary directory, which drops its oldest entries
  * meanwhile.
  */
 @State(Scope.Benchmark)
@@ -33,22 +33,22 @@ public class OplogAppend {
   private static final long TERM = 1;
 
   private final byte[] entry = new byte[1024];
-  private Path folder;
+  private Path directory;
   private Oplog oplog;
   private long timestamp = 1L << 32;
 
   /** Opens an oplog. */
   @Setup(Level.Trial)
   public void open() throws IOException {
-    folder = Files.createTempDirectory("tapdb-jmh");
-    oplog = Oplog.open(new FileDisk(folder), OplogSettings.ofSize(1L << 30), OpTime.NULL);
+    directory = Files.createTempDirectory("tapdb-jmh");
+    oplog = Oplog.open(new FileDisk(directory), OplogSettings.ofSize(1L << 30), OpTime.NULL);
   }
 
   /** Deletes it. */
   @TearDown(Level.Trial)
   public void close() throws IOException {
     oplog.close();
-    NodeUnderTest.delete(folder);
+    NodeUnderTest.delete(directory);
   }
 
   /** One of 64 entries that share a write and an fsync. */

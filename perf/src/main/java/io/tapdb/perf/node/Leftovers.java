@@ -8,13 +8,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/** The processes and folders that an interrupted benchmark would leave behind. */
+/** The processes and directories that an interrupted benchmark would leave behind. */
 public final class Leftovers {
   private static final Deque<Closeable> OPEN = new ConcurrentLinkedDeque<>();
 
   private Leftovers() {}
 
-  /** Notes a folder, or a server that is no child of this process. */
+  /** Notes a directory, or a server that is no child of this process. */
   public static void add(Closeable open) {
     OPEN.push(open);
   }

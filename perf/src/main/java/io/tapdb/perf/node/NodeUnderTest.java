@@ -27,7 +27,7 @@ public final class NodeUnderTest implements AutoCloseable {
   }
 
   /**
-   * Starts a node on a folder with additional options: through the launcher named by {@code
+   * Starts a node on a directory with additional options: through the launcher named by {@code
    * -Dperf.launcher}, else from this process's class path with the same flags.
    */
   public static NodeUnderTest start(Path dbpath, String... options) throws IOException {
@@ -124,9 +124,9 @@ public final class NodeUnderTest implements AutoCloseable {
     return process.cpuTime();
   }
 
-  /** Deletes a folder with its content. */
-  public static void delete(Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
+  /** Deletes a directory with its content. */
+  public static void delete(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
       for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(each);
       }

@@ -21,7 +21,7 @@ public final class SmallDisk implements AutoCloseable {
     this.ballast = place.resolve("ballast");
   }
 
-  /** Creates the folder and mounts a file system there; empty if that is not permitted. */
+  /** Creates the directory and mounts a file system there; empty if that is not permitted. */
   public static Optional<SmallDisk> mount(Path place, int megabytes) throws IOException {
     Files.createDirectories(place);
     boolean mounted;

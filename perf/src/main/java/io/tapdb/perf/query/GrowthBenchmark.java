@@ -8,7 +8,7 @@ import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -82,9 +82,9 @@ public final class GrowthBenchmark implements Callable<Integer> {
   }
 
   private PairedRatio nodes() throws IOException, InterruptedException {
-    try (TemporaryFolder folder = TemporaryFolder.of("growth");
-        NodeUnderTest large = NodeUnderTest.start(folder.path().resolve(MANY));
-        NodeUnderTest small = NodeUnderTest.start(folder.path().resolve(FEW))) {
+    try (TemporaryDirectory directory = TemporaryDirectory.of("growth");
+        NodeUnderTest large = NodeUnderTest.start(directory.path().resolve(MANY));
+        NodeUnderTest small = NodeUnderTest.start(directory.path().resolve(FEW))) {
       load(large, many);
       load(small, few);
       rate(large, many, warmUp);
@@ -129,8 +129,8 @@ public final class GrowthBenchmark implements Callable<Integer> {
   }
 
   private void postgres(Path programs) throws IOException, InterruptedException, SQLException {
-    try (TemporaryFolder folder = TemporaryFolder.of("postgres");
-        PostgresServer server = new PostgresServer(programs, folder.path());
+    try (TemporaryDirectory directory = TemporaryDirectory.of("postgres");
+        PostgresServer server = new PostgresServer(programs, directory.path());
         PostgresClients clients = new PostgresClients(server, IN_FLIGHT)) {
       load(server, MANY, many);
       load(server, FEW, few);

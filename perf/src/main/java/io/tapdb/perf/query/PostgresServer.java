@@ -35,24 +35,27 @@ public final class PostgresServer implements Closeable {
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
   private final Path programs;
-  private final Path folder;
+  private final Path directory;
   private final int port;
 
-  /** Starts a server in an empty folder that any user can reach. */
-  public PostgresServer(Path programs, Path folder) throws IOException {
-    this(programs, folder, freePort());
+  /** Starts a server in an empty directory that any user can reach. */
+  public PostgresServer(Path programs, Path directory) throws IOException {
+    this(programs, directory, freePort());
     run("initdb", "--username=bench", "--auth=trust", "--no-locale", "--no-sync");
     start();
   }
 
-  private PostgresServer(Path programs, Path folder, int port) throws IOException {
+  private PostgresServer(Path programs, Path directory, int port) throws IOException {
     this.programs = programs;
-    this.folder = folder;
+    this.directory = directory;
     this.port = port;
     if (IS_ROOT) {
       Files.setOwner(
-          folder,
-          folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+          directory,
+          directory
+              .getFileSystem()
+              .getUserPrincipalLookupService()
+              .lookupPrincipalByName("nobody"));
     }
   }
 
@@ -64,12 +67,12 @@ public final class PostgresServer implements Closeable {
 
   private void start() throws IOException {
     String options = "-h 127.0.0.1 -k '' -p " + port + " " + MEMORY;
-    run("pg_ctl", "--log=" + folder.resolve("log"), "--options=" + options, "start");
+    run("pg_ctl", "--log=" + directory.resolve("log"), "--options=" + options, "start");
     Leftovers.add(this);
   }
 
   /**
-   * Runs {@code pg_basebackup} with these options, into an empty folder that any user can reach.
+   * Runs {@code pg_basebackup} with these options, into an empty directory that any user can reach.
    */
   public void baseBackup(Path into, String... options) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(options));
@@ -78,7 +81,7 @@ public final class PostgresServer implements Closeable {
     new PostgresServer(programs, into, 0).run("pg_basebackup", arguments.toArray(String[]::new));
   }
 
-  /** Starts a standby of this server in an empty folder that any user can reach. */
+  /** Starts a standby of this server in an empty directory that any user can reach. */
   public PostgresServer standby(Path in) throws IOException {
     baseBackup(in, "--write-recovery-conf");
     PostgresServer standby = new PostgresServer(programs, in, freePort());
@@ -86,7 +89,7 @@ public final class PostgresServer implements Closeable {
     return standby;
   }
 
-  /** The folder of the programs of the newest version that Debian's packages have installed. */
+  /** The directory of the programs of the newest version that Debian's packages have installed. */
   public static Optional<Path> installed() throws IOException {
     if (!Files.isDirectory(DEBIAN)) {
       return Optional.empty();
@@ -110,10 +113,10 @@ public final class PostgresServer implements Closeable {
       command.addAll(List.of("runuser", "-u", "nobody", "--"));
     }
     command.add(programs.resolve(program).toString());
-    command.add("--pgdata=" + folder.resolve("data"));
+    command.add("--pgdata=" + directory.resolve("data"));
     command.addAll(List.of(arguments));
     Process process =
-        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException(program + " failed: " + output);

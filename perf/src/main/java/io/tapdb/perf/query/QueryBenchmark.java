@@ -5,7 +5,7 @@ import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TemporaryDirectory;
 import io.tapdb.shell.demo.MarketData;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +55,9 @@ public final class QueryBenchmark implements Callable<Integer> {
   @Option(names = "--builds", description = "of the index after the queries (default: 3)")
   private int builds = 3;
 
-  @Option(names = "--postgres", description = "folder with initdb and pg_ctl (default: Debian's)")
+  @Option(
+      names = "--postgres",
+      description = "directory with initdb and pg_ctl (default: Debian's)")
   private Path postgres;
 
   @Option(names = "--alone", description = "leaves PostgreSQL out")
@@ -70,8 +72,8 @@ public final class QueryBenchmark implements Callable<Integer> {
   public Integer call() throws IOException, SQLException {
     report = options.report("queries");
     Path programs = postgres != null ? postgres : PostgresServer.installed().orElse(null);
-    try (TemporaryFolder folder = TemporaryFolder.of("queries");
-        NodeUnderTest node = NodeUnderTest.start(folder.path())) {
+    try (TemporaryDirectory directory = TemporaryDirectory.of("queries");
+        NodeUnderTest node = NodeUnderTest.start(directory.path())) {
       Database ours = new NodeDatabase(node.client());
       if (programs == null || alone) {
         report.line(PostgresServer.MISSING);
@@ -84,8 +86,8 @@ public final class QueryBenchmark implements Callable<Integer> {
   }
 
   private void withPostgres(Database ours, Path programs) throws IOException, SQLException {
-    try (TemporaryFolder folder = TemporaryFolder.of("postgres");
-        PostgresServer server = new PostgresServer(programs, folder.path());
+    try (TemporaryDirectory directory = TemporaryDirectory.of("postgres");
+        PostgresServer server = new PostgresServer(programs, directory.path());
         Connection connection = server.connect()) {
       report.line("next to PostgreSQL " + connection.getMetaData().getDatabaseProductVersion());
       measure(List.of(ours, new PostgresDatabase(connection)));

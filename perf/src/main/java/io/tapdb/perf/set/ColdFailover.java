@@ -92,8 +92,8 @@ final class ColdFailover {
 
   void run() throws IOException {
     SetShape shape = SetShape.of(3).withArbiter().withMemory(HEAP_MEGABYTES, BLOCK_CACHE_MEGABYTES);
-    try (TemporaryFolder folder = TemporaryFolder.of("mirror");
-        TestCluster set = TestCluster.start(folder.path(), shape);
+    try (TemporaryDirectory directory = TemporaryDirectory.of("mirror");
+        TestCluster set = TestCluster.start(directory.path(), shape);
         TapClient client = set.connect("")) {
       set.awaitHealthy();
       TapCollection<Document> collection = client.database("test").collection("skewed");
@@ -146,9 +146,9 @@ final class ColdFailover {
     int heir = 1 - old;
     set.process(heir).close();
     if (now.disk()) {
-      PageCache.forget(set.dataFolder(heir));
+      PageCache.forget(set.dataDirectory(heir));
     } else {
-      PageCache.fill(set.dataFolder(heir));
+      PageCache.fill(set.dataDirectory(heir));
     }
     set.startMember(heir);
     set.awaitHealthy();

@@ -61,11 +61,11 @@ public final class FailoverBenchmark implements Callable<Integer> {
     if (!name.contains(only)) {
       return;
     }
-    Path folder = Files.createTempDirectory("tapdb-failover");
+    Path directory = Files.createTempDirectory("tapdb-failover");
     double[] seconds = new double[rounds];
     int lost;
     int writes;
-    try (TestCluster set = TestCluster.start(folder, shape);
+    try (TestCluster set = TestCluster.start(directory, shape);
         TapClient client = set.connect("");
         SteadyWriter writer = new SteadyWriter(client, "w", concern(shape))) {
       for (int round = 0; round < rounds; round++) {
@@ -77,10 +77,10 @@ public final class FailoverBenchmark implements Callable<Integer> {
       lost = writer.lost(client);
       writes = writer.count();
     } catch (RuntimeException failed) {
-      report.line(name + " failed; the data and logs of its members are in " + folder);
+      report.line(name + " failed; the data and logs of its members are in " + directory);
       throw failed;
     }
-    NodeUnderTest.delete(folder);
+    NodeUnderTest.delete(directory);
     WriteInterruptions outages = new WriteInterruptions(seconds);
     Document finding = new Document("name", name);
     finding.putAll(outages.toDocument());

@@ -111,8 +111,8 @@ public final class FlowBenchmark implements Callable<Integer> {
   private void throttled() throws IOException {
     SetShape shape = SetShape.of(3).withParameter("enableTestCommands", 1);
     ThrottledSet.Plan plan = new ThrottledSet.Plan(apply, seconds, settle, warmUp);
-    try (TemporaryFolder folder = TemporaryFolder.of("flow");
-        TestCluster set = TestCluster.start(folder.path(), shape);
+    try (TemporaryDirectory directory = TemporaryDirectory.of("flow");
+        TestCluster set = TestCluster.start(directory.path(), shape);
         TapClient client = set.connect("&w=1")) {
       set.awaitHealthy();
       List<FlowRun> runs = new ThrottledSet(set, client, report, plan).run(targets);
@@ -130,8 +130,8 @@ public final class FlowBenchmark implements Callable<Integer> {
   }
 
   private void cost() throws IOException {
-    try (TemporaryFolder folder = TemporaryFolder.of("flow");
-        TestCluster set = TestCluster.start(folder.path(), SetShape.of(3));
+    try (TemporaryDirectory directory = TemporaryDirectory.of("flow");
+        TestCluster set = TestCluster.start(directory.path(), SetShape.of(3));
         TapClient client = set.connect("");
         BusyClients clients = writers(client)) {
       clients.runFor(warmUp);
@@ -148,8 +148,8 @@ public final class FlowBenchmark implements Callable<Integer> {
    * throttle writes.
    */
   private void dead() throws IOException {
-    try (TemporaryFolder folder = TemporaryFolder.of("flow");
-        TestCluster set = TestCluster.start(folder.path(), SetShape.of(5));
+    try (TemporaryDirectory directory = TemporaryDirectory.of("flow");
+        TestCluster set = TestCluster.start(directory.path(), SetShape.of(5));
         TapClient client = set.connect("")) {
       set.awaitHealthy();
       int primary = set.primary();

@@ -83,12 +83,12 @@ public final class LinkBenchmark implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     report = options.report("links");
     for (Part part : parts) {
-      try (TemporaryFolder folder = TemporaryFolder.of("links")) {
+      try (TemporaryDirectory directory = TemporaryDirectory.of("links")) {
         switch (part) {
-          case BULK -> bulk(folder.path());
-          case MIRROR -> mirror(folder.path());
-          case FAILOVER -> failover(folder.path());
-          case COMPARE -> compare(folder.path());
+          case BULK -> bulk(directory.path());
+          case MIRROR -> mirror(directory.path());
+          case FAILOVER -> failover(directory.path());
+          case COMPARE -> compare(directory.path());
         }
       }
     }
@@ -101,11 +101,11 @@ public final class LinkBenchmark implements Callable<Integer> {
     return value;
   }
 
-  private void bulk(Path folder) throws IOException, InterruptedException {
+  private void bulk(Path directory) throws IOException, InterruptedException {
     Optional<Path> programs = PostgresServer.installed();
-    try (BulkTarget alone = SetBulkTarget.start(newFolder(folder, "alone"), MEMBERS);
-        var three = new ReplicatedBulkTarget(newFolder(folder, "three"), MEMBERS, MEMBERS);
-        var one = new ReplicatedBulkTarget(newFolder(folder, "one"), MEMBERS, 1);
+    try (BulkTarget alone = SetBulkTarget.start(newDirectory(directory, "alone"), MEMBERS);
+        var three = new ReplicatedBulkTarget(newDirectory(directory, "three"), MEMBERS, MEMBERS);
+        var one = new ReplicatedBulkTarget(newDirectory(directory, "one"), MEMBERS, 1);
         BulkTarget postgres = programs.isEmpty() ? null : new PostgresBulkTarget(programs.get())) {
       BulkTurns turns =
           loaded(Stream.of(three, alone, one, postgres).filter(Objects::nonNull).toList());
@@ -127,7 +127,7 @@ public final class LinkBenchmark implements Callable<Integer> {
     }
   }
 
-  private static Path newFolder(Path in, String name) throws IOException {
+  private static Path newDirectory(Path in, String name) throws IOException {
     return Files.createDirectory(in.resolve(name));
   }
 
@@ -146,8 +146,8 @@ public final class LinkBenchmark implements Callable<Integer> {
     report.targets().condition(what + ": equal hashes", equal, equal ? "equal" : "different");
   }
 
-  private void mirror(Path folder) throws IOException, InterruptedException {
-    try (TestCluster set = TestCluster.start(folder, SetShape.of(MEMBERS));
+  private void mirror(Path directory) throws IOException, InterruptedException {
+    try (TestCluster set = TestCluster.start(directory, SetShape.of(MEMBERS));
         TapClient client = set.connect("")) {
       set.awaitHealthy();
       MirroredInserts inserts = new MirroredInserts(client);
@@ -173,8 +173,8 @@ public final class LinkBenchmark implements Callable<Integer> {
     }
   }
 
-  private void failover(Path folder) throws IOException {
-    try (LinkedSets sets = new LinkedSets(folder, MEMBERS, 1, false)) {
+  private void failover(Path directory) throws IOException {
+    try (LinkedSets sets = new LinkedSets(directory, MEMBERS, 1, false)) {
       TapCollection<Document> origin = sets.toOrigin.database(TEST).collection("pulse");
       TapCollection<Document> mirror = sets.toTarget.database(TEST).collection("pulse");
       origin.insertOne(new Document("_id", 0));
@@ -206,8 +206,8 @@ public final class LinkBenchmark implements Callable<Integer> {
   }
 
   /** The origin has one member, so that the bytes it sends are those of the link. */
-  private void compare(Path folder) throws IOException, InterruptedException {
-    try (LinkedSets sets = new LinkedSets(folder, 1, 1, false)) {
+  private void compare(Path directory) throws IOException, InterruptedException {
+    try (LinkedSets sets = new LinkedSets(directory, 1, 1, false)) {
       new BulkLoad(sets.origin.uri(""), KLINES, 2).run(documents);
       List<Pass> copies = new ArrayList<>();
       List<Pass> comparisons = new ArrayList<>();

@@ -29,14 +29,14 @@ final class LinkedSets implements AutoCloseable {
    *
    * @param replicates whether the target is a replica of the origin by cluster replication
    */
-  LinkedSets(Path folder, int origins, int targets, boolean replicates) throws IOException {
+  LinkedSets(Path directory, int origins, int targets, boolean replicates) throws IOException {
     SetShape first = SetShape.of(origins).withParameter("clusterReplicationSlaveNum", 1);
-    this.origin = TestCluster.start(Files.createDirectory(folder.resolve("origin")), first);
+    this.origin = TestCluster.start(Files.createDirectory(directory.resolve("origin")), first);
     try {
       SetShape second = SetShape.of(targets);
       this.target =
           TestCluster.start(
-              Files.createDirectory(folder.resolve("target")),
+              Files.createDirectory(directory.resolve("target")),
               replicates ? second.withParameter("clusterReplicationMasterCtl", uri()) : second);
     } catch (IOException | RuntimeException failed) {
       origin.close();

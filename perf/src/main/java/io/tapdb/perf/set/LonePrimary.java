@@ -44,8 +44,8 @@ final class LonePrimary {
 
   void run() throws IOException {
     SetShape shape = SetShape.of(3).withArbiter().withMemory(HEAP_MEGABYTES, CACHE_MEGABYTES);
-    try (TemporaryFolder folder = TemporaryFolder.of("flow");
-        TestCluster set = TestCluster.start(folder.path(), shape);
+    try (TemporaryDirectory directory = TemporaryDirectory.of("flow");
+        TestCluster set = TestCluster.start(directory.path(), shape);
         TapClient client = set.connect("")) {
       set.awaitHealthy();
       InsertLoad load = new InsertLoad(client, TapWriteConcern.W1, "flow");

@@ -118,8 +118,8 @@ public final class MirrorBenchmark implements Callable<Integer> {
   }
 
   private void cost() throws IOException {
-    try (TemporaryFolder folder = TemporaryFolder.of("mirror");
-        TestCluster set = TestCluster.start(folder.path(), SetShape.of(3));
+    try (TemporaryDirectory directory = TemporaryDirectory.of("mirror");
+        TestCluster set = TestCluster.start(directory.path(), SetShape.of(3));
         TapClient client = set.connect("")) {
       TapCollection<Document> collection = client.database("test").collection("mirror");
       fill(collection);

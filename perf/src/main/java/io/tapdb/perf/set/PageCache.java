@@ -16,15 +16,15 @@ import java.util.stream.Stream;
 final class PageCache {
   private PageCache() {}
 
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
       return all.filter(Files::isRegularFile).toList();
     }
   }
 
-  /** Evicts the files of a folder, which no process may be using. */
-  static void forget(Path folder) throws IOException {
-    for (Path file : files(folder)) {
+  /** Evicts the files of a directory, which no process may be using. */
+  static void forget(Path directory) throws IOException {
+    for (Path file : files(directory)) {
       // the only standard tool that can do this without root
       Process dd =
           new ProcessBuilder(
@@ -43,9 +43,9 @@ final class PageCache {
     }
   }
 
-  /** Loads the files of a folder into the cache. */
-  static void fill(Path folder) throws IOException {
-    for (Path file : files(folder)) {
+  /** Loads the files of a directory into the cache. */
+  static void fill(Path directory) throws IOException {
+    for (Path file : files(directory)) {
       try (InputStream in = Files.newInputStream(file)) {
         in.transferTo(OutputStream.nullOutputStream());
       }

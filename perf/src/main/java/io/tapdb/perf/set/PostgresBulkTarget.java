@@ -47,9 +47,9 @@ final class PostgresBulkTarget implements BulkTarget {
   /** Starts the three servers. */
   PostgresBulkTarget(Path programs) throws IOException {
     try {
-      this.primary = keep(new PostgresServer(programs, folder()));
-      keep(primary.standby(folder()));
-      keep(primary.standby(folder()));
+      this.primary = keep(new PostgresServer(programs, directory()));
+      keep(primary.standby(directory()));
+      keep(primary.standby(directory()));
       execute("alter system set synchronous_standby_names = 'any 1 (*)'");
       execute("select pg_reload_conf()");
       awaitStandbys();
@@ -59,10 +59,10 @@ final class PostgresBulkTarget implements BulkTarget {
     }
   }
 
-  private Path folder() throws IOException {
-    TemporaryFolder folder = TemporaryFolder.of("postgres");
-    started.push(folder);
-    return folder.path();
+  private Path directory() throws IOException {
+    TemporaryDirectory directory = TemporaryDirectory.of("postgres");
+    started.push(directory);
+    return directory.path();
   }
 
   private PostgresServer keep(PostgresServer server) {

@@ -13,8 +13,8 @@ final class ReplicatedBulkTarget implements BulkTarget {
   private long loaded;
   private boolean wereEqual = true;
 
-  ReplicatedBulkTarget(Path folder, int origins, int replicas) throws IOException {
-    this.sets = new LinkedSets(folder, origins, replicas, true);
+  ReplicatedBulkTarget(Path directory, int origins, int replicas) throws IOException {
+    this.sets = new LinkedSets(directory, origins, replicas, true);
     this.origin = new SetBulkTarget(sets.origin);
   }
 

@@ -109,18 +109,18 @@ public final class ReplicationBenchmark implements Callable<Integer> {
   }
 
   private interface Measurement {
-    void run(Path folder) throws IOException, InterruptedException;
+    void run(Path directory) throws IOException, InterruptedException;
   }
 
   private static void inTemporary(Measurement measurement)
       throws IOException, InterruptedException {
-    try (TemporaryFolder folder = TemporaryFolder.of("replication")) {
-      measurement.run(folder.path());
+    try (TemporaryDirectory directory = TemporaryDirectory.of("replication")) {
+      measurement.run(directory.path());
     }
   }
 
-  private void node(Path folder) throws IOException, InterruptedException {
-    try (NodeUnderTest node = NodeUnderTest.start(folder)) {
+  private void node(Path directory) throws IOException, InterruptedException {
+    try (NodeUnderTest node = NodeUnderTest.start(directory)) {
       CpuCost bill = new CpuCost().add("node", node::cpuTime);
       if (parts.contains(Part.NODE)) {
         InsertLoad load =
@@ -155,9 +155,9 @@ public final class ReplicationBenchmark implements Callable<Integer> {
     return measured;
   }
 
-  private void set(Path folder) throws IOException, InterruptedException {
+  private void set(Path directory) throws IOException, InterruptedException {
     SetShape shape = SetShape.of(MEMBERS).withOplog(oplogMegabytes());
-    try (TestCluster set = TestCluster.start(folder, shape);
+    try (TestCluster set = TestCluster.start(directory, shape);
         TapClient client = set.connect("")) {
       set.awaitHealthy();
       CpuCost bill = bill(set);
@@ -254,10 +254,10 @@ public final class ReplicationBenchmark implements Callable<Integer> {
     return documents / equal;
   }
 
-  private void arbiter(Path folder) throws IOException, InterruptedException {
+  private void arbiter(Path directory) throws IOException, InterruptedException {
     SetShape shape = SetShape.of(MEMBERS).withArbiter().withOplog(oplogMegabytes());
     int lanes = inFlight.getFirst();
-    try (TestCluster set = TestCluster.start(folder, shape);
+    try (TestCluster set = TestCluster.start(directory, shape);
         TapClient client = set.connect("")) {
       set.awaitHealthy();
       int primary = set.primary();

@@ -35,12 +35,12 @@ public final class SetAccess {
     this.uriOptions = uriOptions;
   }
 
-  /** Members and clients have to log in; the key file is written to the folder. */
-  public static SetAccess withLogins(Path folder) throws IOException {
+  /** Members and clients have to log in; the key file is written to the directory. */
+  public static SetAccess withLogins(Path directory) throws IOException {
     String key = secret();
     Path file =
         Files.createFile(
-            Files.createDirectories(folder).resolve("keyfile"),
+            Files.createDirectories(directory).resolve("keyfile"),
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     Files.writeString(file, key);
     return new SetAccess(key, secret(), List.of("--auth", "--keyFile", file.toString()), "");

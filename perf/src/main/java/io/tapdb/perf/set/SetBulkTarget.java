@@ -14,8 +14,8 @@ final class SetBulkTarget implements BulkTarget {
     this.set = set;
   }
 
-  static SetBulkTarget start(Path folder, int members) throws IOException {
-    return new SetBulkTarget(TestCluster.start(folder, SetShape.of(members)));
+  static SetBulkTarget start(Path directory, int members) throws IOException {
+    return new SetBulkTarget(TestCluster.start(directory, SetShape.of(members)));
   }
 
   private TapDatabase database() {

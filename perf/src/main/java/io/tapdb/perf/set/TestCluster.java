@@ -41,7 +41,7 @@ public final class TestCluster implements AutoCloseable {
   private static final int FIRST_OF_CONNECTIONS = 32_768;
   private static final String SET_NAME = "rs0";
 
-  private final Path folder;
+  private final Path directory;
   private final SetShape shape;
   private final List<Integer> ports = new CopyOnWriteArrayList<>();
   private final List<ChildProcess> processes = new CopyOnWriteArrayList<>();
@@ -50,16 +50,16 @@ public final class TestCluster implements AutoCloseable {
   private final String launcher;
   private final SetAccess access;
 
-  private TestCluster(Path folder, SetShape shape, String launcher, SetAccess access) {
+  private TestCluster(Path directory, SetShape shape, String launcher, SetAccess access) {
     this.access = access;
-    this.folder = folder;
+    this.directory = directory;
     this.shape = shape;
     this.launcher = launcher;
   }
 
   /** Starts the processes, initiates the set, and waits for a writable primary. */
-  public static TestCluster start(Path folder, SetShape shape) throws IOException {
-    return start(folder, shape, NodeUnderTest.launcher());
+  public static TestCluster start(Path directory, SetShape shape) throws IOException {
+    return start(directory, shape, NodeUnderTest.launcher());
   }
 
   /**
@@ -67,14 +67,15 @@ public final class TestCluster implements AutoCloseable {
    *
    * @param launcher path of its launcher
    */
-  public static TestCluster start(Path folder, SetShape shape, String launcher) throws IOException {
-    return initiated(begin(new TestCluster(folder, shape, launcher, SetAccess.OPEN)));
+  public static TestCluster start(Path directory, SetShape shape, String launcher)
+      throws IOException {
+    return initiated(begin(new TestCluster(directory, shape, launcher, SetAccess.OPEN)));
   }
 
   /** Starts a set with logins or TLS. */
-  public static TestCluster start(Path folder, SetShape shape, SetAccess access)
+  public static TestCluster start(Path directory, SetShape shape, SetAccess access)
       throws IOException {
-    return initiated(begin(new TestCluster(folder, shape, NodeUnderTest.launcher(), access)));
+    return initiated(begin(new TestCluster(directory, shape, NodeUnderTest.launcher(), access)));
   }
 
   private static TestCluster initiated(TestCluster set) {
@@ -88,8 +89,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Starts the processes of a set that is not initiated yet. */
-  public static TestCluster begin(Path folder, SetShape shape) throws IOException {
-    return begin(new TestCluster(folder, shape, NodeUnderTest.launcher(), SetAccess.OPEN));
+  public static TestCluster begin(Path directory, SetShape shape) throws IOException {
+    return begin(new TestCluster(directory, shape, NodeUnderTest.launcher(), SetAccess.OPEN));
   }
 
   private static TestCluster begin(TestCluster set) throws IOException {
@@ -202,7 +203,7 @@ public final class TestCluster implements AutoCloseable {
 
   private List<String> arguments(int member, String... more) {
     List<String> arguments = new ArrayList<>();
-    arguments.addAll(List.of("--dbpath", dataFolder(member).toString()));
+    arguments.addAll(List.of("--dbpath", dataDirectory(member).toString()));
     arguments.addAll(List.of("--port", String.valueOf(ports.get(member))));
     arguments.addAll(List.of("--oplogSize", String.valueOf(shape.oplogMegabytes())));
     arguments.addAll(List.of("--logpath", log(member).toString()));
@@ -212,13 +213,13 @@ public final class TestCluster implements AutoCloseable {
     return arguments;
   }
 
-  public Path dataFolder(int member) {
-    return folder.resolve("m" + member);
+  public Path dataDirectory(int member) {
+    return directory.resolve("m" + member);
   }
 
   /** The log file of a member, across all its starts. */
   public Path log(int member) {
-    return folder.resolve("m" + member + ".log");
+    return directory.resolve("m" + member + ".log");
   }
 
   /** Freezes or resumes a process; frozen members are not queried. */

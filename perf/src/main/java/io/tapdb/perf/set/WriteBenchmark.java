@@ -116,8 +116,8 @@ public final class WriteBenchmark implements Callable<Integer> {
       theirs.rate(POSTGRES_WARM_UP * seconds);
       Alternation rates =
           new Alternation().with(POSTGRES, () -> theirs.rate(seconds)).run(COLD_TURNS / 2);
-      try (TemporaryFolder folder = TemporaryFolder.of("writes");
-          TestCluster set = TestCluster.start(folder.path(), THREE);
+      try (TemporaryDirectory directory = TemporaryDirectory.of("writes");
+          TestCluster set = TestCluster.start(directory.path(), THREE);
           MajorityInserts ours = new MajorityInserts(set)) {
         ours.rate(inFlight, cold);
         for (int turn = 0; turn < COLD_TURNS; turn++) {
@@ -129,8 +129,8 @@ public final class WriteBenchmark implements Callable<Integer> {
   }
 
   private void warm() throws IOException, InterruptedException, SQLException {
-    try (TemporaryFolder folder = TemporaryFolder.of("writes");
-        TestCluster set = TestCluster.start(folder.path(), THREE);
+    try (TemporaryDirectory directory = TemporaryDirectory.of("writes");
+        TestCluster set = TestCluster.start(directory.path(), THREE);
         MajorityInserts ours = new MajorityInserts(set)) {
       if (parts.contains(Part.SINGLE) || parts.contains(Part.MONGODB)) {
         ours.rate(MANY, warmUp);

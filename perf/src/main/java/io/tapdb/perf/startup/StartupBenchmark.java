@@ -40,13 +40,13 @@ public final class StartupBenchmark implements Callable<Integer> {
     double[] ready = new double[runs];
     double[] resident = new double[runs];
     for (int run = 0; run < runs; run++) {
-      Path folder = Files.createTempDirectory("tapdb-startup");
-      try (NodeUnderTest node = NodeUnderTest.start(folder.resolve("node"))) {
+      Path directory = Files.createTempDirectory("tapdb-startup");
+      try (NodeUnderTest node = NodeUnderTest.start(directory.resolve("node"))) {
         ready[run] = node.readyAfter().toNanos() / 1e9;
         Thread.sleep((long) (idle * 1000));
         resident[run] = node.residentBytes() / 1e6;
       } finally {
-        NodeUnderTest.delete(folder);
+        NodeUnderTest.delete(directory);
       }
       report.line(
           String.format(

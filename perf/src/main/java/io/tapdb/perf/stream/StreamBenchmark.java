@@ -8,7 +8,7 @@ import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TemporaryDirectory;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.perf.transaction.Turns;
 import io.tapdb.perf.transaction.WorkOnSet;
@@ -118,8 +118,8 @@ public final class StreamBenchmark implements Callable<Integer> {
       shorten();
     }
     if (!EnumSet.of(Part.TURNED, Part.UNWATCHED).containsAll(parts)) {
-      try (TemporaryFolder folder = TemporaryFolder.of("streams");
-          TestCluster set = TestCluster.start(folder.path(), shape());
+      try (TemporaryDirectory directory = TemporaryDirectory.of("streams");
+          TestCluster set = TestCluster.start(directory.path(), shape());
           TapClient client = set.connect("&w=majority")) {
         set.awaitHealthy();
         onSet(set, client);
@@ -315,8 +315,8 @@ public final class StreamBenchmark implements Callable<Integer> {
   }
 
   private void turned() throws IOException {
-    try (TemporaryFolder folder = TemporaryFolder.of("turned");
-        TestCluster set = TestCluster.start(folder.path(), TurnedLog.shape());
+    try (TemporaryDirectory directory = TemporaryDirectory.of("turned");
+        TestCluster set = TestCluster.start(directory.path(), TurnedLog.shape());
         TapClient client = set.connect("&w=majority")) {
       TurnedLog log = new TurnedLog(set, client);
       TurnedLog.Space space = log.space(updates);
@@ -331,9 +331,9 @@ public final class StreamBenchmark implements Callable<Integer> {
 
   private void unwatched() throws IOException {
     String other = before.isEmpty() ? NodeUnderTest.launcher() : before;
-    try (TemporaryFolder folder = TemporaryFolder.of("unwatched");
-        TestCluster old = TestCluster.start(folder.path().resolve("old"), shape(), other);
-        TestCluster now = TestCluster.start(folder.path().resolve("now"), shape());
+    try (TemporaryDirectory directory = TemporaryDirectory.of("unwatched");
+        TestCluster old = TestCluster.start(directory.path().resolve("old"), shape(), other);
+        TestCluster now = TestCluster.start(directory.path().resolve("now"), shape());
         TapClient oldClient = old.connect("&w=majority");
         TapClient client = now.connect("&w=majority")) {
       old.awaitHealthy();

@@ -92,12 +92,12 @@ final class LongTransaction {
     }
     Thread.sleep(Duration.ofSeconds(3 * FLUSH_SECONDS));
     return new long[] {
-      LiveHeap.bytes(set.process(member).pid()), size(set.dataFolder(member).resolve("scratch"))
+      LiveHeap.bytes(set.process(member).pid()), size(set.dataDirectory(member).resolve("scratch"))
     };
   }
 
-  private static long size(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
+  private static long size(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
       return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
     }
   }

@@ -8,7 +8,7 @@ import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TemporaryFolder;
+import io.tapdb.perf.set.TemporaryDirectory;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.util.EnumSet;
@@ -114,8 +114,8 @@ public final class TransactionBenchmark implements Callable<Integer> {
       shorten();
     }
     if (!parts.equals(List.of(Part.PLAIN))) {
-      try (TemporaryFolder folder = TemporaryFolder.of("transactions");
-          TestCluster set = TestCluster.start(folder.path(), shape());
+      try (TemporaryDirectory directory = TemporaryDirectory.of("transactions");
+          TestCluster set = TestCluster.start(directory.path(), shape());
           TapClient client = set.connect("&w=majority")) {
         set.awaitHealthy();
         onSet(set, client);
@@ -258,9 +258,9 @@ public final class TransactionBenchmark implements Callable<Integer> {
 
   private void plain() throws IOException {
     String other = before.isEmpty() ? NodeUnderTest.launcher() : before;
-    try (TemporaryFolder folder = TemporaryFolder.of("plain");
-        TestCluster old = TestCluster.start(folder.path().resolve("old"), shape(), other);
-        TestCluster now = TestCluster.start(folder.path().resolve("now"), shape());
+    try (TemporaryDirectory directory = TemporaryDirectory.of("plain");
+        TestCluster old = TestCluster.start(directory.path().resolve("old"), shape(), other);
+        TestCluster now = TestCluster.start(directory.path().resolve("now"), shape());
         TapClient oldClient = old.connect("&w=majority");
         TapClient client = now.connect("&w=majority")) {
       old.awaitHealthy();

@@ -35,14 +35,14 @@ public final class IdleBenchmark implements Callable<Integer> {
   public Integer call() throws IOException {
     Report report = options.report("idle");
     report.fact("connections", connections);
-    Path folder = Files.createTempDirectory("tapdb-idle");
+    Path directory = Files.createTempDirectory("tapdb-idle");
     List<MinimalWireClient> lanes = new ArrayList<>();
     byte[] hello =
         MinimalWireClient.message(
             new Document("hello", 1)
                 .append("client", new Document("driver", new Document("name", "idle")))
                 .append("$db", "admin"));
-    try (NodeUnderTest node = NodeUnderTest.start(folder)) {
+    try (NodeUnderTest node = NodeUnderTest.start(directory)) {
       try (MinimalWireClient first = new MinimalWireClient(node.port())) {
         // so that one-time allocations of the node are not counted
         for (int i = 0; i < WARM_UP_EXCHANGES; i++) {
@@ -70,7 +70,7 @@ public final class IdleBenchmark implements Callable<Integer> {
       for (MinimalWireClient each : lanes) {
         each.close();
       }
-      NodeUnderTest.delete(folder);
+      NodeUnderTest.delete(directory);
     }
     return report.conclude();
   }

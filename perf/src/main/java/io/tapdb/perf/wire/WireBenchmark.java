@@ -68,8 +68,8 @@ public final class WireBenchmark implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     report = options.report("wire");
     report.fact("connections", connections);
-    Path folder = Files.createTempDirectory("tapdb-wire");
-    try (NodeUnderTest node = NodeUnderTest.start(folder)) {
+    Path directory = Files.createTempDirectory("tapdb-wire");
+    try (NodeUnderTest node = NodeUnderTest.start(directory)) {
       load(node);
       byte[] request = MinimalWireClient.message(find().append("$db", "wire"));
       int replyBytes = replyBytes(node.port(), request);
@@ -80,7 +80,7 @@ public final class WireBenchmark implements Callable<Integer> {
         echo(node, request, replyBytes);
       }
     } finally {
-      NodeUnderTest.delete(folder);
+      NodeUnderTest.delete(directory);
     }
     return conclude();
   }

@@ -102,8 +102,8 @@ public final class YcsbBenchmark implements Callable<Integer> {
   }
 
   private void run(CoreMix mix) throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("tapdb-ycsb");
-    try (NodeUnderTest node = NodeUnderTest.start(folder)) {
+    Path directory = Files.createTempDirectory("tapdb-ycsb");
+    try (NodeUnderTest node = NodeUnderTest.start(directory)) {
       DB binding = client.bind(node);
       CoreWorkload workload = mix.workload(records);
       int loaders = threads.get(threads.size() - 1);
@@ -114,7 +114,7 @@ public final class YcsbBenchmark implements Callable<Integer> {
         measure(node, name("run", mix, each), each, () -> workload.doTransaction(binding, null));
       }
     } finally {
-      NodeUnderTest.delete(folder);
+      NodeUnderTest.delete(directory);
     }
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FloorRatiosTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final FloorRatios ratios = new FloorRatios();
 
@@ -32,7 +32,7 @@ class FloorRatiosTest {
 
   @Test
   void ratiosAreOfTheBestRounds() throws IOException {
-    Path json = folder.resolve("floor.json");
+    Path json = directory.resolve("floor.json");
     Report report = new Report("floor", json);
     ratios.floor(100_000, 40_000);
     ratios.node(50_000, 40_000, 10_000);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReportTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void writesFactsAndFindingsAsJson() throws IOException {
@@ -21,7 +21,7 @@ class ReportTest {
     for (int micros = 1; micros <= 100; micros++) {
       latencies.recordValue(micros * 1000L);
     }
-    Path json = folder.resolve("report.json");
+    Path json = directory.resolve("report.json");
     Report report = new Report("sample", json);
     report.fact("threads", 16);
     report.add(LoadResult.of("reads", latencies, 0.5));
@@ -47,6 +47,6 @@ class ReportTest {
     Report report = new Report("sample", null);
     report.fact("threads", 16);
     report.close();
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
   }
 }

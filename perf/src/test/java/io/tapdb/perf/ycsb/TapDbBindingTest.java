@@ -28,14 +28,14 @@ import site.ycsb.workloads.CoreWorkload;
 class TapDbBindingTest {
   private static final int DOCUMENTS = 1000;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static NodeUnderTest node;
 
   private final TapDbBinding binding = new TapDbBinding(node.client());
 
   @BeforeAll
   static void start() throws IOException {
-    node = NodeUnderTest.start(folder.resolve("node"), "--oplogSize", "64");
+    node = NodeUnderTest.start(directory.resolve("node"), "--oplogSize", "64");
   }
 
   @AfterAll

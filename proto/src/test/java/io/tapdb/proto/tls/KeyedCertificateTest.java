@@ -31,14 +31,14 @@ class KeyedCertificateTest {
   private static final String PASSWORD = "password 1";
   private static final Provider LIBRARY = new BouncyCastleProvider();
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static TestCa ca;
   private static Issued rsa;
   private static Issued elliptic;
 
   @BeforeAll
   static void issue() throws IOException {
-    ca = TestCa.create(folder, "ca");
+    ca = TestCa.create(directory, "ca");
     rsa = ca.request("CN=rsa").algorithm("RSA").issue("rsa");
     elliptic = ca.issue("ec", "CN=ec");
   }
@@ -54,7 +54,7 @@ class KeyedCertificateTest {
   }
 
   private static Path file(String text) throws IOException {
-    return Files.writeString(Files.createTempFile(folder, "key", ".pem"), text);
+    return Files.writeString(Files.createTempFile(directory, "key", ".pem"), text);
   }
 
   private static String encrypted(ASN1ObjectIdentifier cipher) throws Exception {
@@ -136,8 +136,8 @@ class KeyedCertificateTest {
         file(pem(new PemObject("PRIVATE KEY", new byte[9]), rsa.certificate())),
         null,
         "is damaged");
-    assertRefused(folder.resolve("absent.pem"), null, "does not exist");
-    assertRefused(folder, null, "cannot be read");
+    assertRefused(directory.resolve("absent.pem"), null, "does not exist");
+    assertRefused(directory, null, "cannot be read");
   }
 
   private static void assertRefused(Path file, String password, String cause) {

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 
 /**
- * What reading a whole backup folder has found.
+ * What reading a whole backup directory has found.
  *
  * @param backups those whose description can be read, oldest first
  * @param problems a sentence for each file that is damaged or missing
@@ -30,14 +30,16 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
   public record Checked(BackupManifest backup, boolean sound, long reachMillis) {}
 
   /** The size of what a check reads. */
-  public static long bytes(BackupFolder folder) throws IOException {
-    return folder.disk().list(StoredFile.FOLDER).values().stream().mapToLong(each -> each).sum()
-        + LogSegment.list(folder.disk()).stream().mapToLong(LogSegment::bytes).sum();
+  public static long bytes(BackupDirectory directory) throws IOException {
+    return directory.disk().list(StoredFile.DIRECTORY).values().stream()
+            .mapToLong(each -> each)
+            .sum()
+        + LogSegment.list(directory.disk()).stream().mapToLong(LogSegment::bytes).sum();
   }
 
-  /** Checks a folder without showing progress. */
-  public static BackupCheck run(BackupFolder folder) throws IOException {
-    return run(folder, bytes -> {});
+  /** Checks a directory without showing progress. */
+  public static BackupCheck run(BackupDirectory directory) throws IOException {
+    return run(directory, bytes -> {});
   }
 
   /**
@@ -45,18 +47,19 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
    * knows of.
    *
    * @param progress receives the number of bytes of each piece that has been read
-   * @throws TapdbException if the folder has no backup
+   * @throws TapdbException if the directory has no backup
    */
-  public static BackupCheck run(BackupFolder folder, LongConsumer progress) throws IOException {
-    if (folder.names().isEmpty()) {
-      throw folder.nothingComplete();
+  public static BackupCheck run(BackupDirectory directory, LongConsumer progress)
+      throws IOException {
+    if (directory.names().isEmpty()) {
+      throw directory.nothingComplete();
     }
-    Reading reading = new Reading(folder, progress);
+    Reading reading = new Reading(directory, progress);
     reading.followedLog();
     List<Checked> backups = new ArrayList<>();
-    for (String name : folder.names()) {
+    for (String name : directory.names()) {
       try {
-        backups.add(reading.backup(folder.description(name)));
+        backups.add(reading.backup(directory.description(name)));
       } catch (TapdbException unreadable) {
         reading.problems.add(unreadable.getMessage());
       }
@@ -66,26 +69,26 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
 
   private static final class Reading {
     final Set<String> problems = new LinkedHashSet<>();
-    private final BackupFolder folder;
+    private final BackupDirectory directory;
     private final LongConsumer progress;
     private final Map<StoredFile, Boolean> sound = new HashMap<>();
     private final byte[] buffer = new byte[BUFFER_BYTES];
 
-    Reading(BackupFolder folder, LongConsumer progress) {
-      this.folder = folder;
+    Reading(BackupDirectory directory, LongConsumer progress) {
+      this.directory = directory;
       this.progress = progress;
     }
 
     void followedLog() throws IOException {
       LogSegment before = null;
       OpTime end = null;
-      for (LogSegment segment : LogSegment.list(folder.disk())) {
+      for (LogSegment segment : LogSegment.list(directory.disk())) {
         if (end != null && !segment.first() && !segment.after().equals(end)) {
-          problems.add(segment.doesNotFollow(before, folder).getMessage());
+          problems.add(segment.doesNotFollow(before, directory).getMessage());
         }
         before = segment;
         try {
-          end = segment.end(folder);
+          end = segment.end(directory);
         } catch (TapdbException damaged) {
           problems.add(damaged.getMessage());
           end = null;
@@ -103,15 +106,15 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
         all &= sound.get(file);
       }
       if (all) {
-        RestorePlan plan = RestorePlan.of(folder, backup.name());
-        new LogWalk(folder, backup.baseAt(), plan.upTo(), (opTime, entry) -> true)
+        RestorePlan plan = RestorePlan.of(directory, backup.name());
+        new LogWalk(directory, backup.baseAt(), plan.upTo(), (opTime, entry) -> true)
             .throughBackup(backup);
       }
       return new Checked(backup, all, Math.max(reach(backup), backup.end().millis()));
     }
 
     private long reach(BackupManifest backup) throws IOException {
-      LogWalk walk = new LogWalk(folder, backup.end().entry(), null, (opTime, entry) -> true);
+      LogWalk walk = new LogWalk(directory, backup.end().entry(), null, (opTime, entry) -> true);
       try {
         walk.throughFollowed();
       } catch (TapdbException damaged) {
@@ -122,7 +125,7 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
 
     private boolean isSound(StoredFile file) throws IOException {
       try {
-        folder.read(file, buffer, (offset, bytes, length) -> progress.accept(length));
+        directory.read(file, buffer, (offset, bytes, length) -> progress.accept(length));
         return true;
       } catch (TapdbException damaged) {
         problems.add(damaged.getMessage());

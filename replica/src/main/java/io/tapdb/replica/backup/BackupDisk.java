@@ -7,8 +7,8 @@ import java.io.InputStream;
 import java.util.Map;
 
 /**
- * The file operations that a backup folder needs. Names are relative to the folder, with at most
- * one slash. Confined to one thread.
+ * The file operations that a backup directory needs. Names are relative to the directory, with at
+ * most one slash. Confined to one thread.
  */
 public interface BackupDisk {
   /** How the name of a draft begins; a UUID follows. */
@@ -32,11 +32,11 @@ public interface BackupDisk {
   }
 
   /**
-   * The files of a subfolder with their lengths, by their names in it.
+   * The files of a subdirectory with their lengths, by their names in it.
    *
-   * @param folder empty for the backup folder itself
+   * @param directory empty for the backup directory itself
    */
-  Map<String, Long> list(String folder) throws IOException;
+  Map<String, Long> list(String directory) throws IOException;
 
   /** Opens a file for reading; null if there is none. */
   InputStream read(String name) throws IOException;
@@ -56,6 +56,6 @@ public interface BackupDisk {
   /** Takes a lock, which ends with the process at the latest; null if it is held already. */
   Closeable lock(String name) throws IOException;
 
-  /** How messages refer to a file, or to the folder if the name is empty. */
+  /** How messages refer to a file, or to the directory if the name is empty. */
   String show(String name);
 }

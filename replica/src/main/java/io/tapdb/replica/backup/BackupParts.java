@@ -18,5 +18,5 @@ public record BackupParts(
     Executor loop,
     Workers workers,
     NodeClock clock,
-    BackupFolder folder,
+    BackupDirectory directory,
     BackupRules rules) {}

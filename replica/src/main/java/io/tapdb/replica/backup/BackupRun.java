@@ -32,10 +32,10 @@ public final class BackupRun {
     /** An attempt has begun; the files have no checksums yet. */
     default void opened(BackupManifest backup) {}
 
-    /** That many bytes of the files of this attempt are in the folder. */
+    /** That many bytes of the files of this attempt are in the directory. */
     default void moved(long bytes) {}
 
-    /** That many more bytes need not be fetched, because the folder has them; before a move. */
+    /** That many more bytes need not be fetched, because the directory has them; before a move. */
     default void found(long bytes) {}
 
     /** An attempt has failed, and another follows. */
@@ -51,7 +51,7 @@ public final class BackupRun {
    * What a run has done.
    *
    * @param received bytes transferred, in that many chunks
-   * @param shared bytes of the backup that the folder had already
+   * @param shared bytes of the backup that the directory had already
    * @param dropped the number of old backups that were removed
    * @param leftOver why what is no longer needed could not be removed; empty if it was
    */
@@ -124,11 +124,11 @@ public final class BackupRun {
   }
 
   private void begin() throws IOException {
-    lock = parts.folder().disk().lock(LOCK);
+    lock = parts.directory().disk().lock(LOCK);
     if (lock == null) {
       throw new TapdbException(
           ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
-          "another backup into " + parts.folder().disk().show("") + " is in progress");
+          "another backup into " + parts.directory().disk().show("") + " is in progress");
     }
     attempt();
   }
@@ -151,13 +151,13 @@ public final class BackupRun {
       calls.breakOff(0, source + " is no longer the primary");
       return;
     }
-    BackupManifest previous = parts.folder().newestReadable().orElse(null);
+    BackupManifest previous = parts.directory().newestReadable().orElse(null);
     if (previous != null) {
-      SameSource.check(previous, wanted.source(), partial, parts.folder().disk().show(""));
+      SameSource.check(previous, wanted.source(), partial, parts.directory().disk().show(""));
       notBefore(previous.isPartial() ? OpTime.NULL : previous.end().entry());
     }
     if (LogSegment.isLater(earliest, wanted.end().entry())) {
-      calls.breakOff(0, source + ": it is behind what the folder has already");
+      calls.breakOff(0, source + ": it is behind what the directory has already");
       return;
     }
     notBefore(wanted.end().entry());
@@ -169,10 +169,10 @@ public final class BackupRun {
     if (!parts.rules().takesEndAgain()) {
       opened = new BackupRequests.Opened(opened.id(), wanted.withEnd(firstEnd));
     }
-    parts.folder().begin();
-    name = parts.folder().nameFor(wanted.end().millis());
+    parts.directory().begin();
+    name = parts.directory().nameFor(wanted.end().millis());
     if (!parts.rules().describesLast()) {
-      parts.folder().publish(wanted.completed(name, wanted.files(), partial));
+      parts.directory().publish(wanted.completed(name, wanted.files(), partial));
     }
     attempts++;
     done = 0;
@@ -198,10 +198,10 @@ public final class BackupRun {
 
     @Override
     public void fetched(List<StoredFile> files) throws IOException {
-      BackupFolder folder = parts.folder();
+      BackupDirectory directory = parts.directory();
       BackupManifest backup = opened.description().completed(name, files, partial);
-      folder.disk().settle();
-      folder.publish(backup);
+      directory.disk().settle();
+      directory.publish(backup);
       Totals totals = prune();
       leave(
           () -> {
@@ -214,7 +214,7 @@ public final class BackupRun {
   /** The backup is complete, whatever happens here. */
   private Totals prune() {
     try {
-      return new Totals(received, chunks, shared, parts.folder().prune(keep), "");
+      return new Totals(received, chunks, shared, parts.directory().prune(keep), "");
     } catch (IOException refused) {
       return new Totals(received, chunks, shared, 0, String.valueOf(refused.getMessage()));
     }

@@ -259,7 +259,8 @@ public final class BackupSource {
     if (!history.isEmpty() && !history.equals(log.history())) {
       throw new TapdbException(
           ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
-          "the backups in the folder are of another set or node" + BackupFolder.OWN_FOLDER);
+          "the backups in the directory are of another set or node"
+              + BackupDirectory.OWN_DIRECTORY);
     }
     return log.after(after, upTo).fields();
   }

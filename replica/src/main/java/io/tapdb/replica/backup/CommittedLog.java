@@ -27,7 +27,7 @@ final class CommittedLog {
   /** Tells it from the oplogs of other sets and nodes, in which the same optimes may occur. */
   String history() throws IOException {
     if (!node.member().isInSet()) {
-      return node.data().folderId().get();
+      return node.data().directoryId().get();
     }
     return node.member()
         .view()

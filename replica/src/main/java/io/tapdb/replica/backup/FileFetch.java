@@ -19,8 +19,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Brings the files of one open backup into the folder: first the oplog, which the source may drop,
- * then the files of its stores, except for those that the folder has. Confined to the loop.
+ * Brings the files of one open backup into the directory: first the oplog, which the source may
+ * drop, then the files of its stores, except for those that the directory has. Confined to the
+ * loop.
  */
 final class FileFetch implements Closeable {
   private static final int CHUNK_BYTES = 4 << 20;
@@ -34,7 +35,7 @@ final class FileFetch implements Closeable {
   /** Receives progress and the end. */
   interface Listener {
     /**
-     * More is in the folder.
+     * More is in the directory.
      *
      * @param done bytes of the stores' files, fetched or found
      * @param received bytes that were transferred for it
@@ -99,11 +100,11 @@ final class FileFetch implements Closeable {
   /**
    * Begins.
    *
-   * @param previous the newest backup in the folder, or null
+   * @param previous the newest backup in the directory, or null
    */
   void start(BackupManifest previous) throws IOException {
-    parts.folder().disk().settle();
-    present.putAll(parts.folder().disk().list(StoredFile.FOLDER));
+    parts.directory().disk().settle();
+    present.putAll(parts.directory().disk().list(StoredFile.DIRECTORY));
     BackupManifest wanted = opened.description();
     Map<String, StoredFile> unchanged = new HashMap<>();
     if (previous != null && previous.source().store() == wanted.source().store()) {
@@ -120,7 +121,7 @@ final class FileFetch implements Closeable {
       }
     }
     if (wanted.end().entry().isAfter(wanted.baseAt()) && parts.rules().beginsWithBase()) {
-      writing = new StoringFile(parts.folder().disk());
+      writing = new StoringFile(parts.directory().disk());
       fetchLog(wanted.baseAt());
     } else {
       compare();
@@ -226,7 +227,7 @@ final class FileFetch implements Closeable {
 
   private void write(Chunk chunk) throws IOException {
     if (writing == null) {
-      writing = new StoringFile(parts.folder().disk());
+      writing = new StoringFile(parts.directory().disk());
     }
     ByteBuffer content = chunk.content;
     writing.write(content.array(), content.arrayOffset() + content.position(), chunk.bytes);

@@ -5,7 +5,7 @@ import io.tapdb.oplog.OpTime;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** Appends batches to the followed oplog of a backup folder. Confined to the loop. */
+/** Appends batches to the followed oplog of a backup directory. Confined to the loop. */
 final class FollowedLog implements Closeable {
   private final BackupDisk disk;
   private final long segmentBytes;
@@ -18,7 +18,7 @@ final class FollowedLog implements Closeable {
   /**
    * Continues after an entry, in a new file, because the last one may end with half a batch.
    *
-   * @param first whether the folder's oplog does not end with that entry
+   * @param first whether the directory's oplog does not end with that entry
    */
   FollowedLog(BackupDisk disk, OpTime after, boolean first, long segmentBytes) {
     this.disk = disk;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** A backup folder on the heap that can lose power: for simulations and tests. */
+/** A backup directory on the heap that can lose power: for simulations and tests. */
 public final class HeapBackupDisk implements BackupDisk {
   private final Map<String, Content> files = new TreeMap<>();
   private final Set<String> unsettled = new TreeSet<>();
@@ -43,7 +43,7 @@ public final class HeapBackupDisk implements BackupDisk {
     }
   }
 
-  /** Has deleting fail, as in a folder that may only be added to. */
+  /** Has deleting fail, as in a directory that may only be added to. */
   public void refuseDeletes(boolean refuses) {
     refusesDeletes = refuses;
   }
@@ -57,12 +57,12 @@ public final class HeapBackupDisk implements BackupDisk {
   }
 
   @Override
-  public Map<String, Long> list(String folder) {
+  public Map<String, Long> list(String directory) {
     Map<String, Long> found = new TreeMap<>();
     files.forEach(
         (name, content) -> {
           int slash = name.indexOf('/');
-          if (name.substring(0, Math.max(slash, 0)).equals(folder)) {
+          if (name.substring(0, Math.max(slash, 0)).equals(directory)) {
             found.put(name.substring(slash + 1), (long) content.bytes.size());
           }
         });

@@ -117,7 +117,7 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
       piece = rest.readNBytes(1 << 16);
     }
     if (zeros < MIN_UNWRITTEN) {
-      throw BackupFolder.damaged(shown, "the checksum of a batch of entries is wrong");
+      throw BackupDirectory.damaged(shown, "the checksum of a batch of entries is wrong");
     }
   }
 

@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
  * @param first whether it begins a stretch of the oplog, instead of continuing the file before it
  */
 record LogSegment(OpTime after, boolean first, long bytes) {
-  private static final String FOLDER = "log";
+  private static final String DIRECTORY = "log";
   private static final Pattern NAME =
       Pattern.compile("([0-9a-f]{16})-([0-9a-f]{16})(-first)?\\.log");
 
   /** All of them, oldest first. */
   static List<LogSegment> list(BackupDisk disk) throws IOException {
     List<LogSegment> all = new ArrayList<>();
-    for (Map.Entry<String, Long> file : new TreeMap<>(disk.list(FOLDER)).entrySet()) {
+    for (Map.Entry<String, Long> file : new TreeMap<>(disk.list(DIRECTORY)).entrySet()) {
       Matcher name = NAME.matcher(file.getKey());
       if (name.matches()) {
         long timestamp = HexFormat.fromHexDigitsToLong(name.group(1));
@@ -42,7 +42,7 @@ record LogSegment(OpTime after, boolean first, long bytes) {
   String path() {
     HexFormat hex = HexFormat.of();
     String name = hex.toHexDigits(after.timestamp()) + "-" + hex.toHexDigits(after.term());
-    return FOLDER + "/" + name + (first ? "-first" : "") + ".log";
+    return DIRECTORY + "/" + name + (first ? "-first" : "") + ".log";
   }
 
   /** Whether nothing between that entry and this file is missing in it. */
@@ -56,10 +56,10 @@ record LogSegment(OpTime after, boolean first, long bytes) {
   }
 
   /** Reads all of it, and returns its last entry. */
-  OpTime end(BackupFolder folder) throws IOException {
+  OpTime end(BackupDirectory directory) throws IOException {
     OpTime last = after;
-    String shown = folder.disk().show(path());
-    try (InputStream in = folder.open(path())) {
+    String shown = directory.disk().show(path());
+    try (InputStream in = directory.open(path())) {
       for (LogBatch each = LogBatch.read(in, shown);
           each != null;
           each = LogBatch.read(in, shown)) {
@@ -70,13 +70,13 @@ record LogSegment(OpTime after, boolean first, long bytes) {
   }
 
   /** The error for a file that does not follow the entry at which the one before it ends. */
-  TapdbException doesNotFollow(LogSegment before, BackupFolder folder) {
+  TapdbException doesNotFollow(LogSegment before, BackupDirectory directory) {
     return new TapdbException(
         ErrorCode.CHECKSUM_MISMATCH,
         "the oplog between "
-            + folder.disk().show(before.path())
+            + directory.disk().show(before.path())
             + " and "
-            + folder.disk().show(path())
+            + directory.disk().show(path())
             + " is missing: a file is gone, or the first one is too short");
   }
 }

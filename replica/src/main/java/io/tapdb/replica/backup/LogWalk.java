@@ -19,7 +19,7 @@ final class LogWalk {
     boolean visit(OpTime opTime, byte[] entry) throws IOException;
   }
 
-  private final BackupFolder folder;
+  private final BackupDirectory directory;
   private final Visitor visitor;
   private final OpTime last;
   private OpTime at;
@@ -36,8 +36,8 @@ final class LogWalk {
    *
    * @param last nothing is read after this entry; null to read on as far as possible
    */
-  LogWalk(BackupFolder folder, OpTime after, OpTime last, Visitor visitor) {
-    this.folder = folder;
+  LogWalk(BackupDirectory directory, OpTime after, OpTime last, Visitor visitor) {
+    this.directory = directory;
     this.at = after;
     this.last = last;
     this.visitor = visitor;
@@ -73,7 +73,7 @@ final class LogWalk {
       through(file.path());
     }
     if (!at.equals(backup.end().entry())) {
-      throw BackupFolder.damaged(
+      throw BackupDirectory.damaged(
           "the backup " + backup.name(),
           "its data end at " + at + ", not at " + backup.end().entry());
     }
@@ -85,7 +85,7 @@ final class LogWalk {
    * @throws TapdbException if a file is damaged or missing
    */
   void throughFollowed() throws IOException {
-    List<LogSegment> segments = LogSegment.list(folder.disk());
+    List<LogSegment> segments = LogSegment.list(directory.disk());
     int start = 0;
     while (start + 1 < segments.size() && segments.get(start + 1).reachesBackTo(at)) {
       start++;
@@ -97,11 +97,11 @@ final class LogWalk {
       } else if (segment.first()) {
         return;
       } else if (i > 0) {
-        throw segment.doesNotFollow(segments.get(i - 1), folder);
+        throw segment.doesNotFollow(segments.get(i - 1), directory);
       } else {
         throw new TapdbException(
             ErrorCode.CHECKSUM_MISMATCH,
-            "the oplog before " + folder.disk().show(segment.path()) + " is missing");
+            "the oplog before " + directory.disk().show(segment.path()) + " is missing");
       }
     }
   }
@@ -111,9 +111,9 @@ final class LogWalk {
   }
 
   private void through(String path) throws IOException {
-    String shown = folder.disk().show(path);
+    String shown = directory.disk().show(path);
     joined = false;
-    try (InputStream in = folder.open(path)) {
+    try (InputStream in = directory.open(path)) {
       while (!isOver()) {
         LogBatch batch = LogBatch.read(in, shown);
         if (batch == null) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * format, the last one the checksum of all lines before it.
  */
 final class ManifestFile {
-  /** The format of the folder that this version writes; it reads all earlier ones. */
+  /** The format of the directory that this version writes; it reads all earlier ones. */
   static final int FORMAT = 1;
 
   private static final Pattern FIRST_LINES =
@@ -71,7 +71,7 @@ final class ManifestFile {
     int end = text.lastIndexOf(CHECKSUM);
     Matcher first = FIRST_LINES.matcher(text);
     if (!first.lookingAt() || end < 0 || !sealed(text.substring(0, end)).equals(text)) {
-      throw BackupFolder.damaged(shown, "its checksum is wrong");
+      throw BackupDirectory.damaged(shown, "its checksum is wrong");
     }
     if (Integer.parseInt(first.group(1)) > FORMAT) {
       throw new TapdbException(

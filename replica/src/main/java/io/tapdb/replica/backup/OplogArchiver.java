@@ -111,16 +111,16 @@ public final class OplogArchiver {
   }
 
   private void begin() throws IOException {
-    BackupFolder folder = parts.folder();
-    lock = folder.disk().lock(LOCK);
+    BackupDirectory directory = parts.directory();
+    lock = directory.disk().lock(LOCK);
     if (lock == null) {
       throw new TapdbException(
           ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
-          "another process follows the oplog into " + folder.disk().show(""));
+          "another process follows the oplog into " + directory.disk().show(""));
     }
     movedNanos = parts.clock().nanos();
-    BackupManifest newest = folder.newestReadable().orElse(null);
-    List<LogSegment> segments = LogSegment.list(folder.disk());
+    BackupManifest newest = directory.newestReadable().orElse(null);
+    List<LogSegment> segments = LogSegment.list(directory.disk());
     needed = segments.isEmpty() ? OpTime.NULL : segments.getLast().after();
     history = newest == null ? "" : newest.source().history();
     if (newest == null) {
@@ -135,7 +135,7 @@ public final class OplogArchiver {
   private void resume(List<LogSegment> segments, OpTime newest) throws IOException {
     OpTime end;
     try {
-      end = segments.getLast().end(parts.folder());
+      end = segments.getLast().end(parts.directory());
     } catch (TapdbException damaged) {
       listener.retrying(damaged.getMessage());
       takeBackup();
@@ -149,7 +149,7 @@ public final class OplogArchiver {
   }
 
   private void follow(OpTime after, boolean first) {
-    log = new FollowedLog(parts.folder().disk(), after, first, limits.segmentBytes());
+    log = new FollowedLog(parts.directory().disk(), after, first, limits.segmentBytes());
     newCalls().run(this::connect);
   }
 
@@ -201,12 +201,12 @@ public final class OplogArchiver {
 
   /** Restoring then takes longer for the oplog than for the files. */
   private boolean hasOutgrownBackup() throws IOException {
-    BackupManifest newest = parts.folder().newestReadable().orElse(null);
+    BackupManifest newest = parts.directory().newestReadable().orElse(null);
     if (newest == null) {
       return true;
     }
     long since =
-        LogSegment.list(parts.folder().disk()).stream()
+        LogSegment.list(parts.directory().disk()).stream()
             .filter(each -> !LogSegment.isLater(newest.end().entry(), each.after()))
             .mapToLong(LogSegment::bytes)
             .sum();
@@ -232,7 +232,7 @@ public final class OplogArchiver {
     log.close();
     log = null;
     listener.lost(needed);
-    BackupManifest newest = parts.folder().newestReadable().orElse(null);
+    BackupManifest newest = parts.directory().newestReadable().orElse(null);
     if (newest != null && LogSegment.isLater(newest.end().entry(), needed)) {
       follow(newest.end().entry(), true);
     } else {

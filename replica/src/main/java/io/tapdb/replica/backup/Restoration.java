@@ -88,7 +88,7 @@ public final class Restoration {
    */
   public Result run() throws IOException {
     for (StoredFile file : plan.backup().filesOf(StoredFile.LOG)) {
-      plan.folder().read(file, buffer, (offset, piece, length) -> {});
+      plan.directory().read(file, buffer, (offset, piece, length) -> {});
     }
     install(StoredFile.BASE, target.stores().stableStore());
     install(StoredFile.LOCAL, target.stores().localStore());
@@ -124,14 +124,14 @@ public final class Restoration {
     try (StableStoreImport copy = begun) {
       Set<String> linked = copy.files().keySet();
       for (StoredFile file : plan.backup().filesOf(name)) {
-        BackupFolder.Pieces write =
+        BackupDirectory.Pieces write =
             (offset, piece, length) -> {
               if (!linked.contains(file.name())) {
                 copy.writeBehind(file.name(), offset, piece, 0, length);
               }
               moved(length);
             };
-        plan.folder().read(file, buffer, write);
+        plan.directory().read(file, buffer, write);
       }
       copy.finish(part.format(), part.at());
     }
@@ -142,7 +142,8 @@ public final class Restoration {
     MemoryImage.begin(tables, plan.backup().baseAt());
     for (StoredFile file : plan.backup().filesOf(StoredFile.MEMORY)) {
       ByteArrayOutputStream content = new ByteArrayOutputStream();
-      plan.folder().read(file, buffer, (offset, piece, length) -> content.write(piece, 0, length));
+      plan.directory()
+          .read(file, buffer, (offset, piece, length) -> content.write(piece, 0, length));
       MemoryImage.load(tables, content.toByteArray());
       moved(content.size());
     }
@@ -174,7 +175,7 @@ public final class Restoration {
   private void replay(Engine engine) throws IOException {
     LogWalk walk =
         new LogWalk(
-            plan.folder(),
+            plan.directory(),
             plan.backup().baseAt(),
             plan.upTo(),
             (opTime, entry) -> {

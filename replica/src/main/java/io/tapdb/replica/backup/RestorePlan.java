@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A moment that a backup folder can restore, and what that takes.
+ * A moment that a backup directory can restore, and what that takes.
  *
  * @param backup whose files are used
  * @param upTo the last entry that is replayed
@@ -18,35 +18,39 @@ import java.util.List;
  * @param followedBytes the size of the entries after the end of the backup
  */
 public record RestorePlan(
-    BackupFolder folder, BackupManifest backup, OpTime upTo, long millis, long followedBytes) {
+    BackupDirectory directory,
+    BackupManifest backup,
+    OpTime upTo,
+    long millis,
+    long followedBytes) {
 
   /** The newest backup with all of the oplog that follows it. */
-  public static RestorePlan newest(BackupFolder folder) throws IOException {
-    List<String> names = folder.names();
+  public static RestorePlan newest(BackupDirectory directory) throws IOException {
+    List<String> names = directory.names();
     if (names.isEmpty()) {
-      throw folder.nothingComplete();
+      throw directory.nothingComplete();
     }
-    return reach(folder, folder.description(names.getLast()), Long.MAX_VALUE);
+    return reach(directory, directory.description(names.getLast()), Long.MAX_VALUE);
   }
 
   /** One backup as of its own moment. */
-  public static RestorePlan of(BackupFolder folder, String name) throws IOException {
-    BackupManifest backup = folder.description(name);
+  public static RestorePlan of(BackupDirectory directory, String name) throws IOException {
+    BackupManifest backup = directory.description(name);
     checkLevel(backup, backup.source().featureLevel());
-    return new RestorePlan(folder, backup, backup.end().entry(), backup.end().millis(), 0);
+    return new RestorePlan(directory, backup, backup.end().entry(), backup.end().millis(), 0);
   }
 
   /**
    * Everything that was written up to a time, and nothing later.
    *
-   * @throws TapdbException if the folder does not cover that time; the message says what it does
+   * @throws TapdbException if the directory does not cover that time; the message says what it does
    */
-  public static RestorePlan until(BackupFolder folder, long millis) throws IOException {
+  public static RestorePlan until(BackupDirectory directory, long millis) throws IOException {
     BackupManifest later = null;
-    for (String name : folder.names().reversed()) {
-      BackupManifest backup = folder.description(name);
+    for (String name : directory.names().reversed()) {
+      BackupManifest backup = directory.description(name);
       if (backup.end().writtenMillis() <= millis) {
-        RestorePlan plan = reach(folder, backup, millis);
+        RestorePlan plan = reach(directory, backup, millis);
         if (plan.millis() < millis) {
           throw notCovered(millis, "the nearest moment before it is " + time(plan.millis()), later);
         }
@@ -55,7 +59,7 @@ public record RestorePlan(
       later = backup;
     }
     throw later == null
-        ? folder.nothingComplete()
+        ? directory.nothingComplete()
         : notCovered(millis, "there is no backup before it", later);
   }
 
@@ -74,12 +78,12 @@ public record RestorePlan(
   }
 
   /** How far a backup gets towards a time. */
-  static RestorePlan reach(BackupFolder folder, BackupManifest backup, long wanted)
+  static RestorePlan reach(BackupDirectory directory, BackupManifest backup, long wanted)
       throws IOException {
     long[] written = {backup.end().writtenMillis()};
     LogWalk walk =
         new LogWalk(
-            folder,
+            directory,
             backup.end().entry(),
             null,
             (opTime, entry) -> {
@@ -100,7 +104,7 @@ public record RestorePlan(
     }
     checkLevel(backup, Math.max(backup.source().featureLevel(), walk.featureLevel()));
     long covered = Math.max(written[0], Math.max(backup.end().millis(), walk.millis()));
-    return new RestorePlan(folder, backup, walk.at(), Math.min(covered, wanted), walk.bytes());
+    return new RestorePlan(directory, backup, walk.at(), Math.min(covered, wanted), walk.bytes());
   }
 
   private static void checkLevel(BackupManifest backup, int level) {

@@ -7,8 +7,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
 /**
- * Keeps the backups of a folder to one source and one kind. Otherwise the newest backup, and those
- * that are dropped, would be of either.
+ * Keeps the backups of a directory to one source and one kind. Otherwise the newest backup, and
+ * those that are dropped, would be of either.
  */
 final class SameSource {
   private SameSource() {}
@@ -17,16 +17,16 @@ final class SameSource {
    * Refuses a backup that does not continue the previous one.
    *
    * @param partial what the new one selects; empty for a whole one
-   * @param folder how messages refer to the folder
+   * @param directory how messages refer to the directory
    */
   static void check(
-      BackupManifest previous, BackupManifest.Source next, Doc partial, String folder) {
+      BackupManifest previous, BackupManifest.Source next, Doc partial, String directory) {
     if (previous.isPartial() == partial.isEmpty()) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
-          folder
+          directory
               + (previous.isPartial() ? " has partial backups" : " has whole backups")
-              + "; give whole and partial ones separate folders");
+              + "; give whole and partial ones separate directories");
     }
     BackupManifest.Source source = previous.source();
     if (previous.isPartial()) {
@@ -34,13 +34,13 @@ final class SameSource {
       Value set =
           previous.details().get(BackupManifest.PARTIAL).doc().get(BackupManifest.PARTIAL_SET);
       if (set.isString() && !set.sameBytes(partial.get(BackupManifest.PARTIAL_SET))) {
-        throw refused(folder, named(set.string()));
+        throw refused(directory, named(set.string()));
       }
     } else if (!source.set().equals(next.set())) {
-      throw refused(folder, named(source.set()));
+      throw refused(directory, named(source.set()));
     } else if (!source.history().isEmpty() && !source.history().equals(next.history())) {
       throw refused(
-          folder,
+          directory,
           source.set().isEmpty()
               ? "another standalone node"
               : "another set named '" + source.set() + "'");
@@ -51,9 +51,9 @@ final class SameSource {
     return set.isEmpty() ? "a standalone node" : "the set '" + set + "'";
   }
 
-  private static TapdbException refused(String folder, String source) {
+  private static TapdbException refused(String directory, String source) {
     return new TapdbException(
         ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
-        folder + " has backups of " + source + BackupFolder.OWN_FOLDER);
+        directory + " has backups of " + source + BackupDirectory.OWN_DIRECTORY);
   }
 }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 final class SourceCalls {
   static final long ANSWER_MILLIS = 30_000;
 
-  /** Work that uses the backup folder. */
+  /** Work that uses the backup directory. */
   interface Step {
     void run() throws IOException;
   }
@@ -82,16 +82,16 @@ final class SourceCalls {
     try {
       step.run();
     } catch (IOException refused) {
-      fail(unwritable(parts.folder(), refused));
+      fail(unwritable(parts.directory(), refused));
     } catch (TapdbException refused) {
       fail(refused);
     }
   }
 
-  static TapdbException unwritable(BackupFolder folder, IOException refused) {
+  static TapdbException unwritable(BackupDirectory directory, IOException refused) {
     return new TapdbException(
         ErrorCode.OPERATION_FAILED,
-        folder.disk().show("") + " cannot be written: " + refused.getMessage());
+        directory.disk().show("") + " cannot be written: " + refused.getMessage());
   }
 
   /** Whether a member has refused the user, as every other one will. */

@@ -10,8 +10,8 @@ import io.tapdb.document.bson.Value;
 import java.util.regex.Pattern;
 
 /**
- * A file of a backup. Its name in the folder is made of all its properties, so that backups share
- * the files that they have in common.
+ * A file of a backup. Its name in the directory is made of all its properties, so that backups
+ * share the files that they have in common.
  *
  * @param part what it belongs to: {@link #BASE}, {@link #MEMORY}, {@link #LOCAL} or {@link #LOG}
  * @param name its name at the source
@@ -30,8 +30,8 @@ public record StoredFile(String part, String name, long bytes, String checksum) 
   /** The entries after those in the stable store. */
   public static final String LOG = "log";
 
-  /** The subfolder of all such files. */
-  public static final String FOLDER = "files";
+  /** The subdirectory of all such files. */
+  public static final String DIRECTORY = "files";
 
   private static final Pattern PLAIN = Pattern.compile("\\w[\\w.-]{0,127}");
   private static final Pattern CHECKSUM = Pattern.compile("(?:[0-9a-f]{16})?");
@@ -39,7 +39,7 @@ public record StoredFile(String part, String name, long bytes, String checksum) 
       Pattern.compile(
           "(?:" + String.join("|", BASE, LOCAL, MEMORY, LOG) + ")-.+-\\d+-[0-9a-f]{16}");
 
-  /** Refuses names that could lead out of the folder. */
+  /** Refuses names that could lead out of the directory. */
   public StoredFile {
     if (!PLAIN.matcher(part).matches()
         || !PLAIN.matcher(name).matches()
@@ -76,23 +76,23 @@ public record StoredFile(String part, String name, long bytes, String checksum) 
     return part.equals(BASE) && name.endsWith(".sst");
   }
 
-  /** Its name in the subfolder, up to the checksum. */
+  /** Its name in the subdirectory, up to the checksum. */
   String prefix() {
     return part + "-" + name + "-" + bytes + "-";
   }
 
-  /** Its name in the subfolder. */
+  /** Its name in the subdirectory. */
   String storedName() {
     return prefix() + checksum;
   }
 
-  /** Whether a file in the subfolder has a name that only a backup gives. */
+  /** Whether a file in the subdirectory has a name that only a backup gives. */
   static boolean isStoredName(String file) {
     return STORED_NAME.matcher(file).matches();
   }
 
-  /** Its name in the backup folder. */
+  /** Its name in the backup directory. */
   public String path() {
-    return FOLDER + "/" + storedName();
+    return DIRECTORY + "/" + storedName();
   }
 }

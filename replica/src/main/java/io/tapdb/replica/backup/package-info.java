@@ -5,7 +5,7 @@
  *
  * <p>{@link io.tapdb.replica.backup.BackupSource} is the member's side. In the tool, {@link
  * io.tapdb.replica.backup.BackupRun} takes one backup into a {@link
- * io.tapdb.replica.backup.BackupFolder}, {@link io.tapdb.replica.backup.OplogArchiver} keeps
+ * io.tapdb.replica.backup.BackupDirectory}, {@link io.tapdb.replica.backup.OplogArchiver} keeps
  * fetching the oplog, {@link io.tapdb.replica.backup.RestorePlan} chooses a moment, and {@link
  * io.tapdb.replica.backup.Restoration} makes the data of a node from it. All of it works on ports.
  */

@@ -12,7 +12,7 @@ public final class MemberFileDamagedException extends IOException {
         "the file "
             + file
             + " is damaged; a member without its vote or configuration must not continue:"
-            + " remove its data folder and let it copy the data from another member, or restore a"
+            + " remove its data directory and let it copy the data from another member, or restore a"
             + " backup");
   }
 }

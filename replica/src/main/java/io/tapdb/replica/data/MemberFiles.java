@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
  * member that truncated its own vote could vote twice. Each file is replaced atomically and is
  * durable when the call returns, so that an answer sent afterwards can rely on it. A file is a
  * document with a checksum; a damaged file is never treated as missing. A file that an earlier
- * process was replacing may be visible without being durable, so the folder is synced before the
+ * process was replacing may be visible without being durable, so the directory is synced before the
  * first read.
  *
  * <p>Confined to the member's executor.
@@ -33,7 +33,7 @@ public final class MemberFiles {
   private static final String DELAY = "DELAY";
   private static final String PLACE = "PLACE";
   private static final String READ_ONLY = "READ_ONLY";
-  private static final String FOLDER_ID = "FOLDER_ID";
+  private static final String DIRECTORY_ID = "DIRECTORY_ID";
   private static final int CHECKSUM_BYTES = 4;
 
   private final LogDisk disk;
@@ -157,11 +157,11 @@ public final class MemberFiles {
   }
 
   /** A random number that identifies these data; drawn and stored when it is first needed. */
-  long folderId(RandomGenerator random) throws IOException {
-    Doc stored = read(FOLDER_ID);
+  long directoryId(RandomGenerator random) throws IOException {
+    Doc stored = read(DIRECTORY_ID);
     if (stored == null) {
       stored = new DocWriter().put("id", random.nextLong()).build();
-      write(FOLDER_ID, stored);
+      write(DIRECTORY_ID, stored);
     }
     return stored.get("id").int64();
   }

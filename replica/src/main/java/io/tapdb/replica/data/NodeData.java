@@ -48,7 +48,7 @@ public final class NodeData {
   private final DurableWaiters waiters = new DurableWaiters(OpTime.NULL);
   private final UseCount uses = new UseCount();
   private final MemberFiles files;
-  private final FolderId folderId;
+  private final DirectoryId directoryId;
   private final TransactionRules rules;
   private final RequiredLevels levels;
   private final MemoryTables memory;
@@ -82,7 +82,7 @@ public final class NodeData {
     this.ports = ports;
     this.settings = settings;
     this.files = files;
-    this.folderId = new FolderId(ports.oplogDisk(), ports.random());
+    this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
     this.rules = rules;
     this.memory = new MemoryTables(settings.heapBytes() / 8);
     this.levels = new RequiredLevels(ports.stores().mark());
@@ -225,8 +225,8 @@ public final class NodeData {
     return settings.heapBytes();
   }
 
-  public FolderId folderId() {
-    return folderId;
+  public DirectoryId directoryId() {
+    return directoryId;
   }
 
   /** Appends to the oplog: used by the commit lane on a primary, by replication on a secondary. */

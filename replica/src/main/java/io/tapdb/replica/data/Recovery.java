@@ -110,7 +110,7 @@ public final class Recovery {
       throw new IOException(
           "the oplog contains more data than the memory engine may hold ("
               + full.getMessage()
-              + "); start with a larger --cacheSizeMB or on an empty folder",
+              + "); start with a larger --cacheSizeMB or on an empty directory",
           full);
     }
   }

@@ -7,15 +7,15 @@ import java.io.UncheckedIOException;
 
 /**
  * The feature levels required to read what this member stores: of its log and data, and of its
- * configuration. The folder is marked with the higher one before anything of that level is stored.
- * Thread-safe.
+ * configuration. The directory is marked with the higher one before anything of that level is
+ * stored. Thread-safe.
  */
 public final class RequiredLevels {
-  private final FolderMark mark;
+  private final DirectoryMark mark;
   private volatile int data;
   private int config;
 
-  public RequiredLevels(FolderMark mark) {
+  public RequiredLevels(DirectoryMark mark) {
     this.mark = mark;
   }
 
@@ -34,8 +34,8 @@ public final class RequiredLevels {
    * than before.
    *
    * @param stored the level of the data
-   * @param whole whether the data include everything in the oplog; if not, the mark of the folder
-   *     still counts
+   * @param whole whether the data include everything in the oplog; if not, the mark of the
+   *     directory still counts
    * @param ofConfig the level of the configuration
    * @throws IOException if this version does not support one of them
    */

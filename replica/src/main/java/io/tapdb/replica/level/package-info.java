@@ -4,7 +4,7 @@
  * io.tapdb.replica.node.FeatureLevels} raises the level of the data for the first command that
  * needs it, once all members support it. {@link io.tapdb.replica.level.StoredLevel} is the level in
  * the data, {@link io.tapdb.replica.level.RequiredLevels} the level required to read this member's
- * folder, and {@link io.tapdb.replica.level.ReportedLevels} the levels that the other members have
- * reported.
+ * directory, and {@link io.tapdb.replica.level.ReportedLevels} the levels that the other members
+ * have reported.
  */
 package io.tapdb.replica.level;

@@ -63,11 +63,11 @@ final class CurrentConfig {
     SetConfig found = SetConfig.parse(BsonDocuments.tree(onDisk));
     if (!found.name().equals(parts.setName())) {
       throw new IOException(
-          "the data folder belongs to a member of the set '"
+          "the data directory belongs to a member of the set '"
               + found.name()
               + "', and a node belongs to one set only: start it with --replSet "
               + found.name()
-              + ", or on an empty folder");
+              + ", or on an empty directory");
     }
     member.execute(
         () -> {

@@ -138,7 +138,7 @@ final class Initiation {
               "members: "
                   + host
                   + " has data already, which would be lost; initiate the set there, or start it"
-                  + " on an empty folder"));
+                  + " on an empty directory"));
     } else if (--missing == 0 && !ended) {
       ended = true;
       ready.accept(config);

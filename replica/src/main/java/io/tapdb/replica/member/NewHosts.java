@@ -90,7 +90,7 @@ final class NewHosts {
                 + host
                 + " belongs to "
                 + (sameName ? "another set of the same name" : "the set '" + reply.setName() + "'")
-                + "; a node belongs to one set only: start it on an empty folder with --replSet "
+                + "; a node belongs to one set only: start it on an empty directory with --replSet "
                 + present.name()));
   }
 

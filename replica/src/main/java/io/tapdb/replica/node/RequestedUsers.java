@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 /**
  * Carries out {@link UserRequests} when the node leads, through the oplog like any other change.
  *
- * <p>A reset stays in the data folder until a majority has it, so neither a crash nor a rollback
+ * <p>A reset stays in the data directory until a majority has it, so neither a crash nor a rollback
  * loses it. Its time is stored with it, so that it is not carried out again, by this member or by
  * another one that was given a reset before, after the user has chosen a new password.
  */

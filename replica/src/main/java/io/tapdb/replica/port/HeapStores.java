@@ -6,7 +6,7 @@ import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
-import io.tapdb.replica.level.FolderMark;
+import io.tapdb.replica.level.DirectoryMark;
 import java.util.function.Supplier;
 
 /** Stores in memory, which survive a restart of their node: for simulations and tests. */
@@ -14,7 +14,7 @@ public record HeapStores(
     StableStore stableStore,
     StableStore localStore,
     RollbackFiles rollbackFiles,
-    FolderMark mark,
+    DirectoryMark mark,
     Supplier<RecordCache> caches)
     implements StoreFiles {
   private static final long CACHE_BYTES = 8 << 20;
@@ -25,7 +25,7 @@ public record HeapStores(
         stableStore,
         localStore,
         rollbackFiles,
-        FolderMark.NONE,
+        DirectoryMark.NONE,
         () -> new CaffeineCache(CACHE_BYTES));
   }
 

@@ -71,6 +71,6 @@ public interface RollbackFiles {
   /** How many changes in these files have not been put back, by namespace. Reads the disk. */
   Map<String, Long> lostDocuments();
 
-  /** The folder of the files, for the log. */
-  String folder();
+  /** The directory of the files, for the log. */
+  String directory();
 }

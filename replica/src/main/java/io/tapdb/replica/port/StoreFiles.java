@@ -4,7 +4,7 @@ package io.tapdb.replica.port;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
-import io.tapdb.replica.level.FolderMark;
+import io.tapdb.replica.level.DirectoryMark;
 import java.io.IOException;
 
 /**
@@ -32,8 +32,8 @@ public interface StoreFiles {
     return UserRequests.NONE;
   }
 
-  /** The mark that keeps versions from opening a folder that they cannot read. */
-  default FolderMark mark() {
-    return FolderMark.NONE;
+  /** The mark that keeps versions from opening a directory that they cannot read. */
+  default DirectoryMark mark() {
+    return DirectoryMark.NONE;
   }
 }

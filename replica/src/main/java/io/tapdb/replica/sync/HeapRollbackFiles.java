@@ -120,7 +120,7 @@ public final class HeapRollbackFiles implements RollbackFiles {
   }
 
   @Override
-  public String folder() {
+  public String directory() {
     return "heap";
   }
 

@@ -141,7 +141,7 @@ final class ReadabilityTracker {
             LOG_TOO_STALE,
             "This member is too stale: the oplogs of the others no longer reach back to its last"
                 + " entry. It looks for a member with an older oplog; if there is none, stop it,"
-                + " empty its data folder, and start it again, so that it copies the data again",
+                + " empty its data directory, and start it again, so that it copies the data again",
             facts(source, what));
     reportState();
   }

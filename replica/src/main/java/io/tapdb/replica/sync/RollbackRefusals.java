@@ -6,8 +6,8 @@ import io.tapdb.oplog.OpTime;
 /** Messages for rollbacks that are not allowed, with what an operator can do. */
 final class RollbackRefusals {
   static final String WHAT_TO_DO =
-      "To keep data that exist only here, copy the data folder first. Then remove the"
-          + " folder's content and start this member again: it will copy the data from another one";
+      "To keep data that exist only here, copy the data directory first. Then remove the"
+          + " directory's content and start this member again: it will copy the data from another one";
 
   private RollbackRefusals() {}
 

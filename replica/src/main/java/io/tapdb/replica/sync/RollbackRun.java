@@ -98,7 +98,7 @@ final class RollbackRun {
             .put("rbid", rollbackId);
     tail.describe(facts).put("documentsSaved", documents);
     if (savesDocuments()) {
-      facts.put("rollbackDataFileDirectory", parts.ports().stores().rollbackFiles().folder());
+      facts.put("rollbackDataFileDirectory", parts.ports().stores().rollbackFiles().directory());
     }
     facts.put("durationMillis", (parts.ports().clock().nanos() - startNanos) / 1_000_000);
     parts.ports().log().info(NodeLog.Component.ROLLBACK, LOG_SUMMARY, "Rollback summary", facts);

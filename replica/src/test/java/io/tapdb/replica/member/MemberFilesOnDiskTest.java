@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
 class MemberFilesOnDiskTest extends MemberFilesContract {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Override
   protected LogDisk disk() throws IOException {
-    return new FileDisk(folder);
+    return new FileDisk(directory);
   }
 }

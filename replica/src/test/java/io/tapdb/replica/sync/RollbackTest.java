@@ -263,7 +263,7 @@ class RollbackTest {
     assertThat(set.old.last()).isEqualTo(last);
     assertThat(set.old.faults.getFirst())
         .hasMessageContaining("on disk for good")
-        .hasMessageContaining("remove the folder's content");
+        .hasMessageContaining("remove the directory's content");
   }
 
   @Test

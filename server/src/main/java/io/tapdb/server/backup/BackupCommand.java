@@ -12,11 +12,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code tapdb backup}: copies a running set or node into a folder. */
+/** {@code tapdb backup}: copies a running set or node into a directory. */
 @CommandLine.Command(
     name = "backup",
     description =
-        "Copies a running set into a folder, as of one moment. Later backups into the same folder"
+        "Copies a running set into a directory, as of one moment. Later backups into the same directory"
             + " fetch only what is new.",
     sortOptions = false)
 final class BackupCommand implements Callable<Integer> {
@@ -26,7 +26,7 @@ final class BackupCommand implements Callable<Integer> {
       names = "--dir",
       required = true,
       paramLabel = "DIR",
-      description = "the backup folder; created if missing")
+      description = "the backup directory; created if missing")
   private Path dir;
 
   @Option(

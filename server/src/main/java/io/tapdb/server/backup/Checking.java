@@ -2,18 +2,18 @@
 package io.tapdb.server.backup;
 
 import io.tapdb.replica.backup.BackupCheck;
-import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupDirectory;
 import io.tapdb.replica.backup.BackupManifest;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Checks a backup folder, and says what it covers and what is damaged. */
+/** Checks a backup directory, and says what it covers and what is damaged. */
 final class Checking {
-  private final BackupFolder folder;
+  private final BackupDirectory directory;
   private final Terminal terminal;
 
-  Checking(BackupFolder folder, Terminal terminal) {
-    this.folder = folder;
+  Checking(BackupDirectory directory, Terminal terminal) {
+    this.directory = directory;
     this.terminal = terminal;
   }
 
@@ -22,8 +22,8 @@ final class Checking {
     long begun = System.nanoTime();
     AtomicLong read = new AtomicLong();
     BackupCheck check;
-    try (Bar bar = terminal.bar(BackupCheck.bytes(folder))) {
-      check = BackupCheck.run(folder, bytes -> bar.moveTo(read.addAndGet(bytes)));
+    try (Bar bar = terminal.bar(BackupCheck.bytes(directory))) {
+      check = BackupCheck.run(directory, bytes -> bar.moveTo(read.addAndGet(bytes)));
       bar.finish();
     }
     check.backups().forEach(each -> terminal.say(line(each)));
@@ -32,7 +32,7 @@ final class Checking {
       Timeline.lines(check.backups().stream().map(Timeline.Point::of).toList())
           .forEach(terminal::say);
     }
-    if (folder.hasUnfinished()) {
+    if (directory.hasUnfinished()) {
       terminal.say("A later backup was begun and is not complete");
     }
     check.problems().forEach(terminal::warn);

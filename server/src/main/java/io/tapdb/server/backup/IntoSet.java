@@ -26,7 +26,7 @@ final class IntoSet {
   @Option(
       names = "--from",
       paramLabel = "URI",
-      description = "copies from this running set instead of a backup folder")
+      description = "copies from this running set instead of a backup directory")
   private String from;
 
   @Option(
@@ -46,7 +46,7 @@ final class IntoSet {
   @Option(names = "--dry-run", description = "with --definitions: only shows what would change")
   private boolean dryRun;
 
-  /** Finds the moment of the backup folder to restore. */
+  /** Finds the moment of the backup directory to restore. */
   interface Planner {
     RestorePlan plan() throws IOException;
   }
@@ -54,7 +54,7 @@ final class IntoSet {
   /**
    * What the other options of the command say.
    *
-   * @param dir the backup folder, or null
+   * @param dir the backup directory, or null
    */
   record Common(Remote remote, Path dir, Planner planner, boolean drop, boolean noExpiry) {}
 
@@ -82,7 +82,7 @@ final class IntoSet {
       return Optional.of("--as needs exactly one --ns");
     }
     return from == null && !isGiven.test("--dir")
-        ? Optional.of("give --dir DIR, the backup folder, or --from URI, a running set")
+        ? Optional.of("give --dir DIR, the backup directory, or --from URI, a running set")
         : Optional.empty();
   }
 

@@ -61,7 +61,7 @@ public final class Main {
           if (!(cause instanceof IOException || cause instanceof TapdbException)) {
             throw failure;
           }
-          line.getErr().println("tapdb: " + Printable.line(FolderDisk.explain(cause)));
+          line.getErr().println("tapdb: " + Printable.line(DirectoryDisk.explain(cause)));
           return cause instanceof TapdbException refused
                   && refused.code() == ErrorCode.HOST_UNREACHABLE
               ? CANNOT_CONNECT

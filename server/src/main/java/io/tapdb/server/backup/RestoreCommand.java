@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
-import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupDirectory;
 import io.tapdb.replica.backup.RestorePlan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,23 +21,23 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code tapdb restore}: checks a backup folder, or restores a moment that it covers. */
+/** {@code tapdb restore}: checks a backup directory, or restores a moment that it covers. */
 @CommandLine.Command(
     name = "restore",
     description =
-        "Restores a backup into a running set or a data folder, or checks it. Without --until or --backup it"
-            + " restores the latest moment that the backup folder has.",
+        "Restores a backup into a running set or a data directory, or checks it. Without --until or --backup it"
+            + " restores the latest moment that the backup directory has.",
     sortOptions = false)
 final class RestoreCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Option(names = "--dir", paramLabel = "DIR", description = "the backup folder")
+  @Option(names = "--dir", paramLabel = "DIR", description = "the backup directory")
   private Path dir;
 
   @Option(
       names = "--dbpath",
       paramLabel = "DIR",
-      description = "restores into this data folder, which is empty or missing")
+      description = "restores into this data directory, which is empty or missing")
   private Path dbpath;
 
   @Option(
@@ -58,12 +58,12 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--drop",
       description =
-          "replaces what is there; the old content of a data folder is moved, not deleted")
+          "replaces what is there; the old content of a data directory is moved, not deleted")
   private boolean drop;
 
   @Option(
       names = "--read-only",
-      description = "with --dbpath: a node on that folder takes no writes, and nothing expires")
+      description = "with --dbpath: a node on that directory takes no writes, and nothing expires")
   private boolean readOnly;
 
   @Option(
@@ -74,7 +74,7 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--check",
       description =
-          "reads all files of the backup folder and lists what it covers; changes nothing")
+          "reads all files of the backup directory and lists what it covers; changes nothing")
   private boolean check;
 
   @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
@@ -116,7 +116,7 @@ final class RestoreCommand implements Callable<Integer> {
     refuseIf(until != null && backup != null, "--until and --backup exclude each other");
     if (check) {
       allowOnly("--check", "--dir", "--no-progress");
-      return new Checking(folder(), terminal).run() ? 0 : 1;
+      return new Checking(directory(), terminal).run() ? 0 : 1;
     }
     if (dbpath == null) {
       intoSet
@@ -139,18 +139,18 @@ final class RestoreCommand implements Callable<Integer> {
     return 0;
   }
 
-  private BackupFolder folder() throws IOException {
-    refuseIf(dir == null, "--dir DIR is missing: it names the backup folder");
-    return FolderDisk.existing(dir);
+  private BackupDirectory directory() throws IOException {
+    refuseIf(dir == null, "--dir DIR is missing: it names the backup directory");
+    return DirectoryDisk.existing(dir);
   }
 
   private RestorePlan plan() throws IOException {
     if (backup != null) {
-      return RestorePlan.of(folder(), backup.replaceFirst("\\.json$", ""));
+      return RestorePlan.of(directory(), backup.replaceFirst("\\.json$", ""));
     }
     return until == null
-        ? RestorePlan.newest(folder())
-        : RestorePlan.until(folder(), until.toEpochMilli());
+        ? RestorePlan.newest(directory())
+        : RestorePlan.until(directory(), until.toEpochMilli());
   }
 
   /** Refuses all but an option and those that go with it, instead of ignoring them. */

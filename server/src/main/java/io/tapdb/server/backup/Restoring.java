@@ -9,8 +9,8 @@ import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.replica.backup.RestoreTarget;
 import io.tapdb.replica.backup.RestoredData;
 import io.tapdb.replica.backup.StoredFile;
-import io.tapdb.server.config.DataFolder;
-import io.tapdb.server.process.FolderStores;
+import io.tapdb.server.config.DataDirectory;
+import io.tapdb.server.process.DirectoryStores;
 import io.tapdb.server.process.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Restores a backup into a data folder, and says what happens. */
+/** Restores a backup into a data directory, and says what happens. */
 final class Restoring {
   /**
    * What the operator has chosen.
    *
-   * @param drop whether data in the folder may be moved aside
+   * @param drop whether data in the directory may be moved aside
    */
   record Choices(boolean drop, boolean readOnly, boolean noExpiry) {}
 
@@ -38,13 +38,13 @@ final class Restoring {
     this.terminal = terminal;
   }
 
-  /** Restores; a failure before the last renames leaves the folder as it was. */
+  /** Restores; a failure before the last renames leaves the directory as it was. */
   void into(Path dbpath, Choices choices) throws IOException {
     long begun = System.nanoTime();
     try (Staging staging = Staging.in(dbpath, dir, choices.drop())) {
       announce();
       Restoration.Result result =
-          build(staging.folder(), choices.readOnly(), data -> finish(data, choices));
+          build(staging.directory(), choices.readOnly(), data -> finish(data, choices));
       staging
           .moveIntoPlace()
           .ifPresent(old -> terminal.say("The old content of " + dbpath + " is now in " + old));
@@ -117,7 +117,7 @@ final class Restoring {
   }
 
   private void announce() throws IOException {
-    if (plan.folder().hasUnfinished()) {
+    if (plan.directory().hasUnfinished()) {
       terminal.warn(
           "the last backup that was begun in " + dir + " is not complete, and is not used");
     }
@@ -133,20 +133,20 @@ final class Restoring {
                 : " and " + Sizes.bytes(plan.followedBytes()) + " of oplog"));
   }
 
-  /** Makes the data in a folder that is new, and closes it. */
-  Restoration.Result build(DataFolder folder, boolean readOnly) throws IOException {
-    return build(folder, readOnly, data -> {});
+  /** Makes the data in a directory that is new, and closes it. */
+  Restoration.Result build(DataDirectory directory, boolean readOnly) throws IOException {
+    return build(directory, readOnly, data -> {});
   }
 
-  private Restoration.Result build(DataFolder folder, boolean readOnly, Finishing finishing)
+  private Restoration.Result build(DataDirectory directory, boolean readOnly, Finishing finishing)
       throws IOException {
-    try (folder;
+    try (directory;
         Bar bar = terminal.bar(plan.bytes())) {
-      RocksLibrary.load(folder.part("scratch"));
+      RocksLibrary.load(directory.part("scratch"));
       RestoreTarget target =
           new RestoreTarget(
-              new FolderStores(folder, ToolNode.options(folder.path())),
-              new FileDisk(folder.part("oplog")),
+              new DirectoryStores(directory, ToolNode.options(directory.path())),
+              new FileDisk(directory.part("oplog")),
               Runtime.getRuntime().maxMemory(),
               new SystemClock(),
               new Random(),

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
-import io.tapdb.oplog.io.DurableFolders;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.oplog.io.DurableDirectories;
+import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The place inside a data folder where a restore builds the new data, before they replace what is
- * there. It is inside because a data folder is often the root of a volume. A node refuses to start
- * on a folder that is half replaced.
+ * The place inside a data directory where a restore builds the new data, before they replace what
+ * is there. It is inside because a data directory is often the root of a volume. A node refuses to
+ * start on a directory that is half replaced.
  */
 final class Staging implements AutoCloseable {
   private static final DateTimeFormatter TIME =
@@ -29,30 +29,30 @@ final class Staging implements AutoCloseable {
 
   private static final String LOCK = "tapdb.lock";
 
-  /** What a folder without data may contain. */
+  /** What a directory without data may contain. */
   private static final Set<String> NO_DATA =
-      Set.of(DataFolder.RESTORING, DataFolder.RESTORED, LOCK, "lost+found");
+      Set.of(DataDirectory.RESTORING, DataDirectory.RESTORED, LOCK, "lost+found");
 
   private final Path dbpath;
   private final boolean created;
-  private final DataFolder folder;
+  private final DataDirectory directory;
   private boolean moved;
 
-  private Staging(Path dbpath, boolean created, DataFolder folder) {
+  private Staging(Path dbpath, boolean created, DataDirectory directory) {
     this.dbpath = dbpath;
     this.created = created;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   /**
    * Begins a restore, in place of one that was interrupted.
    *
-   * @param backups the backup folder
-   * @param drop whether the folder may have data
+   * @param backups the backup directory
+   * @param drop whether the directory may have data
    */
   static Staging in(Path dbpath, Path backups, boolean drop) throws IOException {
     boolean created = !Files.exists(dbpath);
-    Path stage = dbpath.resolve(DataFolder.RESTORING);
+    Path stage = dbpath.resolve(DataDirectory.RESTORING);
     if (!created) {
       if (backups.toRealPath().startsWith(dbpath.toRealPath())) {
         throw new IOException("the backup is inside of " + dbpath + "; give another --dbpath");
@@ -67,38 +67,39 @@ final class Staging implements AutoCloseable {
         delete(stage);
       }
     }
-    DurableFolders.createPrivate(dbpath);
-    return new Staging(dbpath, created, DataFolder.open(stage, ServerOptions.ROCKSDB));
+    DurableDirectories.createPrivate(dbpath);
+    return new Staging(dbpath, created, DataDirectory.open(stage, ServerOptions.ROCKSDB));
   }
 
-  private static void checkUnused(Path folder) throws IOException {
-    String process = DataFolder.processUsing(folder);
+  private static void checkUnused(Path directory) throws IOException {
+    String process = DataDirectory.processUsing(directory);
     if (process != null) {
-      throw new IOException(folder + " is in use by process " + process + "; stop that one first");
+      throw new IOException(
+          directory + " is in use by process " + process + "; stop that one first");
     }
   }
 
-  private static List<Path> content(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<Path> content(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> !NO_DATA.contains(file.getFileName().toString())).toList();
     }
   }
 
-  /** The new data folder, locked until it is closed. */
-  DataFolder folder() {
-    return folder;
+  /** The new data directory, locked until it is closed. */
+  DataDirectory directory() {
+    return directory;
   }
 
   /**
-   * Replaces the content of the folder by the new data, which are durable and closed.
+   * Replaces the content of the directory by the new data, which are durable and closed.
    *
    * @return where the old content is, if there was any
    */
   Optional<Path> moveIntoPlace() throws IOException {
-    Path complete = dbpath.resolve(DataFolder.RESTORED);
+    Path complete = dbpath.resolve(DataDirectory.RESTORED);
     boolean interrupted = Files.exists(complete);
     // from here on no node starts
-    DurableFolders.create(complete);
+    DurableDirectories.create(complete);
     try {
       checkUnused(dbpath);
     } catch (IOException startedMeanwhile) {
@@ -109,15 +110,15 @@ final class Staging implements AutoCloseable {
     }
     List<Path> old = content(dbpath);
     Optional<Path> aside = old.isEmpty() ? Optional.empty() : Optional.of(moveAside(old));
-    moveAll(content(folder.path()), dbpath);
-    delete(folder.path());
+    moveAll(content(directory.path()), dbpath);
+    delete(directory.path());
     delete(complete);
-    DurableFolders.force(dbpath);
+    DurableDirectories.force(dbpath);
     moved = true;
     return aside;
   }
 
-  /** Next to the folder if that is on the same volume and allowed, otherwise inside it. */
+  /** Next to the directory if that is on the same volume and allowed, otherwise inside it. */
   private Path moveAside(List<Path> old) throws IOException {
     Path real = dbpath.toRealPath();
     Path parent = real.getParent();
@@ -131,7 +132,7 @@ final class Staging implements AutoCloseable {
     for (int number = 2; Files.exists(aside); number++) {
       aside = first.resolveSibling(first.getFileName() + "-" + number);
     }
-    moveAll(old, DurableFolders.createPrivate(aside));
+    moveAll(old, DurableDirectories.createPrivate(aside));
     return aside;
   }
 
@@ -139,13 +140,13 @@ final class Staging implements AutoCloseable {
     for (Path file : files) {
       Files.move(file, into.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
     }
-    DurableFolders.force(into);
+    DurableDirectories.force(into);
   }
 
-  /** Deletes a folder with its content, if it exists. */
-  static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> paths = Files.walk(folder)) {
+  /** Deletes a directory with its content, if it exists. */
+  static void delete(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      try (Stream<Path> paths = Files.walk(directory)) {
         for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
           Files.delete(path);
         }
@@ -157,8 +158,8 @@ final class Staging implements AutoCloseable {
   @Override
   public void close() throws IOException {
     if (!moved) {
-      delete(folder.path());
-      if (created && !Files.exists(dbpath.resolve(DataFolder.RESTORED))) {
+      delete(directory.path());
+      if (created && !Files.exists(dbpath.resolve(DataDirectory.RESTORED))) {
         Files.deleteIfExists(dbpath);
       }
     }

@@ -7,7 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupDirectory;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupParts;
 import io.tapdb.replica.backup.BackupRules;
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** Takes backups into a folder on real threads, and says what happens. */
+/** Takes backups into a directory on real threads, and says what happens. */
 public final class TakeBackup {
   private static final long REACHED_NANOS = 60_000_000_000L;
 
@@ -75,11 +75,11 @@ public final class TakeBackup {
 
   private BackupManifest run(Peers peers, Report report, Consumer<BackupParts> start)
       throws IOException {
-    BackupFolder folder = FolderDisk.writable(dir, report::warn);
+    BackupDirectory directory = DirectoryDisk.writable(dir, report::warn);
     WorkerPool loop = new WorkerPool(1, Integer.MAX_VALUE, report.end::completeExceptionally);
     try {
       start.accept(
-          new BackupParts(peers, loop, loop, new SystemClock(), folder, BackupRules.SOUND));
+          new BackupParts(peers, loop, loop, new SystemClock(), directory, BackupRules.SOUND));
       return report.end.join();
     } catch (CompletionException failed) {
       if (failed.getCause() instanceof TapdbException why) {
@@ -190,7 +190,7 @@ public final class TakeBackup {
               + " is complete"
               + (totals.shared() == 0
                   ? ""
-                  : "; " + Sizes.bytes(totals.shared()) + " of it were in the folder already")
+                  : "; " + Sizes.bytes(totals.shared()) + " of it were in the directory already")
               + (totals.dropped() == 0
                   ? ""
                   : "; removed " + Sizes.count(totals.dropped(), "old backup")));

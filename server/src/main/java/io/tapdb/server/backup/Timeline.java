@@ -6,7 +6,9 @@ import io.tapdb.replica.backup.BackupManifest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the backups of a folder, the stretches that {@code --until} can restore, and the gaps. */
+/**
+ * Draws the backups of a directory, the stretches that {@code --until} can restore, and the gaps.
+ */
 final class Timeline {
   private static final int TIME_CHARS = "2026-12-21T15:00:12.318Z".length();
 

@@ -6,7 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.election.config.HostPort;
-import io.tapdb.oplog.io.DurableFolders;
+import io.tapdb.oplog.io.DurableDirectories;
 import io.tapdb.replica.ReplicaNode;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.RestorePlan;
@@ -17,7 +17,7 @@ import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ReplySink;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.definitions.Rehearsal;
@@ -34,9 +34,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A standalone node inside a tool, on a temporary folder: a backup that is woken to be read, or an
- * empty node that collects a partial one or tries definitions out. It listens nowhere and connects
- * to no other set, so only this process can use it.
+ * A standalone node inside a tool, on a temporary directory: a backup that is woken to be read, or
+ * an empty node that collects a partial one or tries definitions out. It listens nowhere and
+ * connects to no other set, so only this process can use it.
  */
 public final class ToolNode implements Rehearsal.Stage {
   private static final String TEMPORARY = "tmp";
@@ -47,60 +47,60 @@ public final class ToolNode implements Rehearsal.Stage {
   private static final long TIMEOUT_MILLIS = 30_000;
   private static final long ABANDONED_MILLIS = 600_000;
 
-  private final Path folder;
+  private final Path directory;
   private final NodeProcess process;
 
-  private ToolNode(Path folder, NodeProcess process) {
-    this.folder = folder;
+  private ToolNode(Path directory, NodeProcess process) {
+    this.directory = directory;
     this.process = process;
   }
 
   /**
    * Shows a moment of a backup: the node takes no writes, and nothing expires.
    *
-   * @param dir the backup folder, which has the temporary folder if it can be written to
+   * @param dir the backup directory, which has the temporary directory if it can be written to
    * @throws TapdbException if a file of the backup is damaged or missing
    */
   public static ToolNode wake(RestorePlan plan, Path dir, Terminal terminal) throws IOException {
-    Path folder = temporary(dir);
+    Path directory = temporary(dir);
     try {
-      DataFolder data = DataFolder.open(folder, ServerOptions.ROCKSDB);
-      link(plan.backup(), dir, DurableFolders.createPrivate(folder.resolve("base.import")));
+      DataDirectory data = DataDirectory.open(directory, ServerOptions.ROCKSDB);
+      link(plan.backup(), dir, DurableDirectories.createPrivate(directory.resolve("base.import")));
       new Restoring(dir, plan, terminal).build(data, true);
-      return start(folder);
+      return start(directory);
     } catch (IOException | RuntimeException failed) {
-      Staging.delete(folder);
+      Staging.delete(directory);
       throw failed;
     }
   }
 
-  /** A node without data that takes writes, for a backup folder. */
+  /** A node without data that takes writes, for a backup directory. */
   public static ToolNode empty(Path dir) throws IOException {
     // the backup that follows gives the warnings
-    var unused = FolderDisk.writable(dir, warning -> {});
+    var unused = DirectoryDisk.writable(dir, warning -> {});
     return start(temporary(dir));
   }
 
-  /** The same in the temporary folder of the system. */
+  /** The same in the temporary directory of the system. */
   static ToolNode scratch() throws IOException {
-    Path folder = Files.createTempDirectory(PREFIX);
+    Path directory = Files.createTempDirectory(PREFIX);
     try {
-      return start(folder);
+      return start(directory);
     } catch (IOException | RuntimeException failed) {
-      Staging.delete(folder);
+      Staging.delete(directory);
       throw failed;
     }
   }
 
-  private static ToolNode start(Path folder) throws IOException {
-    ServerLog log = ServerLog.open(folder.resolve("node.log"));
-    return new ToolNode(folder, NodeProcess.embed(options(folder), log));
+  private static ToolNode start(Path directory) throws IOException {
+    ServerLog log = ServerLog.open(directory.resolve("node.log"));
+    return new ToolNode(directory, NodeProcess.embed(options(directory), log));
   }
 
-  static ServerOptions options(Path folder) {
+  static ServerOptions options(Path directory) {
     return new ServerOptions(
         "",
-        folder,
+        directory,
         0,
         ServerOptions.DEFAULT_BIND_ADDRESS,
         OPLOG_MEGABYTES,
@@ -125,9 +125,9 @@ public final class ToolNode implements Rehearsal.Stage {
     }
   }
 
-  /** Also removes what killed tools have left in the backup folder. */
+  /** Also removes what killed tools have left in the backup directory. */
   private static Path temporary(Path dir) throws IOException {
-    if (!Files.isWritable(dir) || !FolderSync.isPossible(dir)) {
+    if (!Files.isWritable(dir) || !DirectorySync.isPossible(dir)) {
       return Files.createTempDirectory(PREFIX);
     }
     Path parent = Files.createDirectories(dir.resolve(TEMPORARY));
@@ -135,7 +135,7 @@ public final class ToolNode implements Rehearsal.Stage {
       for (Path each : left.toList()) {
         if (each.getFileName().toString().startsWith(PREFIX)
             && each.toFile().lastModified() < System.currentTimeMillis() - ABANDONED_MILLIS
-            && DataFolder.processUsing(each) == null) {
+            && DataDirectory.processUsing(each) == null) {
           Staging.delete(each);
         }
       }
@@ -210,13 +210,13 @@ public final class ToolNode implements Rehearsal.Stage {
     };
   }
 
-  /** Stops the node and deletes its folder. */
+  /** Stops the node and deletes its directory. */
   @Override
   public void close() throws IOException {
     try {
       process.close();
     } finally {
-      Staging.delete(folder);
+      Staging.delete(directory);
     }
   }
 }

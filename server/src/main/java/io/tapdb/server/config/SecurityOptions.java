@@ -48,7 +48,7 @@ public final class SecurityOptions {
     refuseIf(
         isOn(ENCRYPTION_AT_REST),
         ENCRYPTION_AT_REST
-            + " is not available: put the data folder on an encrypted file system instead");
+            + " is not available: put the data directory on an encrypted file system instead");
     refuseIf(isOn(FIPS_MODE), FIPS_MODE + " is not available");
     checkTls();
     checkMembers();

@@ -8,7 +8,7 @@ import java.util.Map;
  * The settings of a node, merged from command line and configuration file.
  *
  * @param setName name of its replica set, empty for a standalone node
- * @param dataFolder the data folder
+ * @param dataDirectory the data directory
  * @param port port to listen on, 0 for any free one
  * @param bindAddress local addresses and names to listen on, separated by commas
  * @param oplogMegabytes size of the oplog, or 0 for the default
@@ -22,7 +22,7 @@ import java.util.Map;
  */
 public record ServerOptions(
     String setName,
-    Path dataFolder,
+    Path dataDirectory,
     int port,
     String bindAddress,
     long oplogMegabytes,

@@ -20,20 +20,20 @@ final class DefinitionFiles {
   private static final String SUFFIX = ".json";
   private static final int MAX_NAME_CHARS = 200;
 
-  private final Path folder;
+  private final Path directory;
   private final Path collections;
 
   DefinitionFiles(Path backup) {
-    this.folder = backup.resolve("definitions");
-    this.collections = folder.resolve("collections");
+    this.directory = backup.resolve("definitions");
+    this.collections = directory.resolve("collections");
   }
 
-  Path folder() {
-    return folder;
+  Path directory() {
+    return directory;
   }
 
   Path fileOf(Setting setting) {
-    return folder.resolve(setting.label() + SUFFIX);
+    return directory.resolve(setting.label() + SUFFIX);
   }
 
   /** A name that any file system takes; the content has the exact one. */

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Saves the definitions of a set in a folder, and makes a set match them. */
+/** Saves the definitions of a set in a directory, and makes a set match them. */
 public final class Definitions {
   private final DefinitionFiles files;
   private final Endpoint set;
@@ -27,7 +27,7 @@ public final class Definitions {
   private final Consumer<String> say;
 
   /**
-   * The definitions in a folder of backups.
+   * The definitions in a directory of backups.
    *
    * @param selection the settings of the set belong to it only if it has everything
    * @param say prints a line
@@ -67,7 +67,7 @@ public final class Definitions {
         say.accept("Not written: " + files.fileOf(setting) + "; " + refused.getMessage());
       }
     }
-    say.accept("Saved the definitions in " + files.folder());
+    say.accept("Saved the definitions in " + files.directory());
   }
 
   private List<Setting> settings() {
@@ -128,9 +128,9 @@ public final class Definitions {
   }
 
   private List<Change> changes(boolean drops, Rehearsal.Stages stages) throws IOException {
-    if (!Files.isDirectory(files.folder())) {
+    if (!Files.isDirectory(files.directory())) {
       throw new IOException(
-          "there is no " + files.folder() + "; tapdb backup --definitions writes it");
+          "there is no " + files.directory() + "; tapdb backup --definitions writes it");
     }
     List<Change> changes = new ArrayList<>(ofCollections(drops, stages));
     for (Setting setting : settings()) {
@@ -179,7 +179,7 @@ public final class Definitions {
     List<Definition> ordered = new ArrayList<>(wanted.values());
     ordered.sort(Comparator.comparing(Definition::listed, Listed.ORDER));
     selection.requireAllIn(
-        ordered.stream().map(Definition::listed).toList(), files.folder().toString());
+        ordered.stream().map(Definition::listed).toList(), files.directory().toString());
     return ordered;
   }
 }

@@ -22,12 +22,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code tapdb inspect}: shows what is in the data folder of a stopped node. */
+/** {@code tapdb inspect}: shows what is in the data directory of a stopped node. */
 @Command(
     name = "tapdb inspect",
     description = {
-      "Shows what the data folder of a stopped node holds and where it is damaged.",
-      "Nothing in the folder is changed.%n"
+      "Shows what the data directory of a stopped node holds and where it is damaged.",
+      "Nothing in the directory is changed.%n"
     },
     mixinStandardHelpOptions = true,
     version = "tapdb " + Version.TEXT,
@@ -35,10 +35,10 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:nothing is damaged, as far as was read",
-      "1:the folder cannot be read, or has no such entry; standard error says why",
+      "1:the directory cannot be read, or has no such entry; standard error says why",
       "2:invalid option",
       "3:something is damaged",
-      "4:not a data folder of TapDB"
+      "4:not a data directory of TapDB"
     })
 final class InspectCommand implements Callable<Integer> {
   static final int WHOLE = 0;
@@ -50,8 +50,8 @@ final class InspectCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "DIR", description = "the folder that the node was given as --dbpath")
-  private Path folder;
+  @Parameters(paramLabel = "DIR", description = "the directory that the node was given as --dbpath")
+  private Path directory;
 
   @Option(names = "--json", description = "prints the overview as one JSON document")
   private boolean json;
@@ -104,14 +104,14 @@ final class InspectCommand implements Callable<Integer> {
   public Integer call() {
     check();
     PrintWriter out = spec.commandLine().getOut();
-    try (FolderReader reader = FolderReader.open(folder, verify)) {
+    try (DirectoryReader reader = DirectoryReader.open(directory, verify)) {
       return run(reader, out);
     } catch (NotReadableException refused) {
       return refuse(refused.exitCode(), refused.getMessage());
     } catch (AccessDeniedException denied) {
       return refuse(REFUSED, denied.getFile() + " may not be read by this user");
     } catch (IOException failed) {
-      return refuse(REFUSED, folder + " cannot be read: " + failed.getMessage());
+      return refuse(REFUSED, directory + " cannot be read: " + failed.getMessage());
     }
   }
 
@@ -137,11 +137,12 @@ final class InspectCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  private int run(FolderReader reader, PrintWriter out) throws IOException, NotReadableException {
+  private int run(DirectoryReader reader, PrintWriter out)
+      throws IOException, NotReadableException {
     if (config) {
       Doc stored = reader.config();
       if (stored == null) {
-        return refuse(REFUSED, folder + " belongs to no replica set");
+        return refuse(REFUSED, directory + " belongs to no replica set");
       }
       out.println(Json.write(stored));
       return WHOLE;
@@ -156,12 +157,12 @@ final class InspectCommand implements Callable<Integer> {
     if (entries != null) {
       return range(reader, out);
     }
-    FolderFacts facts = reader.facts();
+    DirectoryFacts facts = reader.facts();
     out.println(json ? Json.write(JsonReport.of(facts)) : TextReport.of(facts));
     return facts.isDamaged() ? DAMAGED : WHOLE;
   }
 
-  private int documents(FolderReader reader, PrintWriter out) throws IOException {
+  private int documents(DirectoryReader reader, PrintWriter out) throws IOException {
     try {
       return reader.documents(Namespace.parse(documents), new DocumentPrinter(out))
           ? WHOLE
@@ -173,7 +174,7 @@ final class InspectCommand implements Callable<Integer> {
     }
   }
 
-  private int range(FolderReader reader, PrintWriter out) throws IOException {
+  private int range(DirectoryReader reader, PrintWriter out) throws IOException {
     Position from = position(entries.getFirst());
     Position to = entries.size() > 1 ? position(entries.getLast()) : END;
     long most = limit == null ? Long.MAX_VALUE : limit;

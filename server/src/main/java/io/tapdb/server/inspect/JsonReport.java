@@ -10,19 +10,19 @@ import io.tapdb.replica.data.SyncMarker;
 
 /** The overview as a document, for scripts. */
 final class JsonReport {
-  private final FolderFacts facts;
+  private final DirectoryFacts facts;
   private final DocWriter out = new DocWriter(4096);
 
-  private JsonReport(FolderFacts facts) {
+  private JsonReport(DirectoryFacts facts) {
     this.facts = facts;
   }
 
-  static Doc of(FolderFacts facts) {
+  static Doc of(DirectoryFacts facts) {
     return new JsonReport(facts).write();
   }
 
   private Doc write() {
-    out.put("folder", facts.folder()).put("damaged", facts.isDamaged());
+    out.put("folder", facts.directory()).put("damaged", facts.isDamaged());
     if (facts.format() != null) {
       out.open("format")
           .put("format", facts.format().format())
@@ -41,7 +41,7 @@ final class JsonReport {
   }
 
   private void member() {
-    FolderFacts.MemberFacts member = facts.member();
+    DirectoryFacts.MemberFacts member = facts.member();
     out.open("vote")
         .put("term", member.vote().term())
         .put("candidateIndex", member.vote().candidateIndex())
@@ -110,7 +110,7 @@ final class JsonReport {
 
   private void damage() {
     out.openArray("damage");
-    for (FolderFacts.Problem problem : facts.problems()) {
+    for (DirectoryFacts.Problem problem : facts.problems()) {
       out.addOpen().put("file", problem.file()).put("what", problem.what()).close();
     }
     for (LogReport.Damage damage : facts.log().damage()) {

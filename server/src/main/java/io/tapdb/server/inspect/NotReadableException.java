@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.inspect;
 
-/** Thrown if a folder cannot be inspected; has the reason and the exit code. */
+/** Thrown if a directory cannot be inspected; has the reason and the exit code. */
 final class NotReadableException extends Exception {
   private static final long serialVersionUID = 1L;
 

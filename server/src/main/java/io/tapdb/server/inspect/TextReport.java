@@ -26,19 +26,19 @@ final class TextReport {
   private static final int MANY = 40;
   private static final int SHOWN_AT_ENDS = 5;
 
-  private final FolderFacts facts;
+  private final DirectoryFacts facts;
   private final Formatter out = new Formatter(Locale.ROOT);
 
-  private TextReport(FolderFacts facts) {
+  private TextReport(DirectoryFacts facts) {
     this.facts = facts;
   }
 
-  static String of(FolderFacts facts) {
+  static String of(DirectoryFacts facts) {
     return new TextReport(facts).write();
   }
 
   private String write() {
-    row("folder", facts.folder());
+    row("folder", facts.directory());
     row("state", state());
     format();
     member();
@@ -66,7 +66,7 @@ final class TextReport {
     }
     return facts.log().refusal() == null
         ? "DAMAGED, see below"
-        : "DAMAGED, see below; a node does not start on this folder";
+        : "DAMAGED, see below; a node does not start on this directory";
   }
 
   private String stableStore() {
@@ -88,7 +88,7 @@ final class TextReport {
   }
 
   private void member() {
-    FolderFacts.MemberFacts member = facts.member();
+    DirectoryFacts.MemberFacts member = facts.member();
     Doc config = member.config();
     List<Doc> members = config == null ? List.of() : members(config);
     if (config == null) {
@@ -171,7 +171,7 @@ final class TextReport {
       return;
     }
     out.format("%nDamage:%n");
-    for (FolderFacts.Problem problem : facts.problems()) {
+    for (DirectoryFacts.Problem problem : facts.problems()) {
       out.format("  %s: %s%n", problem.file(), Printable.line(problem.what()));
     }
     for (LogReport.Damage damage : facts.log().damage()) {

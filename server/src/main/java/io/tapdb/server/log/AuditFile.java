@@ -53,7 +53,7 @@ final class AuditFile implements AuditTrail {
       throw new IOException(
           "the audit log "
               + path
-              + " cannot be written: no such folder, not a file or not permitted",
+              + " cannot be written: no such directory, not a file or not permitted",
           refused);
     }
   }

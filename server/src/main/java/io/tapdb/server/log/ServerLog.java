@@ -104,7 +104,7 @@ public final class ServerLog implements NodeLog {
           "the log file "
               + file
               + " cannot be written: "
-              + (reason == null ? "no such folder, or not permitted" : reason),
+              + (reason == null ? "no such directory, or not permitted" : reason),
           refused);
     }
   }
@@ -189,7 +189,7 @@ public final class ServerLog implements NodeLog {
   /**
    * Rotates the file of the log.
    *
-   * @throws IOException if the folder cannot be written; lines then go to the old file
+   * @throws IOException if the directory cannot be written; lines then go to the old file
    */
   public synchronized void rotate() throws IOException {
     if (file != null) {

@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Counts what {@link FolderRollbackFiles} hold and {@code tapdb rollback restore} has not put back.
- * That tool writes the number of changes that it left into {@code TIME.N.left}, next to the file of
- * changes.
+ * Counts what {@link DirectoryRollbackFiles} hold and {@code tapdb rollback restore} has not put
+ * back. That tool writes the number of changes that it left into {@code TIME.N.left}, next to the
+ * file of changes.
  */
 final class LostDocuments {
   /** The length of {@code {end: count}}, which ends with the count and a zero. */
@@ -60,13 +60,13 @@ final class LostDocuments {
     return lost;
   }
 
-  private static Set<String> names(Path... folders) {
+  private static Set<String> names(Path... directories) {
     Set<String> names = new TreeSet<>();
-    for (Path folder : folders) {
-      try (Stream<Path> files = Files.list(folder)) {
+    for (Path directory : directories) {
+      try (Stream<Path> files = Files.list(directory)) {
         files.forEach(file -> names.add(file.getFileName().toString()));
       } catch (IOException | UncheckedIOException none) {
-        // the folders are created by the first rollback
+        // the directories are created by the first rollback
       }
     }
     return names;

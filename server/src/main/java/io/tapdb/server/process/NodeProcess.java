@@ -13,7 +13,7 @@ import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.grpc.GrpcFrontEnd;
 import io.tapdb.server.log.ServerLog;
@@ -37,7 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A node as a process: data folder, log, threads, port and shutdown. */
+/** A node as a process: data directory, log, threads, port and shutdown. */
 public final class NodeProcess implements AutoCloseable {
   /** The message of the log line that says that the node serves. */
   public static final String READY = "Waiting for connections";
@@ -53,7 +53,7 @@ public final class NodeProcess implements AutoCloseable {
   private static final int LOG_MEMORY_ENGINE = 7310055;
   private static final int LOG_NOT_LEFT = 7310056;
   private static final int LOG_PARTS_LOST = 7310058;
-  private static final int LOG_FOLDER_OPEN = 7310077;
+  private static final int LOG_DIRECTORY_OPEN = 7310077;
   private static final int FAULT_EXIT = 14;
   private static final long LEAVE_SECONDS = 20;
   private static final int NETWORK_THREADS = 2;
@@ -69,7 +69,7 @@ public final class NodeProcess implements AutoCloseable {
   private final ListenAddresses addresses;
   private final ServerLog log;
   private final NodeSecurity security;
-  private final DataFolder folder;
+  private final DataDirectory directory;
   private final WorkerPool workers;
   private final WorkerPool packers;
   private final PortListener port;
@@ -95,15 +95,15 @@ public final class NodeProcess implements AutoCloseable {
     this.addresses = addresses;
     this.log = log;
     this.boundPort = options.port();
-    this.folder = DataFolder.open(options.dataFolder(), options.storageEngine());
+    this.directory = DataDirectory.open(options.dataDirectory(), options.storageEngine());
     try {
       // fail before the data is opened, which may take long
       FreeAddress.check(addresses.withPort(options.port()));
     } catch (IOException taken) {
-      folder.close();
+      directory.close();
       throw taken;
     }
-    warnOfFolder();
+    warnOfDirectory();
     Limits limits = Limits.ofHeap(Runtime.getRuntime().maxMemory());
     this.workers = new WorkerPool(limits.workers(), limits.workerQueue(), this::fault);
     this.packers = new WorkerPool(packers(limits), limits.workerQueue(), this::fault);
@@ -134,27 +134,27 @@ public final class NodeProcess implements AutoCloseable {
             connectionIds,
             node.log(),
             packers,
-            Compressors.load(folder.part("scratch"), log));
+            Compressors.load(directory.part("scratch"), log));
     this.replication = network.service(node.dispatcher(), node.streams(), connectionIds);
     grpc.serveMembers(replication);
   }
 
-  private void warnOfFolder() {
-    if (!folder.lost().isEmpty()) {
+  private void warnOfDirectory() {
+    if (!directory.lost().isEmpty()) {
       log.warn(
           NodeLog.Component.STORAGE,
           LOG_PARTS_LOST,
           "Parts of the data folder were missing and are made anew; what they held comes back from"
               + " the oplog, as far as that reaches",
-          new DocWriter().put("parts", String.join(", ", folder.lost())));
+          new DocWriter().put("parts", String.join(", ", directory.lost())));
     }
-    if (folder.isOpenToOthers()) {
+    if (directory.isOpenToOthers()) {
       log.warn(
           NodeLog.Component.STORAGE,
-          LOG_FOLDER_OPEN,
+          LOG_DIRECTORY_OPEN,
           "Other users of this machine can read the data folder, with all documents and password"
               + " keys; run chmod 700 on it",
-          new DocWriter().put("dbPath", folder.path().toString()));
+          new DocWriter().put("dbPath", directory.path().toString()));
     }
   }
 
@@ -217,7 +217,7 @@ public final class NodeProcess implements AutoCloseable {
         new DocWriter()
             .put("pid", ProcessHandle.current().pid())
             .put("port", options.port())
-            .put("dbPath", options.dataFolder().toString())
+            .put("dbPath", options.dataDirectory().toString())
             .put("storageEngine", options.storageEngine()));
     ListenAddresses addresses = ListenAddresses.parse(options.bindAddress());
     if (options.isVolatile()) {
@@ -295,16 +295,16 @@ public final class NodeProcess implements AutoCloseable {
     if (options.oplogMegabytes() > 0) {
       return options.oplogMegabytes() << 20;
     }
-    long free = options.dataFolder().toFile().getUsableSpace();
+    long free = options.dataDirectory().toFile().getUsableSpace();
     return Math.clamp(free / OPLOG_SHARE_OF_DISK, MIN_OPLOG_BYTES, MAX_OPLOG_BYTES);
   }
 
   private NodePorts ports(ServerOptions options, RealProcess process) throws IOException {
-    Path scratch = folder.part("scratch");
+    Path scratch = directory.part("scratch");
     RocksLibrary.load(scratch);
     return new NodePorts(
-        new FileDisk(folder.part("oplog")),
-        new FolderStores(folder, options),
+        new FileDisk(directory.part("oplog")),
+        new DirectoryStores(directory, options),
         () -> new FileSpill(scratch),
         new SystemClock(),
         new SharedRandom(),
@@ -374,7 +374,7 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** Stops serving, writes everything to disk and unlocks the folder. */
+  /** Stops serving, writes everything to disk and unlocks the directory. */
   @Override
   public void close() throws IOException {
     if (!closed.compareAndSet(false, true)) {
@@ -391,7 +391,7 @@ public final class NodeProcess implements AutoCloseable {
     packers.stop();
     port.close();
     security.close();
-    folder.close();
+    directory.close();
     log.info(NodeLog.Component.CONTROL, LOG_CLOSED, "Shut down");
   }
 }

@@ -105,7 +105,7 @@ final class RealProcess implements ProcessFacts {
     shown
         .close()
         .open("storage")
-        .put("dbPath", options.dataFolder().toString())
+        .put("dbPath", options.dataDirectory().toString())
         .put("engine", options.storageEngine())
         .put("oplogMinRetentionHours", options.oplogMinRetentionHours())
         .close();
@@ -214,8 +214,9 @@ final class RealProcess implements ProcessFacts {
   @Override
   public Disk disk() {
     // a FileStore is looked up in the mount table, which a process may be unable to read
-    File folder = options.dataFolder().toFile();
-    return new Disk(folder.getTotalSpace() - folder.getUsableSpace(), folder.getTotalSpace());
+    File directory = options.dataDirectory().toFile();
+    return new Disk(
+        directory.getTotalSpace() - directory.getUsableSpace(), directory.getTotalSpace());
   }
 
   @Override

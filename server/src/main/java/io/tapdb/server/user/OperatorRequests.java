@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** The requests about users that a node finds in its environment and in its data folder. */
+/** The requests about users that a node finds in its environment and in its data directory. */
 public final class OperatorRequests implements UserRequests {
   private static final String NAME = "TAPDB_INITDB_ROOT_USERNAME";
   private static final String PASSWORD = "TAPDB_INITDB_ROOT_PASSWORD";
@@ -17,9 +17,9 @@ public final class OperatorRequests implements UserRequests {
   private final Map<String, String> environment;
   private final ResetFile reset;
 
-  public OperatorRequests(Map<String, String> environment, Path dataFolder) {
+  public OperatorRequests(Map<String, String> environment, Path dataDirectory) {
     this.environment = environment;
-    this.reset = new ResetFile(dataFolder);
+    this.reset = new ResetFile(dataDirectory);
   }
 
   @Override

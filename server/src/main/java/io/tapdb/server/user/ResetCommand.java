@@ -14,7 +14,7 @@ import io.tapdb.replica.auth.scram.Credential;
 import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.port.UserRequests;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.config.DataDirectory;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Leaves a request for a user's new password in the data folder of a stopped node. */
+/** Leaves a request for a user's new password in the data directory of a stopped node. */
 @Command(
     name = "reset",
     description = {
@@ -44,8 +44,12 @@ import picocli.CommandLine.Spec;
 final class ResetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Option(names = "--dbpath", required = true, paramLabel = "DIR", description = "the data folder")
-  private Path folder;
+  @Option(
+      names = "--dbpath",
+      required = true,
+      paramLabel = "DIR",
+      description = "the data directory")
+  private Path directory;
 
   @Option(
       names = "--authenticationDatabase",
@@ -81,9 +85,9 @@ final class ResetCommand implements Callable<Integer> {
       QualifiedName user = new QualifiedName(name, database);
       Namespace.checkDatabase(database);
       UserEdits.checkName(user, "user");
-      checkFolder();
+      checkDirectory();
       Doc credentials = credentials(password());
-      new ResetFile(folder)
+      new ResetFile(directory)
           .write(new UserRequests.Reset(user, credentials, asRoot, System.currentTimeMillis()));
       spec.commandLine()
           .getOut()
@@ -91,7 +95,7 @@ final class ResetCommand implements Callable<Integer> {
               "Start the node: "
                   + user
                   + " gets the new password when it is the primary. To take this back, delete "
-                  + folder.resolve(ResetFile.NAME));
+                  + directory.resolve(ResetFile.NAME));
       return 0;
     } catch (AccessDeniedException refused) {
       return fail(
@@ -106,14 +110,14 @@ final class ResetCommand implements Callable<Integer> {
     return 1;
   }
 
-  private void checkFolder() throws IOException {
-    if (!Files.isDirectory(folder.resolve("oplog"))) {
-      throw new IOException(folder + " is not the data folder of a node, or may not be read");
+  private void checkDirectory() throws IOException {
+    if (!Files.isDirectory(directory.resolve("oplog"))) {
+      throw new IOException(directory + " is not the data directory of a node, or may not be read");
     }
-    String process = DataFolder.processUsing(folder);
+    String process = DataDirectory.processUsing(directory);
     if (process != null) {
       throw new IOException(
-          "a node is running on " + folder + " (process " + process + "); stop it first");
+          "a node is running on " + directory + " (process " + process + "); stop it first");
     }
   }
 

@@ -23,21 +23,23 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** The file in a data folder that asks for a user's new password. It has only SCRAM's keys. */
+/** The file in a data directory that asks for a user's new password. It has only SCRAM's keys. */
 final class ResetFile {
   static final String NAME = "user-reset.json";
 
   private static final int MAX_BYTES = 1 << 16;
 
-  private final Path folder;
+  private final Path directory;
   private final Path file;
 
-  ResetFile(Path folder) {
-    this.folder = folder;
-    this.file = folder.resolve(NAME);
+  ResetFile(Path directory) {
+    this.directory = directory;
+    this.file = directory.resolve(NAME);
   }
 
-  /** Writes the request, in place of an earlier one; only the owner of the folder can read it. */
+  /**
+   * Writes the request, in place of an earlier one; only the owner of the directory can read it.
+   */
   void write(UserRequests.Reset reset) throws IOException {
     Doc request =
         reset
@@ -48,21 +50,21 @@ final class ResetFile {
             .put("askedMillis", reset.askedMillis())
             .build();
     // a temporary file is made without privileges for others
-    Path draft = Files.createTempFile(folder, NAME, ".new");
+    Path draft = Files.createTempFile(directory, NAME, ".new");
     try {
       Files.writeString(draft, request + "\n");
       sync(draft);
-      giveToOwnerOfFolder(draft);
+      giveToOwnerOfDirectory(draft);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-      sync(folder);
+      sync(directory);
     } finally {
       Files.deleteIfExists(draft);
     }
   }
 
   /** The operator may be root while the node is not. */
-  private void giveToOwnerOfFolder(Path draft) throws IOException {
-    Path data = folder.resolve("oplog");
+  private void giveToOwnerOfDirectory(Path draft) throws IOException {
+    Path data = directory.resolve("oplog");
     if (!Files.getOwner(draft).equals(Files.getOwner(data))) {
       try {
         Files.setOwner(draft, Files.getOwner(data));
@@ -102,7 +104,7 @@ final class ResetFile {
 
   void remove() throws IOException {
     Files.deleteIfExists(file);
-    sync(folder);
+    sync(directory);
   }
 
   private static void sync(Path path) throws IOException {

@@ -27,13 +27,13 @@ public final class Compressors {
   /**
    * Loads the libraries, once per process.
    *
-   * @param folder for temporary files, which are deleted when this returns; if libraries cannot be
-   *     loaded from that file system, the system's temporary folder is used
+   * @param directory for temporary files, which are deleted when this returns; if libraries cannot
+   *     be loaded from that file system, the system's temporary directory is used
    * @return names as clients ask for them
    */
-  public static List<String> load(Path folder, NodeLog log) throws IOException {
-    if (isLoadedFrom(folder) && System.getProperty(SnappyLoader.KEY_SNAPPY_TEMPDIR) == null) {
-      System.setProperty(SnappyLoader.KEY_SNAPPY_TEMPDIR, folder.toString());
+  public static List<String> load(Path directory, NodeLog log) throws IOException {
+    if (isLoadedFrom(directory) && System.getProperty(SnappyLoader.KEY_SNAPPY_TEMPDIR) == null) {
+      System.setProperty(SnappyLoader.KEY_SNAPPY_TEMPDIR, directory.toString());
     }
     List<String> usable = new ArrayList<>();
     for (Compression each : Compression.OFFERED) {
@@ -49,7 +49,7 @@ public final class Compressors {
             new DocWriter().put("compressor", name).put("error", cause.toString()));
       }
     }
-    try (DirectoryStream<Path> unpacked = Files.newDirectoryStream(folder, FILES)) {
+    try (DirectoryStream<Path> unpacked = Files.newDirectoryStream(directory, FILES)) {
       for (Path file : unpacked) {
         Files.deleteIfExists(file);
       }
@@ -57,12 +57,12 @@ public final class Compressors {
     return usable;
   }
 
-  private static boolean isLoadedFrom(Path folder) {
+  private static boolean isLoadedFrom(Path directory) {
     try {
-      Native.load(folder.toFile());
+      Native.load(directory.toFile());
       return true;
     } catch (RuntimeException | LinkageError refused) {
-      // by itself the library uses the system's temporary folder when it is first needed
+      // by itself the library uses the system's temporary directory when it is first needed
       return false;
     }
   }

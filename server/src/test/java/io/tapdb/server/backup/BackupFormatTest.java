@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Json;
-import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupDirectory;
 import io.tapdb.replica.backup.RestorePlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Backups of every format restore in this version. A folder here is never changed or made again; a
- * new format adds one.
+ * Backups of every format restore in this version. A directory here is never changed or made again;
+ * a new format adds one.
  */
 class BackupFormatTest {
   private static final String NAME = "2026-12-25T225938Z";
@@ -41,7 +41,7 @@ class BackupFormatTest {
       new Terminal(new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), false);
 
   @TempDir Path dir;
-  private BackupFolder folder;
+  private BackupDirectory directory;
 
   /** Taken by version 0.6.0 from a set of one, with all parts and a followed oplog. */
   @BeforeEach
@@ -53,7 +53,7 @@ class BackupFormatTest {
         Files.copy(zip, dir.resolve(each.getName()));
       }
     }
-    folder = FolderDisk.existing(dir);
+    directory = DirectoryDisk.existing(dir);
   }
 
   private static int count(ToolNode node, String database, String collection) {
@@ -70,7 +70,7 @@ class BackupFormatTest {
             "  2026-12-25T22:59:38.394Z  * backup " + NAME,
             "                            |   any moment of 1 min 3 s",
             "  2026-12-25T23:00:41.763Z  * end of the oplog");
-    try (ToolNode node = ToolNode.wake(RestorePlan.newest(folder), dir, quiet)) {
+    try (ToolNode node = ToolNode.wake(RestorePlan.newest(directory), dir, quiet)) {
       assertThat(node.run("shop", Json.parse("{dbHash: 1}")).get("collections").toString())
           .isEqualTo(Json.parse(HASHES).toString());
       assertThat(
@@ -83,7 +83,7 @@ class BackupFormatTest {
 
   @Test
   void formatOneRestoresToAnEarlierMoment() throws IOException {
-    try (ToolNode node = ToolNode.wake(RestorePlan.until(folder, BEFORE_DELETE), dir, quiet)) {
+    try (ToolNode node = ToolNode.wake(RestorePlan.until(directory, BEFORE_DELETE), dir, quiet)) {
       assertThat(count(node, "shop", "orders")).isEqualTo(50);
       assertThat(count(node, "shop", "fast")).isEqualTo(2);
     }

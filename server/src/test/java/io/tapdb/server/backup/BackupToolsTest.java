@@ -11,7 +11,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.replica.backup.RestorePlan;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,7 +42,7 @@ class BackupToolsTest {
   private static List<String> printed;
   private static Doc hashes;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void takeBackup() throws IOException {
@@ -69,7 +69,7 @@ class BackupToolsTest {
   }
 
   private Path copyOfBackup() throws IOException {
-    Path copy = folder.resolve("copy");
+    Path copy = directory.resolve("copy");
     try (Stream<Path> files = Files.walk(backup)) {
       for (Path file : files.toList()) {
         Files.copy(file, copy.resolve(backup.relativize(file)));
@@ -78,7 +78,7 @@ class BackupToolsTest {
     return copy;
   }
 
-  /** The files below a folder, with their sizes. */
+  /** The files below a directory, with their sizes. */
   private static Map<Path, Long> files(Path root) throws IOException {
     try (Stream<Path> files = Files.walk(root)) {
       return files
@@ -109,7 +109,7 @@ class BackupToolsTest {
   @Test
   void aSmallPartIsNotCalledCompressedAndNamesWhatItLacks() {
     List<String> lines =
-        Tool.ok("backup", uri, "--dir", folder, "--ns", "test.capped", "--fields", "none");
+        Tool.ok("backup", uri, "--dir", directory, "--ns", "test.capped", "--fields", "none");
 
     assertThat(lines.getLast())
         .contains(" of files and oplog in ", " of documents; not included: ", "users and roles")
@@ -118,11 +118,11 @@ class BackupToolsTest {
 
   @Test
   void aRestoredNodeHasEverythingAndTakesWrites() throws IOException {
-    assertThat(Tool.ok("restore", "--dir", backup, "--dbpath", folder.resolve("data")).getLast())
+    assertThat(Tool.ok("restore", "--dir", backup, "--dbpath", directory.resolve("data")).getLast())
         .startsWith("Restored 3 collections with 1023 documents into ");
 
     for (int start = 0; start < 2; start++) {
-      try (RunningServer restored = RunningServer.start(folder, Map.of());
+      try (RunningServer restored = RunningServer.start(directory, Map.of());
           RawClient there = restored.client()) {
         assertThat(there.ok("{dbHash: 1}").get("collections").toString())
             .isEqualTo(hashes.toString());
@@ -145,8 +145,8 @@ class BackupToolsTest {
   }
 
   @Test
-  void aFolderWithDataIsRefusedOrMovedAside() throws IOException {
-    Path data = Files.createDirectories(folder.resolve("data"));
+  void aDirectoryWithDataIsRefusedOrMovedAside() throws IOException {
+    Path data = Files.createDirectories(directory.resolve("data"));
     Files.writeString(data.resolve("precious"), "old");
 
     assertThat(Tool.fails(1, "restore", "--dir", backup, "--dbpath", data))
@@ -165,44 +165,44 @@ class BackupToolsTest {
     assertThat(Path.of(aside, "precious")).hasContent("old");
     assertThat(data.toFile().list())
         .contains("oplog", "base")
-        .doesNotContain("precious", DataFolder.RESTORING);
+        .doesNotContain("precious", DataDirectory.RESTORING);
   }
 
   @Test
   void noNodeStartsOnAnInterruptedRestoreUntilItIsRepeated() throws IOException {
-    for (String left : List.of(DataFolder.RESTORING, DataFolder.RESTORED)) {
-      Path data = folder.resolve(left + "-data");
+    for (String left : List.of(DataDirectory.RESTORING, DataDirectory.RESTORED)) {
+      Path data = directory.resolve(left + "-data");
       Files.createDirectories(data.resolve(left));
-      assertThatThrownBy(() -> DataFolder.open(data, ServerOptions.ROCKSDB))
+      assertThatThrownBy(() -> DataDirectory.open(data, ServerOptions.ROCKSDB))
           .hasMessageContaining("is not complete");
       Tool.ok("restore", "--dir", backup, "--dbpath", data);
-      DataFolder.open(data, ServerOptions.ROCKSDB).close();
+      DataDirectory.open(data, ServerOptions.ROCKSDB).close();
     }
   }
 
   @Test
-  void foldersOfUsersAreNotTakenForThoseOfARestore() throws IOException {
+  void directoriesOfUsersAreNotTakenForThoseOfARestore() throws IOException {
     for (String name : List.of("restored", "restoring")) {
-      Path data = folder.resolve(name + "-data");
+      Path data = directory.resolve(name + "-data");
       Path precious = Files.createDirectories(data.resolve(name)).resolve("precious");
       Files.writeString(precious, "old");
       assertThat(Tool.fails(1, "restore", "--dir", backup, "--dbpath", data))
           .contains("is not empty");
-      DataFolder.open(data, ServerOptions.ROCKSDB).close();
+      DataDirectory.open(data, ServerOptions.ROCKSDB).close();
       assertThat(precious).hasContent("old");
     }
   }
 
   @Test
   void aBackupDeletesOnlyFilesThatBackupsHaveWritten() throws IOException {
-    Path files = Files.createDirectories(folder.resolve("files"));
+    Path files = Files.createDirectories(directory.resolve("files"));
     List<String> others = List.of("thesis.pdf", "draft-2.txt", "log-2026-12-25");
     List<String> left = List.of("draft-" + new UUID(1, 2), "base-9.sst-3-0123456789abcdef");
     for (String name : Stream.concat(others.stream(), left.stream()).toList()) {
       Files.writeString(files.resolve(name), "old");
     }
 
-    Tool.ok("backup", uri, "--dir", folder);
+    Tool.ok("backup", uri, "--dir", directory);
 
     assertThat(files.toFile().list()).containsAll(others).doesNotContainAnyElementsOf(left);
   }
@@ -212,9 +212,10 @@ class BackupToolsTest {
     Path whole = copyOfBackup();
     assertThat(Tool.fails(1, "backup", uri, "--dir", whole, "--ns", "test.capped", "--keep", "1"))
         .contains("has whole backups");
-    assertThat(FolderDisk.existing(whole).names()).isEqualTo(FolderDisk.existing(backup).names());
+    assertThat(DirectoryDisk.existing(whole).names())
+        .isEqualTo(DirectoryDisk.existing(backup).names());
 
-    Path part = folder.resolve("part");
+    Path part = directory.resolve("part");
     Terminal quiet =
         new Terminal(
             new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), false);
@@ -223,7 +224,7 @@ class BackupToolsTest {
       new TakeBackup(part, quiet).once(node.peers(), node.address(), malformed);
     }
     assertThat(Tool.fails(1, "backup", uri, "--dir", part)).contains("has partial backups");
-    assertThat(Tool.ok("restore", "--dir", part, "--dbpath", folder.resolve("data")).getFirst())
+    assertThat(Tool.ok("restore", "--dir", part, "--dbpath", directory.resolve("data")).getFirst())
         .startsWith("Starting restore of a part");
 
     try (ToolNode node = ToolNode.empty(part)) {
@@ -247,7 +248,7 @@ class BackupToolsTest {
     byte[] sound = Files.readAllBytes(largest);
     byte[] flipped = sound.clone();
     flipped[sound.length / 2] ^= 1;
-    Path old = Files.createDirectories(folder.resolve("old"));
+    Path old = Files.createDirectories(directory.resolve("old"));
     Files.writeString(old.resolve("precious"), "old");
 
     for (byte[] damaged : List.of(flipped, Arrays.copyOf(sound, sound.length - 1))) {
@@ -259,9 +260,9 @@ class BackupToolsTest {
       assertThat(old.toFile().list()).containsExactly("precious");
     }
     Files.delete(largest);
-    assertThat(Tool.fails(1, "restore", "--dir", copy, "--dbpath", folder.resolve("new")))
+    assertThat(Tool.fails(1, "restore", "--dir", copy, "--dbpath", directory.resolve("new")))
         .contains(largest + " is missing");
-    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("copy", "old");
+    assertThat(directory.toFile().list()).containsExactlyInAnyOrder("copy", "old");
 
     Tool.ok("backup", uri, "--dir", copy);
     Tool.ok("restore", "--dir", copy, "--check");
@@ -269,10 +270,10 @@ class BackupToolsTest {
 
   @Test
   void aSecondBackupAddsFewBytesAlsoAfterTheSourceWasRestarted() throws IOException {
-    Path dir = folder.resolve("backup");
+    Path dir = directory.resolve("backup");
     Random random = new Random(1);
     for (int start = 0; start < 2; start++) {
-      try (RunningServer node = RunningServer.start(folder, Map.of());
+      try (RunningServer node = RunningServer.start(directory, Map.of());
           RawClient writer = node.client()) {
         String there = "tapdb://127.0.0.1:" + node.port();
         if (start == 0) {
@@ -289,14 +290,14 @@ class BackupToolsTest {
         added.keySet().removeAll(before);
         assertThat(added.values().stream().mapToLong(each -> each).sum()).isLessThan(150_000);
         assertThat(lines.get(lines.size() - 2))
-            .contains("3.0 MiB of it were in the folder already")
+            .contains("3.0 MiB of it were in the directory already")
             .endsWith(start == 0 ? "already" : "removed 1 old backup");
         assertThat(lines.getLast()).matches("Received \\S+ KiB .*");
-        assertThat(files(folder.resolve("data")).keySet())
+        assertThat(files(directory.resolve("data")).keySet())
             .noneMatch(file -> file.toString().contains("checkpoint"));
       }
     }
-    assertThat(FolderDisk.existing(dir).names()).hasSize(2);
+    assertThat(DirectoryDisk.existing(dir).names()).hasSize(2);
     Tool.ok("restore", "--dir", dir, "--check");
     assertThat(Tool.fails(1, "backup", uri, "--dir", dir))
         .contains("has backups of another standalone node");
@@ -323,7 +324,7 @@ class BackupToolsTest {
         new Terminal(
             new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), false);
     try (ToolNode node =
-        ToolNode.wake(RestorePlan.newest(FolderDisk.existing(copy)), copy, quiet)) {
+        ToolNode.wake(RestorePlan.newest(DirectoryDisk.existing(copy)), copy, quiet)) {
       assertThat(node.run("test", Json.parse("{dbHash: 1}")).get("collections").toString())
           .isEqualTo(hashes.toString());
       assertThatThrownBy(() -> node.run("test", Json.parse("{drop: 'orders'}")))
@@ -335,7 +336,7 @@ class BackupToolsTest {
 
   @Test
   void aNodeWithoutAnyWriteCanBeBackedUp() throws IOException {
-    Path dir = folder.resolve("backup");
+    Path dir = directory.resolve("backup");
     Terminal quiet =
         new Terminal(
             new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()), false);
@@ -343,16 +344,21 @@ class BackupToolsTest {
       new TakeBackup(dir, quiet).once(node.peers(), node.address(), Json.parse("{ns: 'db.c'}"));
     }
     assertThat(
-            FolderDisk.existing(dir).descriptions().getFirst().details().get("partial").toString())
+            DirectoryDisk.existing(dir)
+                .descriptions()
+                .getFirst()
+                .details()
+                .get("partial")
+                .toString())
         .contains("db.c");
-    assertThat(Tool.ok("restore", "--dir", dir, "--dbpath", folder.resolve("data")).getLast())
+    assertThat(Tool.ok("restore", "--dir", dir, "--dbpath", directory.resolve("data")).getLast())
         .startsWith("Restored 0 collections");
   }
 
   @Test
   void mistakesAreExplainedInALine() {
-    Path data = folder.resolve("data");
-    assertThat(Tool.fails(1, "restore", "--dir", folder, "--dbpath", data))
+    Path data = directory.resolve("data");
+    assertThat(Tool.fails(1, "restore", "--dir", directory, "--dbpath", data))
         .contains("has no backup");
     assertThat(Tool.fails(1, "restore", "--dir", data, "--check")).contains("does not exist");
     assertThat(Tool.fails(1, "restore", "--dir", backup, "--dbpath", data, "--backup", "../x"))
@@ -375,7 +381,7 @@ class BackupToolsTest {
         .contains("percent-encoded")
         .doesNotContain("cret");
     assertThat(Tool.fails(1, "backup", uri, "--dir", shared.resolve("source/data")))
-        .contains("is the data folder of a node");
+        .contains("is the data directory of a node");
     assertThat(data).doesNotExist();
     assertThat(
             Tool.fails(

@@ -34,7 +34,7 @@ class LostSetTest {
   private static String hashesBefore;
   private static String hashesAfter;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<RunningServer> members = new ArrayList<>();
 
   @BeforeAll
@@ -73,7 +73,7 @@ class LostSetTest {
   }
 
   private RunningServer start(String name) throws IOException {
-    members.add(RunningServer.startMember("rs1", folder.resolve(name)));
+    members.add(RunningServer.startMember("rs1", directory.resolve(name)));
     return members.getLast();
   }
 
@@ -121,8 +121,8 @@ class LostSetTest {
   }
 
   @Test
-  void aFolderFromBeforeTheMistakeBeginsANewSetThatOthersCopyFrom() throws IOException {
-    Path data = folder.resolve("new/data");
+  void aDirectoryFromBeforeTheMistakeBeginsANewSetThatOthersCopyFrom() throws IOException {
+    Path data = directory.resolve("new/data");
     Tool.ok("restore", "--dir", backup, "--until", beforeMistake, "--dbpath", data);
 
     RunningServer first = start("new");

@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a restore into a data folder says about expiry and links. */
+/** What a restore into a data directory says about expiry and links. */
 class RestoreRemarksTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void itAnnouncesOnlyExpiryThatHappensAndNamesTheLinksThatWait() throws IOException {
-    Path backup = folder.resolve("backup");
-    try (RunningServer set = RunningServer.startSet(folder.resolve("set"));
+    Path backup = directory.resolve("backup");
+    try (RunningServer set = RunningServer.startSet(directory.resolve("set"));
         RawClient client = set.client()) {
       Nodes.ok(client, "admin", "{setParameter: 1, ttlMonitorEnabled: false}");
       expiring(client, "due", 2);
@@ -28,7 +28,7 @@ class RestoreRemarksTest {
       Tool.ok("backup", Nodes.uri(set), "--dir", backup);
     }
 
-    assertThat(Tool.ok("restore", "--dir", backup, "--dbpath", folder.resolve("data")))
+    assertThat(Tool.ok("restore", "--dir", backup, "--dbpath", directory.resolve("data")))
         .contains(
             "These links do not run until startReplication: test.copy from test.kept",
             "2 documents are past their age and will be removed after the start; --no-expiry would prevent that",

@@ -29,7 +29,7 @@ class RestoredKindsTest {
   private static Path backup;
   private static String hashes;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void takeBackup() throws IOException {
@@ -90,7 +90,7 @@ class RestoredKindsTest {
 
   private List<String> restore(String... options) {
     List<Object> all =
-        new ArrayList<>(List.of("restore", "--dir", backup, "--dbpath", folder.resolve("data")));
+        new ArrayList<>(List.of("restore", "--dir", backup, "--dbpath", directory.resolve("data")));
     all.addAll(List.of(options));
     return Tool.ok(all.toArray());
   }
@@ -100,9 +100,9 @@ class RestoredKindsTest {
     assertThat(restore("--no-expiry"))
         .contains("2 documents are past their age")
         .anyMatch(line -> line.startsWith("Expiry is off for 2 collections"));
-    assertThat(folder.resolve("data/FORMAT")).content().contains("0.6.0");
+    assertThat(directory.resolve("data/FORMAT")).content().contains("0.6.0");
 
-    try (RunningServer node = RunningServer.start(folder, Map.of());
+    try (RunningServer node = RunningServer.start(directory, Map.of());
         RawClient client = node.client()) {
       assertThat(client.ok("{dbHash: 1}").get("collections").toString()).isEqualTo(hashes);
       assertThat(client.ok("{validate: 'fast', full: true}").get("valid").bool()).isTrue();
@@ -116,7 +116,7 @@ class RestoredKindsTest {
       client.run("admin", Json.parse("{startReplication: 'local.report'}"));
       awaitReport(client, 4);
     }
-    assertThat(folder.resolve("data/oplog").toFile().list())
+    assertThat(directory.resolve("data/oplog").toFile().list())
         .noneMatch(name -> name.startsWith("MEMORY"));
   }
 
@@ -124,7 +124,7 @@ class RestoredKindsTest {
   void noJobOrCloneReplacesWhatHasBeenRestored() throws IOException {
     assertThat(restore()).anyMatch(line -> line.matches("These jobs are paused .*: nightly"));
 
-    try (RunningServer node = RunningServer.start(folder, Map.of());
+    try (RunningServer node = RunningServer.start(directory, Map.of());
         RawClient client = node.client()) {
       assertThat(client.run("config", Json.parse("{find: 'jobs'}")).toString())
           .contains("\"enabled\": false");
@@ -139,10 +139,10 @@ class RestoredKindsTest {
   }
 
   @Test
-  void aReadOnlyFolderShowsTheSameAtEveryStart() throws IOException {
+  void aReadOnlyDirectoryShowsTheSameAtEveryStart() throws IOException {
     restore("--read-only");
     for (int start = 0; start < 2; start++) {
-      try (RunningServer node = RunningServer.start(folder, Map.of());
+      try (RunningServer node = RunningServer.start(directory, Map.of());
           RawClient client = node.client()) {
         assertThat(client.ok("{dbHash: 1}").get("collections").toString()).isEqualTo(hashes);
         assertThat(client.run("local", Json.parse("{count: 'report'}")).get("n").int32())

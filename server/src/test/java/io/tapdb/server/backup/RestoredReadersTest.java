@@ -24,19 +24,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Named readers go on in a set that is restored from a backup. */
 class RestoredReadersTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void aReaderGetsWhatItHadNotAcknowledgedAndThenWhatIsNew() throws IOException {
-    Path backup = folder.resolve("backup");
-    try (RunningServer source = RunningServer.startSet(folder.resolve("source"));
+    Path backup = directory.resolve("backup");
+    try (RunningServer source = RunningServer.startSet(directory.resolve("source"));
         RawClient client = source.client()) {
       beginReaders(client);
       Tool.ok("backup", "tapdb://127.0.0.1:" + source.port(), "--dir", backup);
     }
-    Tool.ok("restore", "--dir", backup, "--dbpath", folder.resolve("data"));
+    Tool.ok("restore", "--dir", backup, "--dbpath", directory.resolve("data"));
 
-    try (RunningServer restored = RunningServer.startSet(folder);
+    try (RunningServer restored = RunningServer.startSet(directory);
         RawClient client = restored.client()) {
       // the document 1 comes again if it is of the same second as the reader's place
       assertThat(acknowledgeNext(client, watch(client, "NEW"), "NEW"))
@@ -52,8 +52,8 @@ class RestoredReadersTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void readersComeBackIntoARunningSet(boolean isPartial) throws IOException {
-    Path backup = folder.resolve("backup");
-    try (RunningServer set = RunningServer.startSet(folder.resolve("set"));
+    Path backup = directory.resolve("backup");
+    try (RunningServer set = RunningServer.startSet(directory.resolve("set"));
         RawClient client = set.client()) {
       beginReaders(client);
       Stream<Object> ns = isPartial ? Stream.of("--ns", "test.c") : Stream.empty();
@@ -82,8 +82,8 @@ class RestoredReadersTest {
 
   @Test
   void aReaderGetsWhatIsWrittenBeforeTheToolHasCreatedIt() throws IOException {
-    try (RunningServer from = RunningServer.startSet(folder.resolve("from"));
-        RunningServer to = RunningServer.startSet(folder.resolve("to"));
+    try (RunningServer from = RunningServer.startSet(directory.resolve("from"));
+        RunningServer to = RunningServer.startSet(directory.resolve("to"));
         RawClient source = from.client();
         RawClient client = to.client()) {
       insert(source, "{_id: 1}");
@@ -111,8 +111,8 @@ class RestoredReadersTest {
 
   @Test
   void definitionsHaveTheReadersAndADropNamesWhatItDisturbs() throws IOException {
-    Path backup = folder.resolve("backup");
-    try (RunningServer set = RunningServer.startSet(folder.resolve("set"));
+    Path backup = directory.resolve("backup");
+    try (RunningServer set = RunningServer.startSet(directory.resolve("set"));
         RawClient client = set.client()) {
       String uri = Nodes.uri(set);
       insert(client, "{_id: 1}");

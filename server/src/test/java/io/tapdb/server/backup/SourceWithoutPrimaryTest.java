@@ -21,7 +21,7 @@ class SourceWithoutPrimaryTest {
   @TempDir static Path data;
   private static RunningServer secondary;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void stepDown() throws IOException {
@@ -51,7 +51,7 @@ class SourceWithoutPrimaryTest {
 
   @Test
   void restoreFromASet() throws IOException {
-    try (RunningServer target = RunningServer.start(folder, Map.of());
+    try (RunningServer target = RunningServer.start(directory, Map.of());
         RawClient client = target.client()) {
       String to = "tapdb://127.0.0.1:" + target.port();
       assertFindsNoPrimary(Tool.run("restore", to, "--from", source(IMPATIENT)));
@@ -64,10 +64,12 @@ class SourceWithoutPrimaryTest {
 
   @Test
   void partialBackup() {
-    assertFindsNoPrimary(Tool.run("backup", source(IMPATIENT), "--dir", folder, "--ns", "test.c"));
+    assertFindsNoPrimary(
+        Tool.run("backup", source(IMPATIENT), "--dir", directory, "--ns", "test.c"));
 
     assertThat(
-            Tool.ok("backup", source("directConnection=true"), "--dir", folder, "--ns", "test.c"))
+            Tool.ok(
+                "backup", source("directConnection=true"), "--dir", directory, "--ns", "test.c"))
         .anyMatch(line -> line.endsWith(" is complete"));
   }
 }

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StagingTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void restoredDataAndThoseMovedAsideArePrivate() throws IOException {
-    Path data = folder.resolve("data");
-    Path backups = Files.createDirectory(folder.resolve("backups"));
+    Path data = directory.resolve("data");
+    Path backups = Files.createDirectory(directory.resolve("backups"));
     restore(data, backups);
     Path aside = restore(data, backups);
     for (Path each : List.of(data, data.resolve("oplog"), aside)) {
@@ -29,7 +29,7 @@ class StagingTest {
 
   private static Path restore(Path data, Path backups) throws IOException {
     try (Staging staging = Staging.in(data, backups, true)) {
-      staging.folder().close();
+      staging.directory().close();
       return staging.moveIntoPlace().orElse(null);
     }
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Trades of ten days go from the node a to the running set b, through a folder or online. */
+/** Trades of ten days go from the node a to the running set b, through a directory or online. */
 class TradingDaysTest {
   private static final long DAY_MILLIS = 86_400_000;
   private static final long FIRST_DAY = Instant.parse("2023-01-01T00:00:00Z").toEpochMilli();
@@ -43,7 +43,7 @@ class TradingDaysTest {
   private static RawClient atB;
   private static Path backup;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void start() throws IOException {
@@ -84,7 +84,7 @@ class TradingDaysTest {
   }
 
   private static List<Path> storedFiles(Path dir) throws IOException {
-    try (Stream<Path> files = Files.list(dir.resolve(StoredFile.FOLDER))) {
+    try (Stream<Path> files = Files.list(dir.resolve(StoredFile.DIRECTORY))) {
       return files.sorted(Comparator.comparingLong(file -> file.toFile().length())).toList();
     }
   }
@@ -97,7 +97,7 @@ class TradingDaysTest {
   }
 
   @Test
-  void oneDayOfAFolderGoesUnderAnotherNameOrIntoTheCollection() {
+  void oneDayOfADirectoryGoesUnderAnotherNameOrIntoTheCollection() {
     String ofTheEighth = "{_id: 99, old: 1, TradingDay: " + EIGHTH + "}";
     atB.ok("{insert: 'mt', documents: [{_id: 0, old: 1}, {_id: 14, old: 1}, " + ofTheEighth + "]}");
 
@@ -142,23 +142,24 @@ class TradingDaysTest {
 
   @Test
   void aDamagedFileIsNamedAndTheSetStaysEmpty() throws IOException {
-    Tool.ok("backup", uri(a), "--dir", folder);
-    Path largest = storedFiles(folder).getLast();
+    Tool.ok("backup", uri(a), "--dir", directory);
+    Path largest = storedFiles(directory).getLast();
     byte[] bytes = Files.readAllBytes(largest);
     bytes[bytes.length / 2] ^= 1;
     Files.write(largest, bytes);
 
-    assertThat(Tool.fails(1, "restore", uri(b), "--dir", folder)).contains(largest + " is damaged");
+    assertThat(Tool.fails(1, "restore", uri(b), "--dir", directory))
+        .contains(largest + " is damaged");
 
     assertThat(RawClient.batch(atB.ok("{listCollections: 1}"))).isEmpty();
-    assertThat(folder.resolve("tmp")).isEmptyDirectory();
+    assertThat(directory.resolve("tmp")).isEmptyDirectory();
   }
 
   @Test
   void afterOneDayHasChangedASecondBackupAddsLittleMoreThanThatDay() throws IOException {
-    Path dir = folder.resolve("backup");
+    Path dir = directory.resolve("backup");
     Random random = new Random(2);
-    try (RunningServer source = RunningServer.start(folder, Map.of());
+    try (RunningServer source = RunningServer.start(directory, Map.of());
         RawClient client = source.client()) {
       writeDays(client, 0, 10, random);
       Tool.ok("backup", uri(source), "--dir", dir);
@@ -186,7 +187,7 @@ class TradingDaysTest {
     atA.ok("{create: 'last', capped: true, size: 4096, max: 3}");
     atA.fill("last", 3, 1);
     String old = optionsOf(atA, "last").toString();
-    try (WatchedBackup slow = new WatchedBackup(a, folder)) {
+    try (WatchedBackup slow = new WatchedBackup(a, directory)) {
       slow.take(
           () -> {
             atA.ok("{collMod: 'last', cappedMax: 2, validator: {_id: {$gt: 5}}}");
@@ -195,7 +196,7 @@ class TradingDaysTest {
     }
     assertThat(ids(atA, "last", "{}")).containsExactly(2, 9);
 
-    Tool.ok("restore", uri(b), "--dir", folder, "--ns", "test.last");
+    Tool.ok("restore", uri(b), "--dir", directory, "--ns", "test.last");
 
     assertThat(optionsOf(atB, "last").toString()).isEqualTo(old);
     assertThat(ids(atB, "last", "{}")).containsExactly(0, 1, 2);

@@ -8,7 +8,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
-import io.tapdb.oplog.io.DurableFolders;
+import io.tapdb.oplog.io.DurableDirectories;
 import io.tapdb.replica.backup.BackupDisk;
 import io.tapdb.replica.backup.SourceAddress;
 import io.tapdb.replica.peer.Peers;
@@ -32,20 +32,20 @@ class TroubledDisksTest {
 
   @TempDir private Path dir;
 
-  private FolderSync failingWith(String message) {
-    return new FolderSync(
-        folder -> {
-          throw new IOException(folder + ": " + message);
+  private DirectorySync failingWith(String message) {
+    return new DirectorySync(
+        directory -> {
+          throw new IOException(directory + ": " + message);
         },
         warnings::add);
   }
 
   @Test
-  void foldersThatCannotBeSyncedTakeFilesAfterOneWarning() throws IOException {
-    Path folder = dir.resolve("new/backup");
-    FolderSync sync = failingWith("Invalid argument");
-    var unused = FolderDisk.writable(folder, sync);
-    BackupDisk disk = new FolderDisk(folder, sync);
+  void directoriesThatCannotBeSyncedTakeFilesAfterOneWarning() throws IOException {
+    Path directory = dir.resolve("new/backup");
+    DirectorySync sync = failingWith("Invalid argument");
+    var unused = DirectoryDisk.writable(directory, sync);
+    BackupDisk disk = new DirectoryDisk(directory, sync);
 
     try (BackupDisk.Draft draft = disk.draft()) {
       draft.write(new byte[] {1, 2, 3}, 0, 3);
@@ -55,35 +55,36 @@ class TroubledDisksTest {
     disk.create("UNFINISHED").close();
     disk.delete("UNFINISHED");
 
-    assertThat(folder.resolve("files/kept")).hasBinaryContent(new byte[] {1, 2, 3});
+    assertThat(directory.resolve("files/kept")).hasBinaryContent(new byte[] {1, 2, 3});
     assertThat(warnings).singleElement().asString().contains("The backup goes on");
   }
 
   @Test
   void anyOtherFailureOfASyncEndsTheBackup() {
     assertThatThrownBy(
-            () -> FolderDisk.writable(dir.resolve("new"), failingWith("Input/output error")))
+            () -> DirectoryDisk.writable(dir.resolve("new"), failingWith("Input/output error")))
         .hasMessageContaining("Input/output error");
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void aRealFileSystemWithoutSyncIsRecognisedAndStaysAnErrorForDataFolders() throws IOException {
+  void aRealFileSystemWithoutSyncIsRecognisedAndStaysAnErrorForDataDirectories()
+      throws IOException {
     Path withoutSync = Path.of("/proc");
 
-    assertThat(FolderSync.isPossible(dir)).isTrue();
-    assertThat(FolderSync.isPossible(withoutSync)).isFalse();
-    assertThatThrownBy(() -> DurableFolders.force(withoutSync))
-        .hasMessageStartingWith("the folder /proc cannot be synced: ");
+    assertThat(DirectorySync.isPossible(dir)).isTrue();
+    assertThat(DirectorySync.isPossible(withoutSync)).isFalse();
+    assertThatThrownBy(() -> DurableDirectories.force(withoutSync))
+        .hasMessageStartingWith("the directory /proc cannot be synced: ");
   }
 
   @Test
   void aFileThatCannotBeReadIsNamed() throws IOException {
-    Path folder = Files.createDirectory(dir.resolve("in-place-of-a-file"));
+    Path directory = Files.createDirectory(dir.resolve("in-place-of-a-file"));
 
     try (InputStream in =
-        new FolderDisk(dir, new FolderSync(warnings::add)).read("in-place-of-a-file")) {
-      assertThatThrownBy(in::readAllBytes).hasMessageStartingWith(folder + ": ");
+        new DirectoryDisk(dir, new DirectorySync(warnings::add)).read("in-place-of-a-file")) {
+      assertThatThrownBy(in::readAllBytes).hasMessageStartingWith(directory + ": ");
     }
   }
 

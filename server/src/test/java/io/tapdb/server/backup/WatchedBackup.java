@@ -38,7 +38,7 @@ final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
             loop,
             loop,
             new SystemClock(),
-            FolderDisk.writable(dir, warning -> {}),
+            DirectoryDisk.writable(dir, warning -> {}),
             BackupRules.SOUND);
   }
 
@@ -59,7 +59,7 @@ final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
     assertThat(complete).succeedsWithin(1, TimeUnit.MINUTES);
   }
 
-  /** Waits until the folder has the oplog up to a later time than that. */
+  /** Waits until the directory has the oplog up to a later time than that. */
   void awaitLaterThan(long millis) {
     Nodes.eventually(() -> assertThat(reachedMillis).isGreaterThan(millis));
   }

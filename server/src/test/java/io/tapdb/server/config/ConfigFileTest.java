@@ -15,10 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigFileTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private ConfigFile file(String text) throws IOException {
-    Path file = folder.resolve("tapdb.conf");
+    Path file = directory.resolve("tapdb.conf");
     Files.writeString(file, text);
     return ConfigFile.read(file);
   }
@@ -142,7 +142,7 @@ class ConfigFileTest {
     assertThat(read("\ufeff" + OF_RED_HAT)).isEqualTo(plain);
     assertThat(read(OF_RED_HAT.replace("\n", "\r\n"))).isEqualTo(plain);
     assertThat(read(OF_RED_HAT.replace("port: 27017", "port: '27017' \t"))).isEqualTo(plain);
-    Path latin = folder.resolve("latin.conf");
+    Path latin = directory.resolve("latin.conf");
     Files.write(latin, ("# f\u00fcr\n" + OF_RED_HAT).getBytes(StandardCharsets.ISO_8859_1));
     assertThat(ConfigFile.read(latin).options()).isEqualTo(plain);
   }

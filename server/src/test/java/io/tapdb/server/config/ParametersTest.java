@@ -149,7 +149,7 @@ class ParametersTest {
 
   private static final List<Row> ROWS = TABLE.lines().map(ParametersTest::row).toList();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static Row row(String line) {
     String[] cells = line.split(" \\| ");
@@ -188,7 +188,7 @@ class ParametersTest {
   @Test
   void eachCanBeReadSetAndRefusedWhileTheNodeRuns() throws Exception {
     Map<String, String> started = Map.of("enableTestCommands", "1");
-    try (RunningServer node = RunningServer.start(folder, started);
+    try (RunningServer node = RunningServer.start(directory, started);
         RawClient client = node.client()) {
       Doc all = admin(client, "{getParameter: {allParameters: true, showDetails: true}}");
       TreeSet<String> names = new TreeSet<>();
@@ -240,21 +240,21 @@ class ParametersTest {
       options.addAll(List.of("--setParameter", row.name() + "=" + row.text(row.other())));
     }
     try (ServerProcess node =
-        ServerProcess.start("256m", folder.resolve("data"), options.toArray(String[]::new))) {
+        ServerProcess.start("256m", directory.resolve("data"), options.toArray(String[]::new))) {
       checkAllSet(node);
     }
   }
 
   @Test
   void eachCanBeSetInTheConfigurationFile() throws Exception {
-    Path file = folder.resolve("tapdb.conf");
+    Path file = directory.resolve("tapdb.conf");
     String lines =
         settable().stream()
             .map(row -> "  " + row.name() + ": " + row.inFile() + "\n")
             .collect(Collectors.joining());
     Files.writeString(file, "setParameter:\n" + lines);
     try (ServerProcess node =
-        ServerProcess.start("256m", folder.resolve("data"), "--config", file.toString())) {
+        ServerProcess.start("256m", directory.resolve("data"), "--config", file.toString())) {
       checkAllSet(node);
     }
   }

@@ -105,7 +105,7 @@ class ChangesTest {
   }
 
   @Test
-  void everyNameHasItsOwnFileInTheFolder(@TempDir Path dir) {
+  void everyNameHasItsOwnFileInTheDirectory(@TempDir Path dir) {
     DefinitionFiles files = new DefinitionFiles(dir);
 
     assertThat(Stream.of("a/../../b", "a_.._.._b", "订单", "退货", "x".repeat(250)))

@@ -55,7 +55,7 @@ class BadInputTest {
               + "\\.\\w|\\w(Exception|Error)\\b[:@(]|\\tat |Cannot invoke|class \\w+ cannot be cast"
               + "|out of bounds");
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static RunningServer server;
   private static RawClient bad;
   private static RawClient good;
@@ -63,7 +63,7 @@ class BadInputTest {
 
   @BeforeAll
   static void start() throws Exception {
-    server = RunningServer.start(folder, Map.of());
+    server = RunningServer.start(directory, Map.of());
     bad = server.client();
     good = server.client();
     good.fill("good", 200, 10);
@@ -79,7 +79,7 @@ class BadInputTest {
   @Test
   void everyBadRequestGetsAnAnswer() throws Exception {
     Seeds.forEach(SHORT_SEEDS, BadInputTest::round);
-    assertThat(Files.readString(folder.resolve("log")))
+    assertThat(Files.readString(directory.resolve("log")))
         .doesNotContain("A command failed in a way it should not");
   }
 
@@ -94,7 +94,7 @@ class BadInputTest {
         throw new AssertionError("failed with -Dseed=" + seed + ": " + failure, failure);
       }
     }
-    assertThat(Files.readString(folder.resolve("log")))
+    assertThat(Files.readString(directory.resolve("log")))
         .doesNotContain("A command failed in a way it should not");
   }
 

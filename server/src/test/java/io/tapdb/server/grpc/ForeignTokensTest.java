@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Goal: a node without access control pays no heed to a header that is meant for a proxy. */
 class ForeignTokensTest {
   @Test
-  void aTokenForAProxyIsNoFailedLogin(@TempDir Path folder) throws IOException {
-    try (RunningServer open = RunningServer.start(folder, Map.of());
+  void aTokenForAProxyIsNoFailedLogin(@TempDir Path directory) throws IOException {
+    try (RunningServer open = RunningServer.start(directory, Map.of());
         RawClient client = open.client()) {
       var stub = GrpcLoginsTest.withToken(client, "foreign");
       Doc reply = RawClient.document(stub.run(GrpcLoginsTest.request("{find: 'c'}")));
       assertThat(reply.has("cursor")).isTrue();
     }
-    assertThat(Files.readString(folder.resolve("log"))).doesNotContain("Failed to authenticate");
+    assertThat(Files.readString(directory.resolve("log"))).doesNotContain("Failed to authenticate");
   }
 }

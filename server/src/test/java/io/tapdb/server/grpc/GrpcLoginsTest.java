@@ -48,13 +48,13 @@ class GrpcLoginsTest {
   private static final String FIND = "{find: 'c'}";
   private static final String LARGE = "{ping: 1, comment: '" + "x".repeat(100_000) + "'}";
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static RunningServer server;
   private final RawClient client = server.client();
 
   @BeforeAll
   static void start() throws IOException {
-    server = RunningServer.start(folder, Map.of(), Map.of(SecuritySetting.AUTH, "enabled"));
+    server = RunningServer.start(directory, Map.of(), Map.of(SecuritySetting.AUTH, "enabled"));
     try (RawClient first = server.client()) {
       Doc reply =
           first.run("admin", Json.parse("{createUser: 'root', pwd: 'pencil', roles: ['root']}"));
@@ -169,7 +169,7 @@ class GrpcLoginsTest {
       assertStatus(
           () -> withToken(other, "A" + token).run(request(FIND)), Status.Code.UNAUTHENTICATED, "");
     }
-    assertThat(Files.readString(folder.resolve("log")))
+    assertThat(Files.readString(directory.resolve("log")))
         .contains("sent without TLS")
         .doesNotContain(token);
   }
@@ -184,7 +184,7 @@ class GrpcLoginsTest {
     try (RawClient later = server.client()) {
       later.fails(334, "{saslStart: 1, mechanism: 'PLAINLY', payload: ''}");
     }
-    assertThat(Files.readString(folder.resolve("log")))
+    assertThat(Files.readString(directory.resolve("log")))
         .contains("PLAINLY")
         .doesNotContain("UNPACKED");
   }

@@ -48,13 +48,13 @@ import org.junit.jupiter.api.io.TempDir;
 class JsonAndReflectionTest {
   private static final String SERVICE = "tapdb.v1.TapDb";
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static RunningServer server;
   private static RawClient client;
 
   @BeforeAll
   static void start() throws Exception {
-    server = RunningServer.start(folder, Map.of());
+    server = RunningServer.start(directory, Map.of());
     client = server.client();
   }
 
@@ -137,7 +137,7 @@ class JsonAndReflectionTest {
               });
     }
     assertThat(run("{ping: 1}").get("ok").float64()).isEqualTo(1.0);
-    assertThat(Files.readString(folder.resolve("log"))).doesNotContain("InvalidProtocolBuffer");
+    assertThat(Files.readString(directory.resolve("log"))).doesNotContain("InvalidProtocolBuffer");
   }
 
   @Test

@@ -26,14 +26,14 @@ class LargeRequestsTest {
   private static final int BYTES = 40_000_000;
   private static final int RESOURCE_EXHAUSTED = 402;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void largeRequestsWaitForEachOther() throws Exception {
     Doc large = new DocWriter(BYTES).put("ping", 1).put("comment", "x".repeat(BYTES)).build();
     RunRequest request = RawClient.request("test", large.toByteArray());
     List<RawClient> clients = new ArrayList<>();
-    try (ServerProcess node = ServerProcess.start("512m", folder);
+    try (ServerProcess node = ServerProcess.start("512m", directory);
         ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
       List<Callable<Doc>> calls = new ArrayList<>();
       for (int i = 0; i < CLIENTS; i++) {

@@ -37,13 +37,13 @@ import org.junit.jupiter.api.io.TempDir;
 class SessionFlowTest {
   private static final int MEGABYTE = 1 << 20;
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static RunningServer server;
   private static RawClient other;
 
   @BeforeAll
   static void start() throws Exception {
-    server = RunningServer.start(folder, Map.of());
+    server = RunningServer.start(directory, Map.of());
     other = server.client();
     other.ok("{insert: 'big', documents: [{_id: 1, pad: '" + "x".repeat(MEGABYTE) + "'}]}");
     other.fill("c", 2000, 1000);

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients in other languages, which accept messages up to 4 MiB. */
 @Timeout(120)
 class SmallBatchesTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void batchesFitIntoWhatClientsTake() throws Exception {
-    try (RunningServer server = RunningServer.start(folder, Map.of());
+    try (RunningServer server = RunningServer.start(directory, Map.of());
         RawClient own = server.client()) {
       own.fill("c", 12, 900_000);
       ManagedChannel channel =

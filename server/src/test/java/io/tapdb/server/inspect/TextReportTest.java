@@ -12,7 +12,7 @@ import io.tapdb.oplog.LogReport.SegmentFacts;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.SyncMarker;
 import io.tapdb.server.config.StoredFormat;
-import io.tapdb.server.inspect.FolderFacts.MemberFacts;
+import io.tapdb.server.inspect.DirectoryFacts.MemberFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ class TextReportTest {
   private static final OpTime FIRST = OpTime.of(1_734_789_000, 1, 2);
   private static final OpTime LAST = OpTime.of(1_734_789_000, 9, 2);
 
-  private static FolderFacts facts(SyncMarker sync, int segments, List<Damage> damage) {
+  private static DirectoryFacts facts(SyncMarker sync, int segments, List<Damage> damage) {
     MemberFacts member =
         new MemberFacts(
             Json.parse("{_id: 'rs0', version: 4, term: 2, members: [{_id: 7, host: 'a:1'}]}"),
@@ -34,7 +34,7 @@ class TextReportTest {
         IntStream.range(0, segments)
             .mapToObj(i -> new SegmentFacts("file " + i, 64 << 20, FIRST, LAST, 9))
             .toList();
-    return new FolderFacts(
+    return new DirectoryFacts(
         "data",
         new StoredFormat("2 (TapDB 0.2.0 or later)", "rocksdb", 1, 1),
         member,

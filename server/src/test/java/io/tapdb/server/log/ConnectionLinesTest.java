@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class ConnectionLinesTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private long lines(String message) throws IOException {
-    try (var all = Files.lines(folder.resolve("log"))) {
+    try (var all = Files.lines(directory.resolve("log"))) {
       return all.filter(line -> line.contains("\"s\": \"D1\"") && line.contains(message)).count();
     }
   }
@@ -40,7 +40,7 @@ class ConnectionLinesTest {
 
   @Test
   void connectionsAreLoggedWhileEnabled() throws IOException {
-    try (RunningServer node = RunningServer.start(folder, Map.of());
+    try (RunningServer node = RunningServer.start(directory, Map.of());
         RawClient client = node.client()) {
       client.ok("{ping: 1}");
       level(client, 1);

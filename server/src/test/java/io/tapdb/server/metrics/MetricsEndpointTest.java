@@ -35,7 +35,7 @@ final class MetricsEndpointTest {
   private static final Pattern LINE =
       Pattern.compile("(?m)^(\\w+)(?:\\{(?:\\w+=\"(\\w+)\",?)?\\})? (\\S+)$");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private static String scrape(int port) throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
@@ -80,7 +80,7 @@ final class MetricsEndpointTest {
   @Test
   void whatIsScrapedFromTheMemberOfASetIsWhatServerStatusTells() throws Exception {
     try (ServerProcess node =
-            ServerProcess.start("256m", folder, "--replSet", "rs0", "--metricsPort", "0");
+            ServerProcess.start("256m", directory, "--replSet", "rs0", "--metricsPort", "0");
         RawClient client = node.client()) {
       Doc answering = Json.parse(node.awaitLine("Answering scrapes of metrics"));
       int port = answering.get("attr").doc().get("port").int32();

@@ -44,9 +44,9 @@ class BulkPeersTest {
       };
 
   @Test
-  void callsThatCarryDataRunAsTheUser(@TempDir Path folder) throws IOException {
+  void callsThatCarryDataRunAsTheUser(@TempDir Path directory) throws IOException {
     try (RunningServer node =
-            RunningServer.start(folder, Map.of(), Map.of(SecuritySetting.AUTH, "enabled"));
+            RunningServer.start(directory, Map.of(), Map.of(SecuritySetting.AUTH, "enabled"));
         BulkPeers right = peers(new RemoteLogin("bak", "pencil", "admin"));
         BulkPeers wrong = peers(new RemoteLogin("bak", "pen", "admin"));
         BulkPeers nobody = peers(null)) {

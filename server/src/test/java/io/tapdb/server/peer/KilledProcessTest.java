@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Detects the death of a process that is really killed. */
 @Timeout(120)
 class KilledProcessTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final BlockingQueue<HostPort> lost = new LinkedBlockingQueue<>();
   private final PeerNetwork network =
@@ -59,7 +59,7 @@ class KilledProcessTest {
 
   @Test
   void aKilledProcessIsLostAtOnceAndRefuses() throws Exception {
-    try (ServerProcess process = ServerProcess.start("256m", folder.resolve("data"))) {
+    try (ServerProcess process = ServerProcess.start("256m", directory.resolve("data"))) {
       HostPort member = watch(process);
       assertThat(probe(member)).isEqualTo(Peers.Probe.ACCEPTED);
       process.kill();
@@ -72,7 +72,7 @@ class KilledProcessTest {
 
   @Test
   void aProcessThatIsStoppedSaysGoodbye() throws Exception {
-    try (ServerProcess process = ServerProcess.start("256m", folder.resolve("data"))) {
+    try (ServerProcess process = ServerProcess.start("256m", directory.resolve("data"))) {
       HostPort member = watch(process);
       process.terminate();
       assertThat(process.exitCode()).isZero();

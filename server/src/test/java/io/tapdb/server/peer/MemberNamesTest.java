@@ -50,7 +50,7 @@ class MemberNamesTest {
           "\ud800",
           "n".repeat(300));
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
   private final InetAddress here = InetAddress.getLoopbackAddress();
@@ -68,7 +68,7 @@ class MemberNamesTest {
 
   @BeforeEach
   void start() throws IOException {
-    member = RunningServer.start(folder, Map.of());
+    member = RunningServer.start(directory, Map.of());
   }
 
   @AfterEach

@@ -29,21 +29,21 @@ class HandoverTest {
   private static final int SETTINGS_FRAME = 4;
   private static final int ACKNOWLEDGED = 1;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void everyConnectionIsAnswered() throws IOException {
     ServerOptions options =
         new ServerOptions(
             "",
-            folder.resolve("data"),
+            directory.resolve("data"),
             0,
             ServerOptions.DEFAULT_BIND_ADDRESS,
             990,
             0,
             8,
             ServerOptions.ROCKSDB,
-            folder.resolve("log"),
+            directory.resolve("log"),
             Map.of(),
             SecurityOptions.NONE);
     try (RunningServer node = RunningServer.start(options)) {

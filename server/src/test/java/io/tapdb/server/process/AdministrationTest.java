@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The reported state of a real process, and its shutdown. */
 @Timeout(120)
 class AdministrationTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static Document admin(ChildNode node, String command) {
     return node.client().database("admin").runCommand(BsonDocument.parse(command));
@@ -27,7 +27,7 @@ class AdministrationTest {
     String[] options = {
       "--oplogSize", "990", "--oplogMinRetentionHours", "1.5", "--setParameter", "syncdelay=30"
     };
-    try (ChildNode node = ChildNode.start(folder, options)) {
+    try (ChildNode node = ChildNode.start(directory, options)) {
       checkStatus(node);
       checkOptions(node);
       checkLog(node);
@@ -48,15 +48,15 @@ class AdministrationTest {
 
   @Test
   void theLogFileIsPutAsideAndANewOneBegun() throws Exception {
-    Path log = folder.resolve("node.log");
-    try (ChildNode node = ChildNode.start(folder, "--logpath", log.toString())) {
+    Path log = directory.resolve("node.log");
+    try (ChildNode node = ChildNode.start(directory, "--logpath", log.toString())) {
       assertThat(Files.readString(log)).contains("Waiting for connections");
       admin(node, "{logRotate: 1}");
       admin(node, "{setParameter: 1, notablescan: false}");
       assertThat(Files.readString(log))
           .contains("Parameter set")
           .doesNotContain("Waiting for connections");
-      try (Stream<Path> files = Files.list(folder)) {
+      try (Stream<Path> files = Files.list(directory)) {
         List<Path> aside =
             files
                 .filter(each -> each.getFileName().toString().matches("node\\.log\\.\\d{4}-.+"))
@@ -70,16 +70,16 @@ class AdministrationTest {
   @Test
   @Timeout(120)
   void sigusr1ReopensBothLogsAfterAnotherProgramHasRenamedThem() throws Exception {
-    Path log = folder.resolve("node.log");
-    Path audit = folder.resolve("audit.json");
+    Path log = directory.resolve("node.log");
+    Path audit = directory.resolve("audit.json");
     String config =
         "systemLog: {path: '%s', logRotate: reopen}%nauditLog: {destination: file, path: '%s'}"
             .formatted(log, audit);
-    Path file = Files.writeString(folder.resolve("conf"), config);
-    try (ChildNode node = ChildNode.start(folder, "--config", file.toString())) {
-      Files.move(log, folder.resolve("node.log.1"));
+    Path file = Files.writeString(directory.resolve("conf"), config);
+    try (ChildNode node = ChildNode.start(directory, "--config", file.toString())) {
+      Files.move(log, directory.resolve("node.log.1"));
       Files.createFile(log);
-      Files.move(audit, folder.resolve("audit.json.1"));
+      Files.move(audit, directory.resolve("audit.json.1"));
       assertThat(new ProcessBuilder("sh", "-c", "kill -USR1 " + node.pid()).start().waitFor())
           .isZero();
       while (!Files.exists(audit)) {
@@ -88,7 +88,7 @@ class AdministrationTest {
       admin(node, "{logApplicationMessage: 'after'}");
       assertThat(Files.readString(audit)).contains("after").doesNotContain("startup");
       assertThat(Files.readString(log)).contains("Log rotated").doesNotContain("Waiting for");
-      assertThat(folder).isDirectoryNotContaining("glob:**/node.log.2*");
+      assertThat(directory).isDirectoryNotContaining("glob:**/node.log.2*");
     }
   }
 

@@ -20,16 +20,16 @@ final class ChildNode implements AutoCloseable {
   }
 
   /** Starts a process that need not become ready. */
-  static ChildNode begin(Path folder, String... options) throws IOException {
+  static ChildNode begin(Path directory, String... options) throws IOException {
     List<String> arguments = new ArrayList<>();
-    arguments.addAll(List.of("--dbpath", folder.resolve("data").toString(), "--port", "0"));
+    arguments.addAll(List.of("--dbpath", directory.resolve("data").toString(), "--port", "0"));
     arguments.addAll(List.of(options));
     return new ChildNode(ServerProcess.launch(HEAP, arguments));
   }
 
   /** Starts a node and waits until it serves. */
-  static ChildNode start(Path folder, String... options) throws Exception {
-    ChildNode node = begin(folder, options);
+  static ChildNode start(Path directory, String... options) throws Exception {
+    ChildNode node = begin(directory, options);
     node.process.awaitReady();
     node.client = TapClient.connect("tapdb://127.0.0.1:" + node.process.port() + "/test");
     return node;

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyConnectionsTest {
   private static final int FILES = 1300;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void connectionsLeaveTheStoresTheirFiles() throws Exception {
     List<Socket> idle = new ArrayList<>();
-    try (ServerProcess node = ServerProcess.withFewFiles(FILES, folder);
+    try (ServerProcess node = ServerProcess.withFewFiles(FILES, directory);
         RawClient client = node.client()) {
       assertThat(node.awaitLine("may have few files open")).contains("\"openFilesLimit\": 1300");
       client.fill("early", 1000, 100);

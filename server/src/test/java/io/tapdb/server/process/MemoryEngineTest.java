@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MemoryEngineTest {
   private static final String[] MEMORY = {"--storageEngine", "memory", "--oplogSize", "990"};
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static TapCollection<Document> collection(ChildNode node) {
     return node.client().database("test").collection("c");
@@ -48,7 +48,7 @@ class MemoryEngineTest {
 
   @Test
   void aNodeWritesReadsIndexesAndComesBack() throws Exception {
-    try (ChildNode node = ChildNode.start(folder, MEMORY)) {
+    try (ChildNode node = ChildNode.start(directory, MEMORY)) {
       insert(node, 0, 1000, "some text");
       collection(node).createIndex(new Document("a", 1));
       collection(node)
@@ -59,23 +59,23 @@ class MemoryEngineTest {
       assertThat(node.stop()).isZero();
       assertThat(node.errors()).isEmpty();
     }
-    try (ChildNode node = ChildNode.start(folder, MEMORY)) {
+    try (ChildNode node = ChildNode.start(directory, MEMORY)) {
       checkWritten(node);
       node.kill();
     }
-    try (ChildNode node = ChildNode.start(folder, MEMORY)) {
+    try (ChildNode node = ChildNode.start(directory, MEMORY)) {
       checkWritten(node);
     }
   }
 
   @Test
-  void aFolderOfTheOtherEngineIsRefusedInOneLine() throws Exception {
-    Path disk = folder.resolve("disk");
+  void aDirectoryOfTheOtherEngineIsRefusedInOneLine() throws Exception {
+    Path disk = directory.resolve("disk");
     try (ChildNode node = ChildNode.start(disk)) {
       assertThat(node.stop()).isZero();
     }
     refuse(disk, "rocksdb", MEMORY);
-    Path memory = folder.resolve("memory");
+    Path memory = directory.resolve("memory");
     try (ChildNode node = ChildNode.start(memory, MEMORY)) {
       assertThat(node.stop()).isZero();
     }
@@ -88,7 +88,7 @@ class MemoryEngineTest {
       assertThat(node.errors().lines().toList())
           .singleElement()
           .asString()
-          .startsWith("tapdb: the data folder " + where.resolve("data"))
+          .startsWith("tapdb: the data directory " + where.resolve("data"))
           .contains("storage engine '" + writtenBy + "'")
           .contains("--storageEngine " + writtenBy);
     }
@@ -98,7 +98,7 @@ class MemoryEngineTest {
   void aFullNodeRefusesWhatAddsAndHealsByRemoving() throws Exception {
     String text = "x".repeat(100_000);
     try (ChildNode node =
-        ChildNode.start(folder, "--storageEngine", "memory", "--cacheSizeMB", "24")) {
+        ChildNode.start(directory, "--storageEngine", "memory", "--cacheSizeMB", "24")) {
       insert(node, 1_000_000, 5, "small");
       int written = fillUp(node, text);
       assertThat(written).isBetween(60, 300);
@@ -141,13 +141,13 @@ class MemoryEngineTest {
 
   @Test
   void aLogThatNoLongerFitsIsRefusedInOneLine() throws Exception {
-    try (ChildNode node = ChildNode.start(folder, MEMORY)) {
+    try (ChildNode node = ChildNode.start(directory, MEMORY)) {
       for (int i = 0; i < 10; i++) {
         insert(node, i * 10, 10, "x".repeat(400_000));
       }
     }
     try (ChildNode node =
-        ChildNode.begin(folder, "--storageEngine", "memory", "--cacheSizeMB", "16")) {
+        ChildNode.begin(directory, "--storageEngine", "memory", "--cacheSizeMB", "16")) {
       assertThat(node.exitCode()).isEqualTo(1);
       assertThat(node.errors().lines().toList())
           .singleElement()

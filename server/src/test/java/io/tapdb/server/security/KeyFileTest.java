@@ -15,10 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: key files as operators write them are read, and no error shows a key. */
 class KeyFileTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private List<String> read(String text) throws IOException {
-    Path file = Files.writeString(folder.resolve("keys"), text);
+    Path file = Files.writeString(directory.resolve("keys"), text);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     return KeyFile.read(file);
   }

@@ -57,7 +57,7 @@ class LinkLoginsTest {
   private static final String SUBJECT = "CN=link,O=Branch";
   private static final Doc LOG = Json.parse("{getLog: 'global'}");
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static final List<Throwable> FAULTS = new CopyOnWriteArrayList<>();
   private static TestCa ca;
   private static RunningServer origin;
@@ -67,10 +67,10 @@ class LinkLoginsTest {
 
   @BeforeAll
   static void start() throws IOException {
-    ca = TestCa.create(folder, "ca");
+    ca = TestCa.create(directory, "ca");
     origin =
         RunningServer.start(
-            folder,
+            directory,
             Map.of("clusterReplicationExecutionPassword", PASSWORD),
             Map.of(
                 TLS_MODE, "requireTLS",
@@ -105,7 +105,7 @@ class LinkLoginsTest {
   }
 
   private static String secret(String name, String content) throws IOException {
-    Path file = Files.writeString(folder.resolve(name), content);
+    Path file = Files.writeString(directory.resolve(name), content);
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"))
         .toString();
   }
@@ -247,7 +247,7 @@ class LinkLoginsTest {
       }
       Tool.ok("backup", "tapdb://127.0.0.1:" + copy.port(), "--dir", data.resolve("backup"));
     }
-    assertThat(Files.readString(folder.resolve("log"))).doesNotContain(PASSWORD);
+    assertThat(Files.readString(directory.resolve("log"))).doesNotContain(PASSWORD);
     // the store is compressed, but what it holds is also in the oplog, which is not
     assertThat(filesWith("credential=reader", data.resolve("data"))).isNotEmpty();
     assertThat(filesWith(PASSWORD, data)).isEmpty();
@@ -294,7 +294,7 @@ class LinkLoginsTest {
     assertThat(set + " " + ok("admin", "{getParameter: '*'}") + ok("admin", "{getCmdLineOpts: 1}"))
         .contains("clusterReplicationExecutionPassword")
         .doesNotContain(PASSWORD);
-    assertThat(Files.readString(folder.resolve("log"))).doesNotContain(PASSWORD);
+    assertThat(Files.readString(directory.resolve("log"))).doesNotContain(PASSWORD);
     assertThat(Secrets.mask(List.of("--setParameter", "aPassword=" + PASSWORD)))
         .containsExactly("--setParameter", "aPassword=###");
   }

@@ -43,13 +43,13 @@ import org.junit.jupiter.api.io.TempDir;
  * nodes in this process, with their real ports; commands are given to their dispatchers.
  */
 class MemberLoginsTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final Map<String, NodeProcess> nodes = new HashMap<>();
   private TestCa ca;
 
   @BeforeEach
   void makeCa() throws IOException {
-    ca = TestCa.create(folder, "ca");
+    ca = TestCa.create(directory, "ca");
   }
 
   @AfterEach
@@ -65,11 +65,11 @@ class MemberLoginsTest {
     if (before != null) {
       before.close();
     }
-    Path log = folder.resolve(name + ".log");
+    Path log = directory.resolve(name + ".log");
     ServerOptions options =
         new ServerOptions(
             "rs0",
-            folder.resolve(name),
+            directory.resolve(name),
             before == null ? 0 : before.port(),
             ServerOptions.DEFAULT_BIND_ADDRESS,
             64,
@@ -84,7 +84,7 @@ class MemberLoginsTest {
   }
 
   private String keyFile() throws IOException {
-    Path file = Files.writeString(folder.resolve("keys"), "theKeyOfTheSet");
+    Path file = Files.writeString(directory.resolve("keys"), "theKeyOfTheSet");
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"))
         .toString();
   }

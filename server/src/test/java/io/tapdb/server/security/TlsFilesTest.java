@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Method: the engines of two nodes talk to each other in memory, and time is set by the test.
  */
 class TlsFilesTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private TestCa ca;
   private Issued node;
   private Instant now = Instant.now();
@@ -54,7 +54,7 @@ class TlsFilesTest {
 
   @BeforeEach
   void issue() throws IOException {
-    ca = TestCa.create(folder, "ca");
+    ca = TestCa.create(directory, "ca");
     node = ca.request("CN=node,OU=a,O=Shop").hosts("db1", "tap_1").issue("node");
   }
 
@@ -119,14 +119,14 @@ class TlsFilesTest {
 
   @Test
   void anotherCaIsNamedUntilItIsListedToo() throws IOException {
-    TestCa next = TestCa.create(folder, "next");
+    TestCa next = TestCa.create(directory, "next");
     TlsFiles renewed = files(Map.of(CLUSTER_FILE, next.issue("renewed", "CN=renewed").file()));
     assertThatThrownBy(() -> connect(renewed, "db1", files(Map.of())))
         .hasMessageContaining("'CN=renewed', issued by 'CN=next,O=Test authorities'")
         .hasMessageContaining("no CA of this node has signed it");
     Path both =
         Files.writeString(
-            folder.resolve("both"), Files.readString(ca.file()) + Files.readString(next.file()));
+            directory.resolve("both"), Files.readString(ca.file()) + Files.readString(next.file()));
     assertThat(connect(renewed, "db1", files(Map.of(CA_FILE, both))).isValid()).isTrue();
     assertThat(connect(renewed, "db1", files(Map.of(CLUSTER_CA_FILE, next.file()))).isValid())
         .isTrue();
@@ -263,7 +263,7 @@ class TlsFilesTest {
 
   @Test
   void aListThatItsCaHasNotSignedIsRefused() throws IOException {
-    Path forged = TestCa.create(folder.resolve("elsewhere"), "ca").revoke();
+    Path forged = TestCa.create(directory.resolve("elsewhere"), "ca").revoke();
     assertThatThrownBy(() -> files(Map.of(CRL_FILE, forged)))
         .hasMessageContaining("has not signed");
   }
@@ -275,7 +275,7 @@ class TlsFilesTest {
 
   @Test
   void theLogNamesAListOfAnotherCa() throws IOException {
-    watchWith(TestCa.create(folder, "other").revoke()).look();
+    watchWith(TestCa.create(directory, "other").revoke()).look();
     assertThat(log).singleElement().asString().contains("cannot be verified", "CN=other");
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.port.UserRequests;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.config.DataDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,11 +20,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first user's variables, and what {@code tapdb user reset} leaves in a folder. */
+/** The first user's variables, and what {@code tapdb user reset} leaves in a directory. */
 class OperatorRequestsTest {
   private static final String PREFIX = "TAPDB_INITDB_ROOT_";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final StringWriter said = new StringWriter();
 
   private OperatorRequests with(String... variables) {
@@ -32,15 +32,15 @@ class OperatorRequestsTest {
     for (int i = 0; i < variables.length; i += 2) {
       environment.put(PREFIX + variables[i], variables[i + 1]);
     }
-    return new OperatorRequests(environment, folder);
+    return new OperatorRequests(environment, directory);
   }
 
   private String passwordFile(String text) throws IOException {
-    return Files.writeString(folder.resolve("password"), text).toString();
+    return Files.writeString(directory.resolve("password"), text).toString();
   }
 
   private int reset(String... more) throws IOException {
-    List<String> arguments = new ArrayList<>(List.of("reset", "--dbpath", folder.toString()));
+    List<String> arguments = new ArrayList<>(List.of("reset", "--dbpath", directory.toString()));
     arguments.addAll(List.of("--passwordFile", passwordFile("correct horse\n")));
     arguments.addAll(List.of(more));
     PrintWriter out = new PrintWriter(said, true);
@@ -64,7 +64,7 @@ class OperatorRequestsTest {
             with("USERNAME", "a"),
             with("PASSWORD", "secret"),
             with("USERNAME", "a", "PASSWORD", "secret", "PASSWORD_FILE", "f"),
-            with("USERNAME", "a", "PASSWORD_FILE", folder.resolve("none").toString()),
+            with("USERNAME", "a", "PASSWORD_FILE", directory.resolve("none").toString()),
             with("USERNAME", "a", "PASSWORD_FILE", passwordFile("\n")))) {
       assertThatThrownBy(each::firstUser)
           .isInstanceOf(IOException.class)
@@ -74,9 +74,9 @@ class OperatorRequestsTest {
 
   @Test
   void aResetIsKeptWithoutItsPasswordAndForTheOwnerOnly() throws IOException {
-    DataFolder.open(folder, "rocksdb").close();
+    DataDirectory.open(directory, "rocksdb").close();
     assertThat(reset("--authenticationDatabase", "shop", "--root", "a \"b\"")).isZero();
-    Path file = folder.resolve(ResetFile.NAME);
+    Path file = directory.resolve(ResetFile.NAME);
     assertThat(Files.readString(file)).doesNotContain("horse");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
@@ -91,13 +91,13 @@ class OperatorRequestsTest {
   }
 
   @Test
-  void aResetNeedsTheFolderOfAStoppedNode() throws IOException {
+  void aResetNeedsTheDirectoryOfAStoppedNode() throws IOException {
     assertThat(reset("a")).isEqualTo(1);
-    DataFolder held = DataFolder.open(folder, "rocksdb");
+    DataDirectory held = DataDirectory.open(directory, "rocksdb");
     assertThat(reset("a")).isEqualTo(1);
     held.close();
     assertThat(reset("--authenticationDatabase", "local", "a")).isEqualTo(1);
-    assertThat(said.toString()).contains("is not the data folder", "stop it first", "local");
+    assertThat(said.toString()).contains("is not the data directory", "stop it first", "local");
     assertThat(with().reset()).isEmpty();
   }
 }

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: before a login, no long message is taken in, and the client learns why. */
 class BeforeLoginTest {
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static RunningServer server;
 
   @BeforeAll
   static void start() throws IOException {
-    server = RunningServer.start(folder, Map.of(), Map.of(SecuritySetting.AUTH, "enabled"));
+    server = RunningServer.start(directory, Map.of(), Map.of(SecuritySetting.AUTH, "enabled"));
   }
 
   @AfterAll

@@ -15,17 +15,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The compressors of a node whose process cannot use the system's temporary folder. */
+/** The compressors of a node whose process cannot use the system's temporary directory. */
 @Timeout(120)
 class CompressorsTest {
   private static final String NOWHERE = "-Djava.io.tmpdir=/proc/nowhere";
   private static final String HELLO = "{hello: 1, compression: ['snappy', 'zstd', 'zlib']}";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void librariesAreLoadedFromTheDataFolder() throws Exception {
-    try (ServerProcess node = ServerProcess.withFlags(folder, NOWHERE);
+  void librariesAreLoadedFromTheDataDirectory() throws Exception {
+    try (ServerProcess node = ServerProcess.withFlags(directory, NOWHERE);
         WireClient client = new WireClient(node.port())) {
       assertThat(offered(client)).containsExactly("snappy", "zstd", "zlib");
       for (Compression each : Compression.OFFERED) {
@@ -33,7 +33,7 @@ class CompressorsTest {
         client.send(WireClient.packed(WireClient.message(7, Header.OP_MSG, ping), each));
         assertThat(client.read().document().get("ok").float64()).as("%s", each).isEqualTo(1.0);
       }
-      try (DirectoryStream<Path> left = Files.newDirectoryStream(folder.resolve("scratch"))) {
+      try (DirectoryStream<Path> left = Files.newDirectoryStream(directory.resolve("scratch"))) {
         assertThat(left).noneMatch(file -> file.toString().endsWith(".so"));
       }
     }
@@ -43,7 +43,9 @@ class CompressorsTest {
   void whatCannotBeLoadedIsNotOffered() throws Exception {
     try (ServerProcess node =
             ServerProcess.withFlags(
-                folder, "-Dorg.xerial.snappy.use.systemlib=true", "-DZstdNativePath=/nowhere.so");
+                directory,
+                "-Dorg.xerial.snappy.use.systemlib=true",
+                "-DZstdNativePath=/nowhere.so");
         WireClient client = new WireClient(node.port())) {
       assertThat(offered(client)).containsExactly("zlib");
       assertThat(node.awaitLine("\"zstd\"")).contains("/nowhere.so");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MixedLoadTest {
   private static final int OF_EACH = 500;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void aThousandConnectionsOfBothKindsAreServedAlike() throws Exception {
@@ -43,7 +43,7 @@ class MixedLoadTest {
 
   private void run(int seconds) throws Exception {
     AtomicLongArray done = new AtomicLongArray(2 * OF_EACH);
-    try (RunningServer server = RunningServer.start(folder, Map.of());
+    try (RunningServer server = RunningServer.start(directory, Map.of());
         Clients clients = new Clients(server, OF_EACH);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> all = new ArrayList<>();

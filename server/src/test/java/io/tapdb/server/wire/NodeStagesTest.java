@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Aggregation stages that shells and tools use to inspect a node. */
 class NodeStagesTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static RunningServer server;
   private static WireClient client;
 
   @BeforeAll
   static void start() throws IOException {
-    server = RunningServer.start(folder, Map.of());
+    server = RunningServer.start(directory, Map.of());
     client = new WireClient(server.port());
     client.ok("{insert: 'c', documents: [{_id: 1}, {_id: 2}]}");
   }

@@ -18,20 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that listens on several addresses, and what it is called in its set. */
 class SeveralAddressesTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private RunningServer start(String bindIp) throws IOException {
     ServerOptions options =
         new ServerOptions(
             "rs0",
-            folder.resolve("data"),
+            directory.resolve("data"),
             0,
             bindIp,
             256,
             0,
             64,
             ServerOptions.ROCKSDB,
-            folder.resolve("log"),
+            directory.resolve("log"),
             Map.of(),
             SecurityOptions.NONE);
     return RunningServer.start(options);

@@ -42,7 +42,7 @@ class WireFuzzTest {
     "{getMore: {$numberLong: '1'}, collection: 'f'}",
   };
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void noBytesDisturbOthers() throws Exception {
@@ -57,7 +57,7 @@ class WireFuzzTest {
 
   private void run(long seconds) throws Exception {
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    try (RunningServer server = RunningServer.start(folder, Map.of());
+    try (RunningServer server = RunningServer.start(directory, Map.of());
         WireClient bystander = new WireClient(server.port())) {
       bystander.ok("{insert: 'mine', documents: [{_id: 1}]}");
       long before = PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory();
@@ -77,7 +77,7 @@ class WireFuzzTest {
           .as("memory that was not given back")
           .isLessThan(LEAK_BYTES);
     }
-    assertThat(Files.readString(folder.resolve("log")))
+    assertThat(Files.readString(directory.resolve("log")))
         .contains("A connection was closed because of what it sent")
         .doesNotContain("A command failed in a way it should not")
         .doesNotContain("A connection was closed because it could not be served")

@@ -35,13 +35,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class WireProtocolTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static RunningServer server;
   private static RawClient other;
 
   @BeforeAll
   static void start() throws IOException {
-    server = RunningServer.start(folder, Map.of());
+    server = RunningServer.start(directory, Map.of());
     other = server.client();
   }
 
@@ -269,7 +269,7 @@ class WireProtocolTest {
         bystander.ok("{ping: 1}");
       }
     }
-    assertThat(Files.readString(folder.resolve("log")))
+    assertThat(Files.readString(directory.resolve("log")))
         .contains("A connection was closed because of what it sent")
         .contains("an OP_UPDATE, which");
   }

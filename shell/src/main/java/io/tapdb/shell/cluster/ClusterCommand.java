@@ -53,11 +53,11 @@ public final class ClusterCommand implements Runnable {
         names = "--dir",
         paramLabel = "DIR",
         description =
-            "folder of the set; data and log of a member are in DIR/PORT"
-                + " (default: .tapdb/cluster-PORT in the home folder)")
+            "directory of the set; data and log of a member are in DIR/PORT"
+                + " (default: .tapdb/cluster-PORT in the home directory)")
     private Path dir;
 
-    Path folder() {
+    Path directory() {
       if (dir != null) {
         return dir;
       }
@@ -68,12 +68,16 @@ public final class ClusterCommand implements Runnable {
           "cluster-" + (basePort == null ? DEFAULT_PORT : basePort));
     }
 
-    /** The set that was created in the folder, if any. */
+    /** The set that was created in the directory, if any. */
     Optional<Layout> kept() throws IOException {
-      Optional<Layout> kept = Layout.read(folder());
+      Optional<Layout> kept = Layout.read(directory());
       if (kept.isPresent() && basePort != null && basePort != kept.get().basePort()) {
         throw new ClusterFailure(
-            folder() + " holds a set from port " + kept.get().basePort() + " on, not " + basePort);
+            directory()
+                + " holds a set from port "
+                + kept.get().basePort()
+                + " on, not "
+                + basePort);
       }
       return kept;
     }
@@ -84,8 +88,8 @@ public final class ClusterCommand implements Runnable {
               .orElseThrow(
                   () ->
                       new ClusterFailure(
-                          "there is no set in " + folder() + "; start one, or give its --dir"));
-      return new LocalCluster(folder(), layout, List.of());
+                          "there is no set in " + directory() + "; start one, or give its --dir"));
+      return new LocalCluster(directory(), layout, List.of());
     }
   }
 
@@ -142,12 +146,12 @@ public final class ClusterCommand implements Runnable {
       Map<String, String> given = parameters == null ? Map.of() : parameters;
       LocalCluster set =
           new LocalCluster(
-              place.folder(),
+              place.directory(),
               layout(place, new Layout(asked(members), arbiter, 0, given, auth, spares)),
               List.of(launcher, "start"));
       boolean wasRunning = set.isRunning();
       LocalMember primary = set.start();
-      tell(set, primary, place.folder().toAbsolutePath());
+      tell(set, primary, place.directory().toAbsolutePath());
       if (wasRunning && !given.isEmpty()) {
         System.out.println(
             "Members that were running get the parameters at their next start; the command setParameter changes them at once.");
@@ -190,17 +194,17 @@ public final class ClusterCommand implements Runnable {
     other |= asked.spares() != 0 && asked.spares() != there.spares();
     if (other || (asked.arbiter() && !there.arbiter())) {
       throw new ClusterFailure(
-          place.folder()
+          place.directory()
               + " holds a set of "
               + Plural.of(there.members(), "member")
               + (asked.spares() == 0 ? "" : " and " + spares(there))
               + (there.arbiter() ? " with an arbiter" : " without an arbiter")
-              + "; give another --dir, or delete the folder");
+              + "; give another --dir, or delete the directory");
     }
     if (asked.auth() && !there.auth() && place.existing().isRunning()) {
       throw new ClusterFailure(
           "the set in "
-              + place.folder()
+              + place.directory()
               + " runs without access control; stop it, then start it with --auth");
     }
     Map<String, String> parameters = new LinkedHashMap<>(there.parameters());
@@ -218,7 +222,7 @@ public final class ClusterCommand implements Runnable {
     return Plural.of(layout.spares(), "spare");
   }
 
-  private static void tell(LocalCluster set, LocalMember primary, Path folder) {
+  private static void tell(LocalCluster set, LocalMember primary, Path directory) {
     Layout layout = set.layout();
     System.out.println(
         "The set "
@@ -229,12 +233,12 @@ public final class ClusterCommand implements Runnable {
             + " is up; "
             + primary.host()
             + " is primary. Data and logs are in "
-            + folder);
+            + directory);
     System.out.println("Connect with TapDB's driver and tools, or with MongoDB's URI form:");
     System.out.println("  " + layout.uri("tapdb", ""));
     System.out.println("  " + layout.uri("mongodb", ""));
     if (layout.auth()) {
-      Path password = new LocalAccess(folder).passwordFile();
+      Path password = new LocalAccess(directory).passwordFile();
       System.out.println(
           Files.exists(password)
               ? "Log in with -u " + LocalAccess.USER + "; its first password is in " + password
@@ -299,7 +303,7 @@ public final class ClusterCommand implements Runnable {
   int stop(@Mixin Place place) throws InterruptedException {
     try {
       place.existing().stop();
-      System.out.println("All members have ended; their data are in " + place.folder());
+      System.out.println("All members have ended; their data are in " + place.directory());
       return 0;
     } catch (ClusterFailure | IOException failed) {
       return failed(failed.getMessage());

@@ -15,7 +15,7 @@ import org.bson.Document;
 import org.bson.json.JsonParseException;
 
 /**
- * The members of a local set; stored in its folder at the first start.
+ * The members of a local set; stored in its directory at the first start.
  *
  * @param members number of members, including the arbiter
  * @param arbiter whether the last member is one
@@ -97,9 +97,9 @@ public record Layout(
     return new Document("_id", SET).append("members", rows);
   }
 
-  /** Reads the layout of the set in a folder, if there is one. */
-  static Optional<Layout> read(Path folder) throws IOException {
-    Path file = folder.resolve(FILE);
+  /** Reads the layout of the set in a directory, if there is one. */
+  static Optional<Layout> read(Path directory) throws IOException {
+    Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
       return Optional.empty();
     }
@@ -118,17 +118,18 @@ public record Layout(
               kept.getInteger("spares", 0)));
     } catch (JsonParseException | NullPointerException | ClassCastException damaged) {
       throw new ClusterFailure(
-          "the file " + file + " is damaged; give another --dir, or delete the folder");
+          "the file " + file + " is damaged; give another --dir, or delete the directory");
     }
   }
 
-  /** Creates a folder that only its owner may enter, unless it exists. */
-  static void createPrivate(Path folder) throws IOException {
+  /** Creates a directory that only its owner may enter, unless it exists. */
+  static void createPrivate(Path directory) throws IOException {
     Files.createDirectories(
-        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        directory,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
-  void write(Path folder) throws IOException {
+  void write(Path directory) throws IOException {
     Document kept =
         new Document("members", members)
             .append("arbiter", arbiter)
@@ -140,7 +141,7 @@ public record Layout(
     if (spares > 0) {
       kept.append("spares", spares);
     }
-    createPrivate(folder);
-    Files.writeString(folder.resolve(FILE), kept.toJson() + "\n");
+    createPrivate(directory);
+    Files.writeString(directory.resolve(FILE), kept.toJson() + "\n");
   }
 }

@@ -21,20 +21,20 @@ final class LocalAccess {
   private static final int KEY_BYTES = 96;
   private static final int PASSWORD_BYTES = 18;
 
-  private final Path folder;
+  private final Path directory;
 
-  LocalAccess(Path folder) {
-    this.folder = folder;
+  LocalAccess(Path directory) {
+    this.directory = directory;
   }
 
   /** The file with the password of the first user, if that was created here. */
   Path passwordFile() {
-    return folder.resolve("password");
+    return directory.resolve("password");
   }
 
   /** The options of all members; creates their key if there is none. */
   List<String> options() throws IOException {
-    Path keyFile = folder.resolve("keyfile");
+    Path keyFile = directory.resolve("keyfile");
     if (!Files.exists(keyFile)) {
       Path written = secretFile(Base64.getEncoder().encodeToString(random(KEY_BYTES)));
       Files.move(written, keyFile, StandardCopyOption.ATOMIC_MOVE);
@@ -69,7 +69,7 @@ final class LocalAccess {
   private Path secretFile(String secret) throws IOException {
     Path file =
         Files.createTempFile(
-            folder,
+            directory,
             "secret",
             ".tmp",
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.bson.Document;
 
-/** A replica set on this machine, in one folder, with a process for each member. */
+/** A replica set on this machine, in one directory, with a process for each member. */
 public final class LocalCluster {
   private static final int TIMEOUT_SECONDS = 90;
   private static final int END_SECONDS = 60;
@@ -29,7 +29,7 @@ public final class LocalCluster {
    */
   private static final int MEMBERS_OF_FULL_SIZE = 3;
 
-  private final Path folder;
+  private final Path directory;
   private final Layout layout;
   private final List<String> start;
   private final List<LocalMember> members = new ArrayList<>();
@@ -39,15 +39,15 @@ public final class LocalCluster {
    *
    * @param start the command that starts a node, without options
    */
-  public LocalCluster(Path folder, Layout layout, List<String> start) {
-    this.folder = folder.toAbsolutePath();
+  public LocalCluster(Path directory, Layout layout, List<String> start) {
+    this.directory = directory.toAbsolutePath();
     this.layout = layout;
     this.start = start;
     layout
         .ports()
         .forEach(
             port ->
-                members.add(new LocalMember(this.folder.resolve(Integer.toString(port)), port)));
+                members.add(new LocalMember(this.directory.resolve(Integer.toString(port)), port)));
   }
 
   public List<LocalMember> members() {
@@ -64,14 +64,14 @@ public final class LocalCluster {
    * @return the primary
    */
   public LocalMember start() throws IOException, InterruptedException {
-    layout.write(folder);
+    layout.write(directory);
     startMissing();
     await(
         this::initiateOnce,
-        "the members do not answer; their logs are in the folders of " + folder);
+        "the members do not answer; their logs are in the directories of " + directory);
     LocalMember primary = awaitPrimary();
     if (layout.auth()) {
-      new LocalAccess(folder).createUserOnce(primary);
+      new LocalAccess(directory).createUserOnce(primary);
     }
     return primary;
   }
@@ -105,7 +105,7 @@ public final class LocalCluster {
   private Process startOne(int number) throws IOException {
     List<String> options = new ArrayList<>(LocalMember.asOptions(layout.parameters()));
     if (layout.auth()) {
-      options.addAll(new LocalAccess(folder).options());
+      options.addAll(new LocalAccess(directory).options());
     }
     String javaOptions = "";
     if (layout.isArbiter(number)) {
@@ -154,7 +154,7 @@ public final class LocalCluster {
     List<LocalMember> found = new ArrayList<>();
     await(
         () -> primary().map(found::add).isPresent(),
-        "no member became primary; their logs are in the folders of " + folder);
+        "no member became primary; their logs are in the directories of " + directory);
     return found.getFirst();
   }
 

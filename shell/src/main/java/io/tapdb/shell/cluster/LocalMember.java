@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.bson.Document;
 
-/** One member of a local set: a folder, a port, and a process while it runs. */
+/** One member of a local set: a directory, a port, and a process while it runs. */
 public final class LocalMember {
   static final String DOWN = "DOWN";
   static final int UNAUTHORIZED = 13;
@@ -31,17 +31,17 @@ public final class LocalMember {
   /** A healthy member answers at once; a frozen one never does. */
   private static final int TIMEOUT_MILLIS = 5000;
 
-  private final Path folder;
+  private final Path directory;
   private final int port;
   private final boolean usesTls;
 
-  LocalMember(Path folder, int port) {
-    this(folder, port, false);
+  LocalMember(Path directory, int port) {
+    this(directory, port, false);
   }
 
-  private LocalMember(Path folder, int port, boolean usesTls) {
+  private LocalMember(Path directory, int port, boolean usesTls) {
     this.usesTls = usesTls;
-    this.folder = folder;
+    this.directory = directory;
     this.port = port;
   }
 
@@ -55,15 +55,15 @@ public final class LocalMember {
   }
 
   Path log() {
-    return folder.resolve("tapdb.log");
+    return directory.resolve("tapdb.log");
   }
 
-  /** The live process that has locked the data folder, if any. */
+  /** The live process that has locked the data directory, if any. */
   public OptionalLong pid() {
     try {
       long pid =
           Long.parseLong(
-              Files.readString(folder.resolve(LOCK_FILE), StandardCharsets.US_ASCII).strip());
+              Files.readString(directory.resolve(LOCK_FILE), StandardCharsets.US_ASCII).strip());
       boolean lives = ProcessHandle.of(pid).filter(LocalMember::isNode).isPresent();
       return lives ? OptionalLong.of(pid) : OptionalLong.empty();
     } catch (IOException | NumberFormatException never) {
@@ -89,17 +89,17 @@ public final class LocalMember {
    * @param javaOptions JVM flags
    */
   Process start(List<String> start, List<String> options, String javaOptions) throws IOException {
-    Layout.createPrivate(folder);
+    Layout.createPrivate(directory);
     List<String> command = new ArrayList<>(detachedCommand());
     command.addAll(start);
-    command.addAll(List.of("--replSet", Layout.SET, "--dbpath", folder.toString()));
+    command.addAll(List.of("--replSet", Layout.SET, "--dbpath", directory.toString()));
     command.addAll(List.of("--port", Integer.toString(port), "--logpath", log().toString()));
     command.addAll(options);
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectInput(new File("/dev/null"))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(folder.resolve(ERRORS).toFile());
+            .redirectError(directory.resolve(ERRORS).toFile());
     builder
         .environment()
         .merge("TAPDB_JAVA_OPTS", javaOptions, (given, own) -> (own + " " + given).strip());
@@ -121,7 +121,7 @@ public final class LocalMember {
   /** Its standard error output since the last start, in one line. */
   String startupErrors() {
     try {
-      String said = Files.readString(folder.resolve(ERRORS)).strip();
+      String said = Files.readString(directory.resolve(ERRORS)).strip();
       return said.isEmpty() ? "its log is " + log() : said.lines().toList().getLast();
     } catch (IOException unknown) {
       return "its log is " + log();
@@ -249,7 +249,7 @@ public final class LocalMember {
     OptionalLong pid = pid();
     String state = pid.isPresent() ? state() : DOWN;
     if (pid.isPresent() && state.equals(DOWN) && !usesTls) {
-      return new LocalMember(folder, port, true).row(wasSpare);
+      return new LocalMember(directory, port, true).row(wasSpare);
     }
     Document row =
         new Document("pid", pid.isPresent() ? pid.getAsLong() : null)

@@ -24,7 +24,7 @@ final class Demo {
   private static final int HIGHEST_PORT = 30_000;
 
   private final List<String> start;
-  private final Path folder;
+  private final Path directory;
   private final DemoOutput story;
   private final List<LocalCluster> sets = new CopyOnWriteArrayList<>();
 
@@ -32,12 +32,12 @@ final class Demo {
    * A demo that has not started.
    *
    * @param start the command that starts a node, without options
-   * @param folder an empty folder for all its files
+   * @param directory an empty directory for all its files
    * @param out where it reports its steps
    */
-  Demo(List<String> start, Path folder, PrintStream out) {
+  Demo(List<String> start, Path directory, PrintStream out) {
     this.start = start;
-    this.folder = folder;
+    this.directory = directory;
     this.story = new DemoOutput(out);
   }
 
@@ -86,9 +86,9 @@ final class Demo {
     story.startStep(
         arbiter
             ? "Start a second set: two members with data, and an arbiter that only votes"
-            : "Start a replica set of three members in " + folder);
+            : "Start a replica set of three members in " + directory);
     Layout layout = new Layout(3, arbiter, freePorts(3), Map.of());
-    LocalCluster set = new LocalCluster(folder.resolve(name), layout, start);
+    LocalCluster set = new LocalCluster(directory.resolve(name), layout, start);
     sets.add(set);
     long begun = System.nanoTime();
     String primary = set.start().host();

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "demo",
     description =
-        "Starts a replica set in a temporary folder, loads and queries documents, kills the primary"
+        "Starts a replica set in a temporary directory, loads and queries documents, kills the primary"
             + " under writes, and checks that everything acknowledged is there, on every member."
             + " Does so again with an arbiter.",
     mixinStandardHelpOptions = true,
@@ -39,7 +39,7 @@ public final class DemoCommand implements Callable<Integer> {
               + " made-up prices of securities)")
   private String data;
 
-  @Option(names = "--keep", description = "leaves the first set running and its folder in place")
+  @Option(names = "--keep", description = "leaves the first set running and its directory in place")
   private boolean keep;
 
   private final AtomicBoolean cleaned = new AtomicBoolean();
@@ -54,13 +54,13 @@ public final class DemoCommand implements Callable<Integer> {
     if (data != null && !Files.isReadable(Path.of(data))) {
       return refused("there is no file " + data);
     }
-    Path folder = Files.createTempDirectory("tapdb-demo-");
-    Demo demo = new Demo(List.of(launcher, "start"), folder, System.out);
-    Thread ifInterrupted = Thread.ofPlatform().unstarted(() -> abandon(demo, folder));
+    Path directory = Files.createTempDirectory("tapdb-demo-");
+    Demo demo = new Demo(List.of(launcher, "start"), directory, System.out);
+    Thread ifInterrupted = Thread.ofPlatform().unstarted(() -> abandon(demo, directory));
     Runtime.getRuntime().addShutdownHook(ifInterrupted);
     try {
       demo.run(new Demo.Data(data, MarketData.DOCUMENTS));
-      finish(demo, folder);
+      finish(demo, directory);
       return 0;
     } catch (DemoFailure
         | ClusterFailure
@@ -70,7 +70,7 @@ public final class DemoCommand implements Callable<Integer> {
       // an interrupted demo fails because its nodes are stopped; that is not worth reporting
       if (finishing || cleaned.compareAndSet(false, true)) {
         System.err.println("tapdb: the demo failed: " + failed.getMessage());
-        leaveForInspection(demo, folder);
+        leaveForInspection(demo, directory);
       }
       return Connection.FAILED;
     }
@@ -81,12 +81,12 @@ public final class DemoCommand implements Callable<Integer> {
     return Connection.FAILED;
   }
 
-  private void finish(Demo demo, Path folder) throws IOException, InterruptedException {
+  private void finish(Demo demo, Path directory) throws IOException, InterruptedException {
     LocalCluster set = demo.sets().getFirst();
     System.out.println("Every check passed.");
     if (keep) {
       cleaned.set(true);
-      Path place = folder.resolve("three");
+      Path place = directory.resolve("three");
       System.out.println(
           "The first set is still running. Connect:  ./tapdb shell '"
               + set.layout().uri("tapdb", Demo.DATABASE)
@@ -95,7 +95,7 @@ public final class DemoCommand implements Callable<Integer> {
           "End it:  ./tapdb cluster stop --dir "
               + place
               + "    Delete its data then:  rm -r "
-              + folder);
+              + directory);
       return;
     }
     if (!cleaned.compareAndSet(false, true)) {
@@ -103,36 +103,36 @@ public final class DemoCommand implements Callable<Integer> {
     }
     finishing = true;
     set.stop();
-    delete(folder);
-    System.out.println("All members were stopped and their folder deleted. To keep a set:");
+    delete(directory);
+    System.out.println("All members were stopped and their directory deleted. To keep a set:");
     System.out.println("  ./tapdb demo --keep");
     System.out.println("or  ./tapdb cluster start  and  ./tapdb shell");
   }
 
-  /** Keeps the folder after a failure, because the logs say more than the message. */
-  private void leaveForInspection(Demo demo, Path folder) {
+  /** Keeps the directory after a failure, because the logs say more than the message. */
+  private void leaveForInspection(Demo demo, Path directory) {
     kill(demo);
-    System.err.println("tapdb: data and logs are left in " + folder);
+    System.err.println("tapdb: data and logs are left in " + directory);
   }
 
   private static void kill(Demo demo) {
     demo.sets().forEach(LocalCluster::kill);
   }
 
-  private void abandon(Demo demo, Path folder) {
+  private void abandon(Demo demo, Path directory) {
     if (!cleaned.compareAndSet(false, true)) {
       return;
     }
     try {
       kill(demo);
-      delete(folder);
+      delete(directory);
     } catch (IOException | UncheckedIOException failed) {
-      System.err.println("tapdb: " + folder + " could not be deleted: " + failed.getMessage());
+      System.err.println("tapdb: " + directory + " could not be deleted: " + failed.getMessage());
     }
   }
 
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
       for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(path);
       }

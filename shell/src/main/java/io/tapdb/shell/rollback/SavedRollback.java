@@ -20,29 +20,29 @@ import java.util.stream.Stream;
 import org.bson.BsonValue;
 
 /**
- * What one rollback removed from one collection, as a member's data folder keeps it.
+ * What one rollback removed from one collection, as a member's data directory keeps it.
  *
  * @param id the time of the rollback in UTC and a number, as in the names of its files
- * @param home the name of the collection's folders
+ * @param home the name of the collection's directories
  */
 record SavedRollback(String id, String home, Path dbpath) {
   private static final String REMOVED = "rollback";
   private static final String CHANGES = "rollback.changes";
   private static final Pattern NAME = Pattern.compile("(?:removed\\.)?(\\d[\\dT-]+\\.\\d+)\\.bson");
 
-  /** Longer names of folders are shortened. */
+  /** Longer names of directories are shortened. */
   private static final int LONGEST_NAME = 200;
 
-  /** All in a data folder, oldest first. */
+  /** All in a data directory, oldest first. */
   static List<SavedRollback> in(Path dbpath) throws IOException {
     Set<SavedRollback> found =
         new TreeSet<>(Comparator.comparing(SavedRollback::id).thenComparing(SavedRollback::home));
-    for (Path folder : List.of(dbpath.resolve(REMOVED), dbpath.resolve(CHANGES))) {
+    for (Path directory : List.of(dbpath.resolve(REMOVED), dbpath.resolve(CHANGES))) {
       try (Stream<Path> files =
-          Files.isDirectory(folder) ? Files.walk(folder, 2) : Stream.empty()) {
+          Files.isDirectory(directory) ? Files.walk(directory, 2) : Stream.empty()) {
         for (Path file : files.toList()) {
           Matcher name = NAME.matcher(file.getFileName().toString());
-          if (name.matches() && !file.getParent().equals(folder)) {
+          if (name.matches() && !file.getParent().equals(directory)) {
             found.add(
                 new SavedRollback(
                     name.group(1), file.getParent().getFileName().toString(), dbpath));
@@ -85,7 +85,7 @@ record SavedRollback(String id, String home, Path dbpath) {
       }
     }
     throw new IOException(
-        "the folder "
+        "the directory "
             + home
             + " is not named after a collection; load its files with tapdb import");
   }

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** The options that choose among the rollback files of a data folder. */
+/** The options that choose among the rollback files of a data directory. */
 final class Selection {
   @Option(
       names = "--dbpath",
       paramLabel = "DIR",
       required = true,
-      description = "data folder of the member that rolled back; it may be running")
+      description = "data directory of the member that rolled back; it may be running")
   private Path dbpath;
 
   @Option(
@@ -41,7 +41,7 @@ final class Selection {
    */
   int forEach(Work work) {
     if (!Files.isDirectory(dbpath)) {
-      return failed("there is no folder " + dbpath);
+      return failed("there is no directory " + dbpath);
     }
     int code = 0;
     boolean any = false;

@@ -24,16 +24,16 @@ class LoginOptionsTest {
   private static final String WHO =
       "db.runCommand({connectionStatus: 1}).authInfo.authenticatedUsers";
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestCa ca;
   private static TestNode node;
 
   @BeforeAll
   static void start() throws Exception {
-    ca = TestCa.create(folder, "ca");
+    ca = TestCa.create(directory, "ca");
     node =
         TestNode.start(
-            Files.createDirectory(folder.resolve("node")),
+            Files.createDirectory(directory.resolve("node")),
             "--auth",
             "--tlsMode=preferTLS",
             "--tlsCAFile=" + ca.file(),
@@ -178,7 +178,7 @@ class LoginOptionsTest {
   @Test
   void theServersCertificateIsCheckedUnlessThatIsTurnedOff() throws Exception {
     String trusted = "--tlsCAFile=" + ca.file();
-    String other = "--tlsCAFile=" + TestCa.create(folder, "other").file();
+    String other = "--tlsCAFile=" + TestCa.create(directory, "other").file();
     String anyHost = "--tlsAllowInvalidHostnames";
     assertThat(succeeds(as("app", "export", "shop", "--collection=stock", trusted)))
         .contains("apple");
@@ -198,7 +198,7 @@ class LoginOptionsTest {
 
   @Test
   void usersAndRolesAreRestoredFromAnExportWithTheirPasswords() throws Exception {
-    TestNode empty = TestNode.start(Files.createDirectory(folder.resolve("empty")), "--auth");
+    TestNode empty = TestNode.start(Files.createDirectory(directory.resolve("empty")), "--auth");
     try {
       String restorer = "db.createUser({user: 'res', pwd: 'x', roles: ['restore']})";
       succeeds(ToolRun.of("shell", empty.uri("admin"), "--eval", restorer));
@@ -214,7 +214,7 @@ class LoginOptionsTest {
   }
 
   private static void copy(String database, String collection, String query, TestNode to) {
-    String file = "--file=" + folder.resolve(collection + ".bson");
+    String file = "--file=" + directory.resolve(collection + ".bson");
     String db = "--db=" + database;
     String name = "--collection=" + collection;
     succeeds(as("bak", "export", "admin", db, name, file, "--type=bson", "--query=" + query));

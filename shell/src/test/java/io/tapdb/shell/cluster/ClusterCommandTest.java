@@ -15,14 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The messages of the command when it starts nothing. */
 class ClusterCommandTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private ToolRun cluster(String what, String... more) {
     String[] arguments = new String[4 + more.length];
     arguments[0] = "cluster";
     arguments[1] = what;
     arguments[2] = "--dir";
-    arguments[3] = folder.toString();
+    arguments[3] = directory.toString();
     System.arraycopy(more, 0, arguments, 4, more.length);
     System.setProperty("tapdb.launcher", "/nowhere/tapdb");
     try {
@@ -40,7 +40,7 @@ class ClusterCommandTest {
     assertThat(cluster("start", "--base-port", "65534").err()).contains("--base-port");
     assertThat(cluster("start", "--base-port", "0").code()).isEqualTo(2);
     assertThat(ToolRun.of("cluster").err()).contains("start, status or stop");
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
   }
 
   @Test
@@ -48,19 +48,21 @@ class ClusterCommandTest {
     assertThat(cluster("status"))
         .isEqualTo(
             new ToolRun(
-                1, "", "tapdb: there is no set in " + folder + "; start one, or give its --dir"));
+                1,
+                "",
+                "tapdb: there is no set in " + directory + "; start one, or give its --dir"));
     assertThat(cluster("stop").code()).isEqualTo(1);
   }
 
   @Test
   void membersThatDoNotRunAreDown() throws IOException {
-    new Layout(2, false, 27901, Map.of()).write(folder);
-    Files.createDirectories(folder.resolve("27901"));
+    new Layout(2, false, 27901, Map.of()).write(directory);
+    Files.createDirectories(directory.resolve("27901"));
     // left behind by a killed process
-    Files.writeString(folder.resolve("27901/tapdb.lock"), "999999999\n");
+    Files.writeString(directory.resolve("27901/tapdb.lock"), "999999999\n");
     // used by a process that is not a node
-    Files.createDirectories(folder.resolve("27902"));
-    Files.writeString(folder.resolve("27902/tapdb.lock"), ProcessHandle.current().pid() + "\n");
+    Files.createDirectories(directory.resolve("27902"));
+    Files.writeString(directory.resolve("27902/tapdb.lock"), ProcessHandle.current().pid() + "\n");
 
     ToolRun text = cluster("status");
     assertThat(text.code()).isEqualTo(1);
@@ -78,13 +80,13 @@ class ClusterCommandTest {
   @Test
   void aSetStaysAsItWasMade() throws IOException {
     Layout made = new Layout(3, true, 27901, Map.of("syncdelay", "5"));
-    made.write(folder);
-    assertThat(Layout.read(folder)).contains(made);
+    made.write(directory);
+    assertThat(Layout.read(directory)).contains(made);
     assertThat(cluster("start", "--members", "5").err()).contains("holds a set of 3 members");
     assertThat(cluster("start", "--base-port", "27001").err()).contains("from port 27901 on");
-    new Layout(1, false, 27901, Map.of()).write(folder);
+    new Layout(1, false, 27901, Map.of()).write(directory);
     assertThat(cluster("start", "--members", "2").err()).contains("a set of 1 member without");
-    Files.writeString(folder.resolve("cluster.json"), "{members: 3}");
+    Files.writeString(directory.resolve("cluster.json"), "{members: 3}");
     assertThat(cluster("status").err()).contains("is damaged");
   }
 
@@ -95,8 +97,8 @@ class ClusterCommandTest {
         .extracting(row -> row.keySet().toString())
         .containsExactly(
             "[_id, host]", "[_id, host]", "[_id, host, arbiterOnly]", "[_id, host, spare]");
-    made.write(folder);
-    assertThat(Layout.read(folder)).contains(made);
+    made.write(directory);
+    assertThat(Layout.read(directory)).contains(made);
     assertThat(made.uri("tapdb", "")).contains(":27903/").doesNotContain("27904");
     assertThat(cluster("status").lines()).hasSize(4);
     assertThat(cluster("start", "--spares", "2").err()).contains("3 members and 1 spare");
@@ -114,9 +116,9 @@ class ClusterCommandTest {
   }
 
   @Test
-  void theFolderOfANewSetIsPrivate() throws IOException {
-    new Layout(1, false, 27901, Map.of()).write(folder.resolve("set"));
-    assertThat(Files.getPosixFilePermissions(folder.resolve("set")))
+  void theDirectoryOfANewSetIsPrivate() throws IOException {
+    new Layout(1, false, 27901, Map.of()).write(directory.resolve("set"));
+    assertThat(Files.getPosixFilePermissions(directory.resolve("set")))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Timeout(300)
 class RunningMembersTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final List<TestNode> nodes = new ArrayList<>();
 
   @AfterEach
@@ -35,17 +35,17 @@ class RunningMembersTest {
 
   /** Starts a node whose data are where the set expects those of its port. */
   private int start(String... options) throws IOException, InterruptedException {
-    Path own = Files.createDirectory(folder.resolve("node" + nodes.size()));
+    Path own = Files.createDirectory(directory.resolve("node" + nodes.size()));
     List<String> all = new ArrayList<>(List.of("--replSet", "rs0", "--oplogSize", "64"));
     all.addAll(List.of(options));
     nodes.add(TestNode.start(own, all.toArray(String[]::new)));
     int port = Integer.parseInt(nodes.getLast().host().split(":", -1)[1]);
-    Files.createSymbolicLink(folder.resolve("" + port), own.resolve("data"));
+    Files.createSymbolicLink(directory.resolve("" + port), own.resolve("data"));
     return port;
   }
 
   private ToolRun status(String... options) {
-    List<String> all = new ArrayList<>(List.of("cluster", "status", "--dir", folder.toString()));
+    List<String> all = new ArrayList<>(List.of("cluster", "status", "--dir", directory.toString()));
     all.addAll(List.of(options));
     return ToolRun.of(all.toArray(String[]::new));
   }
@@ -53,7 +53,7 @@ class RunningMembersTest {
   @Test
   void aSetThatSeemsToHaveNoConfigurationIsStartedAndItsSpareIsShown() throws Exception {
     int port = start("--setParameter", "enableTestCommands=1");
-    LocalCluster set = new LocalCluster(folder, new Layout(1, false, port, Map.of()), List.of());
+    LocalCluster set = new LocalCluster(directory, new Layout(1, false, port, Map.of()), List.of());
     LocalMember primary = set.start();
     primary.ask(
         Document.parse(
@@ -67,14 +67,14 @@ class RunningMembersTest {
     String await = "while (rs.status().members[1].stateStr != 'SECONDARY') sleep(50)";
     assertThat(ToolRun.of("shell", nodes.getFirst().uri("test"), "--eval", add + await).err())
         .isEmpty();
-    new Layout(0, false, spare, Map.of(), false, 1).write(folder);
+    new Layout(0, false, spare, Map.of(), false, 1).write(directory);
     assertThat(status().out()).contains(" SPARE ");
     assertThat(status("--json").out()).contains("\"state\": \"SECONDARY\"", "\"spare\": true");
   }
 
   @Test
   void aMemberThatDemandsTlsIsNotDown() throws Exception {
-    TestCa ca = TestCa.create(folder, "authority");
+    TestCa ca = TestCa.create(directory, "authority");
     String key = ca.issue("member", "CN=localhost").file().toString();
     int port =
         start(
@@ -82,7 +82,7 @@ class RunningMembersTest {
             "--tlsCertificateKeyFile=" + key,
             "--tlsCAFile=" + ca.file(),
             "--tlsAllowConnectionsWithoutCertificates");
-    new Layout(1, false, port, Map.of()).write(folder);
+    new Layout(1, false, port, Map.of()).write(directory);
 
     var status = status();
     assertThat(status.out()).matches("\\d+ +\\d+ +STARTUP +\\S+");

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ShellCommandTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestNode node;
 
   @BeforeAll
   static void startNode() throws IOException, InterruptedException {
-    node = TestNode.start(folder);
+    node = TestNode.start(directory);
   }
 
   @AfterAll
@@ -198,10 +198,10 @@ class ShellCommandTest {
 
   @Test
   void tellsThatAFileIsNotThere() {
-    ToolRun run = ToolRun.of("shell", node.uri("test"), folder.resolve("none.js").toString());
+    ToolRun run = ToolRun.of("shell", node.uri("test"), directory.resolve("none.js").toString());
 
     assertThat(BsonDocument.parse(run.err()).getString("errmsg").getValue())
-        .isEqualTo("There is no file " + folder.resolve("none.js"));
+        .isEqualTo("There is no file " + directory.resolve("none.js"));
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bson.Document;
 
-/** A node in its own process, on a data folder. */
+/** A node in its own process, on a data directory. */
 final class DemoNode {
   private static final int TIMEOUT_SECONDS = 60;
   private static final String READY = "Waiting for connections";
@@ -34,16 +34,17 @@ final class DemoNode {
    * Starts a node and waits until it serves.
    *
    * @param start the command that starts a node, without options
-   * @param folder for data, log and standard error output
+   * @param directory for data, log and standard error output
    * @param port 0 picks a free one
    */
-  static DemoNode start(List<String> start, Path folder, int port)
+  static DemoNode start(List<String> start, Path directory, int port)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(start);
     command.addAll(
-        List.of("--dbpath", folder.resolve("data").toString(), "--port", Integer.toString(port)));
-    command.addAll(List.of("--logpath", folder.resolve("node.log").toString()));
-    Path errors = folder.resolve("node.err");
+        List.of(
+            "--dbpath", directory.resolve("data").toString(), "--port", Integer.toString(port)));
+    command.addAll(List.of("--logpath", directory.resolve("node.log").toString()));
+    Path errors = directory.resolve("node.err");
     long begun = System.nanoTime();
     Process process =
         new ProcessBuilder(command)

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class DemoTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Demo demo;
 
   @AfterEach
@@ -42,7 +42,7 @@ class DemoTest {
     ByteArrayOutputStream reported = new ByteArrayOutputStream();
     demo =
         new Demo(
-            TestNode.command(), folder, new PrintStream(reported, true, StandardCharsets.UTF_8));
+            TestNode.command(), directory, new PrintStream(reported, true, StandardCharsets.UTF_8));
     demo.run(new Demo.Data(null, 50 * MarketData.MINUTES));
 
     assertThat(reported.toString(StandardCharsets.UTF_8))
@@ -63,10 +63,10 @@ class DemoTest {
     for (int i = 0; i < 400; i++) {
       lines.append("{\"_id\":%d,\"kind\":\"k%d\",\"text\":\"t%d\"}%n".formatted(i, i % 20, i));
     }
-    Path file = Files.writeString(folder.resolve("given.json"), lines);
+    Path file = Files.writeString(directory.resolve("given.json"), lines);
     ByteArrayOutputStream reported = new ByteArrayOutputStream();
     DemoOutput story = new DemoOutput(new PrintStream(reported, true, StandardCharsets.UTF_8));
-    TestNode node = TestNode.start(folder);
+    TestNode node = TestNode.start(directory);
     try (TapClient client = node.client("demo")) {
       Workload workload = new Workload(story);
       workload.verify(client, workload.run(client, new Demo.Data(file.toString(), 0)));

@@ -17,12 +17,12 @@ public final class TestNode {
     this.node = node;
   }
 
-  /** Starts a node in an empty folder, with optional further options. */
-  public static TestNode start(Path folder, String... options)
+  /** Starts a node in an empty directory, with optional further options. */
+  public static TestNode start(Path directory, String... options)
       throws IOException, InterruptedException {
     List<String> command = command();
     command.addAll(List.of(options));
-    return new TestNode(DemoNode.start(command, folder, 0));
+    return new TestNode(DemoNode.start(command, directory, 0));
   }
 
   /** The command that the launcher would run. */

@@ -69,7 +69,7 @@ class LinksPageTest {
       `stream report --dot` | last.startsWith('digraph')
       """;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static final TestOutput OUTPUT = new TestOutput();
   private static TestNode node;
   private static TapClient client;
@@ -78,7 +78,7 @@ class LinksPageTest {
   @BeforeAll
   static void start() throws Exception {
     ToolRun.silence();
-    node = TestNode.start(folder, "--replSet", "rs0");
+    node = TestNode.start(directory, "--replSet", "rs0");
     client = node.client("shop");
     engine = new ScriptEngine(OUTPUT);
     engine.start(new ShellClient(client));
@@ -122,7 +122,7 @@ class LinksPageTest {
       new ResultPrinter(engine, OUTPUT, ResultPrinter.Form.WHOLE).print(engine.eval(line, "page"));
       return String.join("\n", OUTPUT.take());
     }
-    String arguments = line.replace("./tapdb ", "").replace("--dot ", "--dot " + folder + "/");
+    String arguments = line.replace("./tapdb ", "").replace("--dot ", "--dot " + directory + "/");
     return ToolRun.of((arguments + " " + node.uri("shop")).split(" ", -1)).out();
   }
 
@@ -161,7 +161,7 @@ class LinksPageTest {
             .results()
             .map(arrow -> "\"shop." + arrow.group(1) + "\" -> " + arrow.group(2))
             .toList();
-    assertThat(Files.readAllLines(folder.resolve("replication.dot")))
+    assertThat(Files.readAllLines(directory.resolve("replication.dot")))
         .filteredOn(line -> line.contains("->"))
         .map(line -> line.strip().replaceFirst("-> \"\\w+\\.(\\w+).*", "-> $1"))
         .hasSize(3)
@@ -182,7 +182,7 @@ class LinksPageTest {
     ToolRun missing = ToolRun.of("report", "shop.NONE", uri);
     assertThat(missing.code()).isEqualTo(1);
     assertThat(missing.err()).isEqualTo("tapdb: no report: there is no collection shop.NONE");
-    assertThat(ToolRun.of("report", uri, "--dot", folder + "/no/such.dot").err())
+    assertThat(ToolRun.of("report", uri, "--dot", directory + "/no/such.dot").err())
         .contains("cannot write");
     assertThat(ToolRun.of("report", uri, uri).code()).isEqualTo(2);
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RollbackCommandTest {
   private static final String ID = "2026-01-02T03-04-05.0";
 
-  @TempDir private static Path nodeFolder;
+  @TempDir private static Path nodeDirectory;
   private static TestNode node;
   private static TapClient client;
   private static int tests;
@@ -37,7 +37,7 @@ class RollbackCommandTest {
   @BeforeAll
   static void start() throws IOException, InterruptedException {
     ToolRun.silence();
-    node = TestNode.start(nodeFolder);
+    node = TestNode.start(nodeDirectory);
     client = node.client("test");
   }
 
@@ -233,7 +233,7 @@ class RollbackCommandTest {
                     + "', op: 'update', before: {_id: 1}, after: {_id: 1, a: 2}}"));
     assertThat(tool("show", "--ns", "tes").err()).contains("no rollback file");
     assertThat(ToolRun.of("rollback", "list", "--dbpath", dbpath + "/none").err())
-        .contains("there is no folder");
+        .contains("there is no directory");
     assertThat(ToolRun.of("rollback").err()).contains("list, show or restore");
   }
 }

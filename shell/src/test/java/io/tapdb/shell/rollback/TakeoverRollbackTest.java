@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Putting back what a cluster had written and never sent when its replica took over. */
 @Tag("full")
 class TakeoverRollbackTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static Document run(TapClient client, String database, String json) {
     return client.database(database).runCommand(Document.parse(json));
@@ -82,9 +82,9 @@ class TakeoverRollbackTest {
   void lostWritesComeBackUnlessTheSuccessorHasWrittenTheSameDocument()
       throws IOException, InterruptedException {
     ToolRun.silence();
-    TestNode a = TestNode.start(Files.createDirectory(folder.resolve("a")));
+    TestNode a = TestNode.start(Files.createDirectory(directory.resolve("a")));
     try (TapClient atA = a.client("shop")) {
-      TestNode b = TestNode.start(Files.createDirectory(folder.resolve("b")), "--replSet", "b");
+      TestNode b = TestNode.start(Files.createDirectory(directory.resolve("b")), "--replSet", "b");
       try (TapClient atB =
           TapClient.connect("tapdb://" + b.host() + "/shop?directConnection=true")) {
         run(
@@ -116,7 +116,7 @@ class TakeoverRollbackTest {
   }
 
   private void putBack(TestNode b, TapClient atB) {
-    String dbpath = folder.resolve("a").resolve("data").toString();
+    String dbpath = directory.resolve("a").resolve("data").toString();
     assertThat(ToolRun.of("rollback", "list", "--dbpath", dbpath).out())
         .containsPattern("\\| 8 +\\| 8 +\\| changes")
         .containsPattern("\\| 0 +\\| nothing to put back");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Change streams of scripts on a real set of one node. */
 class ChangeStreamScriptsTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static final Lines OUTPUT = new Lines();
   private static TestNode node;
   private static TapClient client;
@@ -59,7 +59,7 @@ class ChangeStreamScriptsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    node = TestNode.start(folder, "--replSet", "rs0");
+    node = TestNode.start(directory, "--replSet", "rs0");
     client = node.client("shop");
     Document member = new Document("_id", 0).append("host", node.host());
     engine = new ScriptEngine(OUTPUT);

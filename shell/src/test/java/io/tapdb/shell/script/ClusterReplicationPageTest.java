@@ -76,14 +76,14 @@ class ClusterReplicationPageTest {
       `slaveReplicationDBScope` | status().databases.some((one) => one.dbName == 'other' && !one.enabled)
       """;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static Side origin;
   private static Side replica;
 
   /** A node with a shell. */
   private record Side(TestNode node, TapClient client, ScriptEngine engine, TestOutput output) {
     static Side start(String name, String... options) throws Exception {
-      TestNode node = TestNode.start(Files.createDirectories(folder.resolve(name)), options);
+      TestNode node = TestNode.start(Files.createDirectories(directory.resolve(name)), options);
       TapClient client = node.client("testDB");
       TestOutput output = new TestOutput();
       ScriptEngine engine = new ScriptEngine(output);

@@ -21,14 +21,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people bring along from mongosh: functions that do not exist here, and {@code await}. */
 class MongoshScriptsTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestNode node;
   private static TapClient client;
   private static ScriptEngine engine;
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    node = TestNode.start(folder);
+    node = TestNode.start(directory);
     client = node.client("test");
     engine = new ScriptEngine(new TestOutput());
     engine.start(new ShellClient(client));
@@ -173,7 +173,7 @@ class MongoshScriptsTest {
   void variablesOfAnAwaitingScriptRemain() throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("await.js"),
+            directory.resolve("await.js"),
             """
             const first = await db.stock.findOne(), { note } = first;
             async function twice(x) { return 2 * await x }

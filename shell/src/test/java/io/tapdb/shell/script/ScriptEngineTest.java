@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScriptEngineTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static final TestOutput OUTPUT = new TestOutput();
   private static TestNode node;
   private static TapClient client;
@@ -29,7 +29,7 @@ class ScriptEngineTest {
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    node = TestNode.start(folder);
+    node = TestNode.start(directory);
     client = node.client("test");
     engine = new ScriptEngine(OUTPUT);
     engine.start(new ShellClient(client));

@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sessions in scripts, and what their transactions do on the side of the client. */
 class SessionScriptsTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestNode node;
   private static TapClient client;
   private static ScriptEngine engine;
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    node = TestNode.start(folder);
+    node = TestNode.start(directory);
     client = node.client("test");
     engine = new ScriptEngine(new TestOutput());
     engine.start(new ShellClient(client));

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions of scripts on a real set of one node. */
 class TransactionScriptsTest {
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestNode node;
   private static TapClient client;
   private static ScriptEngine engine;
 
   @BeforeAll
   static void start() throws Exception {
-    node = TestNode.start(folder, "--replSet", "rs0");
+    node = TestNode.start(directory, "--replSet", "rs0");
     client = node.client("shop");
     Document member = new Document("_id", 0).append("host", node.host());
     engine = new ScriptEngine(new TestOutput());

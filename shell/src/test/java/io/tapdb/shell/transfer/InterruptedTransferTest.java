@@ -31,13 +31,13 @@ class InterruptedTransferTest {
   private static final int DOCUMENTS = 5000;
   private static final String TEXT = "x".repeat(300);
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestNode node;
   private static TapClient client;
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    node = TestNode.start(folder);
+    node = TestNode.start(directory);
     client = node.client("test");
   }
 
@@ -53,7 +53,7 @@ class InterruptedTransferTest {
     command.addAll(List.of("-cp", classPath(), Main.class.getName()));
     command.addAll(List.of(name, node.uri("test"), "--collection", collection));
     return new ProcessBuilder(command)
-        .redirectError(folder.resolve(collection + ".err").toFile())
+        .redirectError(directory.resolve(collection + ".err").toFile())
         .start();
   }
 
@@ -65,7 +65,7 @@ class InterruptedTransferTest {
   }
 
   private static String errors(String collection) throws IOException {
-    return Files.readString(folder.resolve(collection + ".err"));
+    return Files.readString(directory.resolve(collection + ".err"));
   }
 
   @Test
@@ -110,7 +110,7 @@ class InterruptedTransferTest {
 
   @Test
   void anInterruptedExportLeavesNoPartOfAFile() throws IOException {
-    Path target = folder.resolve("out.json");
+    Path target = directory.resolve("out.json");
     try (OutputFile output = OutputFile.create(target.toString())) {
       output.content().write('x');
       assertThat(output.abandon()).isEqualTo(target + " was not created");
@@ -125,6 +125,6 @@ class InterruptedTransferTest {
     whole.complete();
     whole.close();
     assertThat(whole.abandon()).isEqualTo(target + " is complete");
-    assertThat(folder.resolve("out.json.part")).doesNotExist();
+    assertThat(directory.resolve("out.json.part")).doesNotExist();
   }
 }

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 class TransferTest {
-  /** Real documents, if they are in a folder next to the project. */
+  /** Real documents, if they are in a directory next to the project. */
   private static final Path SAMPLES = Path.of(System.getProperty("tapdb.root"), "../shared/data");
 
   private static final String ALL_TYPES =
@@ -61,7 +61,7 @@ class TransferTest {
        "symbol": {"$symbol": "s"}, "dotted.name": {"$numberInt": "1"}, "": {"$numberInt": "0"}}
       """;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestNode node;
   private static TapClient client;
   private Path file;
@@ -69,7 +69,7 @@ class TransferTest {
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    node = TestNode.start(folder);
+    node = TestNode.start(directory);
     client = node.client("test");
   }
 
@@ -82,7 +82,7 @@ class TransferTest {
   @BeforeEach
   void nameCollection(TestInfo test) {
     name = test.getTestMethod().get().getName();
-    file = folder.resolve(name + ".json");
+    file = directory.resolve(name + ".json");
   }
 
   private static TapCollection<RawBsonDocument> collection(String name) {
@@ -140,9 +140,9 @@ class TransferTest {
     Files.writeString(file, lines);
     assertThat(transfer("import", name, file).err()).contains("3 documents imported", "0 rejected");
 
-    roundTrip(name, folder.resolve("types.ndjson"));
-    roundTrip(name, folder.resolve("types.ndjson.gz"));
-    Path array = folder.resolve("array.json");
+    roundTrip(name, directory.resolve("types.ndjson"));
+    roundTrip(name, directory.resolve("types.ndjson.gz"));
+    Path array = directory.resolve("array.json");
     assertThat(transfer("export", name, array, "--type", "array").code()).isZero();
     assertThat(transfer("import", name + "Array", array).code()).isZero();
     assertThat(contents(name + "Array")).isEqualTo(contents(name));
@@ -167,7 +167,7 @@ class TransferTest {
       assertThat(collection(stem).countDocuments(new BsonDocument()))
           .as(stem)
           .isEqualTo(documentsIn(sample));
-      roundTrip(stem, folder.resolve(stem + ".ndjson.gz"));
+      roundTrip(stem, directory.resolve(stem + ".ndjson.gz"));
       collection(stem).drop();
       collection(stem + "Copy").drop();
     }
@@ -199,8 +199,8 @@ class TransferTest {
                 BsonDocument.parse(
                     "{_id: 2, a: '007', t: true, s: 'True', l: {$numberLong: '5000000000'}}")));
 
-    roundTrip(name, folder.resolve("table.csv"));
-    roundTrip(name, folder.resolve("table.csv.gz"));
+    roundTrip(name, directory.resolve("table.csv"));
+    roundTrip(name, directory.resolve("table.csv.gz"));
   }
 
   @Test
@@ -214,7 +214,7 @@ class TransferTest {
       documents.add(document.append("t", new BsonString(texts.get(i))));
     }
     client.database().collection(name, new BsonDocumentCodec()).insertMany(documents);
-    Path table = folder.resolve("texts.csv");
+    Path table = directory.resolve("texts.csv");
 
     transfer("export", name, table);
     assertThat(transfer("import", name + "Copy", table).code()).isZero();
@@ -231,7 +231,7 @@ class TransferTest {
   void exportsChosenColumnsOfChosenDocuments() throws IOException {
     Files.writeString(file, "{\"_id\":1,\"a\":{\"b\":5},\"c\":1}\n{\"_id\":2,\"a\":{\"b\":6}}\n");
     transfer("import", name, file);
-    Path table = folder.resolve("chosen.csv");
+    Path table = directory.resolve("chosen.csv");
 
     ToolRun run =
         transfer(
@@ -322,7 +322,7 @@ class TransferTest {
       RawBsonDocument document = RawBsonDocument.parse("{_id: " + i + ", t: 'ä'}");
       dump.write(document.getByteBuffer().array(), 0, document.getByteLength());
     }
-    Path packed = folder.resolve("dump.bson.gz");
+    Path packed = directory.resolve("dump.bson.gz");
     try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
       dump.writeTo(out);
     }
@@ -343,9 +343,9 @@ class TransferTest {
     transfer("import", name, file);
 
     for (String ending : List.of(".bson", ".bson.gz")) {
-      roundTrip(name, folder.resolve(name + ending));
+      roundTrip(name, directory.resolve(name + ending));
     }
-    Path tabs = folder.resolve(name + ".tsv");
+    Path tabs = directory.resolve(name + ".tsv");
     transfer("export", name, tabs);
     assertThat(Files.readString(tabs)).startsWith("{\"_id\"");
   }
@@ -354,7 +354,7 @@ class TransferTest {
   void dropsNothingForAFileWithoutDocuments() throws IOException {
     Files.writeString(file, "{\"_id\":1}\n");
     transfer("import", name, file);
-    Path other = Files.writeString(folder.resolve(name + ".txt"), "name,n\nAnn,1\n");
+    Path other = Files.writeString(directory.resolve(name + ".txt"), "name,n\nAnn,1\n");
 
     for (String type : List.of("json", "bson")) {
       ToolRun run = transfer("import", name, other, "--drop", "--type", type);
@@ -382,7 +382,7 @@ class TransferTest {
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = bytes[i] == 1 ? (byte) 0xe9 : bytes[i];
     }
-    Path table = Files.write(folder.resolve("stray.csv"), bytes);
+    Path table = Files.write(directory.resolve("stray.csv"), bytes);
 
     ToolRun run = transfer("import", name, table);
 
@@ -396,7 +396,7 @@ class TransferTest {
 
   @Test
   void countsWhatWasAcknowledgedWhenTheConnectionBreaks() throws Exception {
-    TestNode other = TestNode.start(Files.createDirectory(folder.resolve("other")));
+    TestNode other = TestNode.start(Files.createDirectory(directory.resolve("other")));
     try (TapClient toOther = other.client("test?serverSelectionTimeoutMS=5000")) {
       TapCollection<BsonDocument> target =
           toOther.database().collection(name, new BsonDocumentCodec());
@@ -492,12 +492,12 @@ class TransferTest {
 
   @Test
   void failuresAreReportedInOneLine() throws IOException {
-    Path missing = folder.resolve("missing.json");
-    Path plain = Files.writeString(folder.resolve("plain.json.gz"), "{\"a\":1}");
+    Path missing = directory.resolve("missing.json");
+    Path plain = Files.writeString(directory.resolve("plain.json.gz"), "{\"a\":1}");
 
     ToolRun none = transfer("import", name, missing);
     ToolRun unpacked = transfer("import", name, plain);
-    ToolRun query = transfer("export", name, folder.resolve("q.json"), "--query", "{a");
+    ToolRun query = transfer("export", name, directory.resolve("q.json"), "--query", "{a");
     ToolRun nobody =
         ToolRun.of(
             "export", "tapdb://127.0.0.1:1/?serverSelectionTimeoutMS=100", "--collection", "x");
@@ -508,7 +508,7 @@ class TransferTest {
     assertThat(unpacked.err()).startsWith("tapdb: the name " + plain + " ends with .gz, but: ");
     assertThat(query.code()).isEqualTo(1);
     assertThat(query.err()).startsWith("tapdb: --query is not JSON");
-    assertThat(Files.exists(folder.resolve("q.json"))).isFalse();
+    assertThat(Files.exists(directory.resolve("q.json"))).isFalse();
     assertThat(nobody.code()).isEqualTo(2);
     assertThat(nobody.err()).startsWith("tapdb: cannot connect: ").hasLineCount(1);
     assertThat(ToolRun.of("import").err()).contains("--collection");
@@ -526,7 +526,7 @@ class TransferTest {
     try (OutputStream out = new GZIPOutputStream(packed)) {
       out.write(lines.toString().getBytes(StandardCharsets.UTF_8));
     }
-    Path cut = folder.resolve("cut.json.gz");
+    Path cut = directory.resolve("cut.json.gz");
     Files.write(cut, Arrays.copyOf(packed.toByteArray(), packed.size() / 2));
 
     ToolRun run = transfer("import", name, cut);
@@ -540,8 +540,8 @@ class TransferTest {
                 assertThat(reported)
                     .startsWith(String.format(Locale.ROOT, "%,d documents imported", there)),
             failed -> assertThat(failed).startsWith("tapdb: " + cut + ": Unexpected end"));
-    assertThat(transfer("import", name, folder).err())
-        .isEqualTo("tapdb: " + folder + ": Is a directory");
+    assertThat(transfer("import", name, directory).err())
+        .isEqualTo("tapdb: " + directory + ": Is a directory");
   }
 
   @Test

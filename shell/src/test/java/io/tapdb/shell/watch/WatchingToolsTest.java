@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class WatchingToolsTest {
   private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static TestNode first;
   private static TestNode second;
   private static TapClient primary;
@@ -66,7 +66,7 @@ final class WatchingToolsTest {
 
   private static TestNode node(String name) throws Exception {
     return TestNode.start(
-        Files.createDirectory(folder.resolve(name)),
+        Files.createDirectory(directory.resolve(name)),
         "--replSet",
         "rs0",
         "--setParameter",

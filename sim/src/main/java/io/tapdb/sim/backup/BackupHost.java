@@ -6,7 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupDirectory;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupParts;
 import io.tapdb.replica.backup.BackupRun;
@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A host that takes backups into one folder, or follows the oplog, with the code of the real tool.
- * Each run of the tool ends with a power failure, often in the middle of its work.
+ * A host that takes backups into one directory, or follows the oplog, with the code of the real
+ * tool. Each run of the tool ends with a power failure, often in the middle of its work.
  */
 public final class BackupHost {
   private static final long LONGEST_PAUSE_MILLIS = 3000;
@@ -43,7 +43,7 @@ public final class BackupHost {
   private final ProcessRun power;
   private final DriftingClock clock;
   private final HeapBackupDisk disk = new HeapBackupDisk();
-  private final BackupFolder folder = new BackupFolder(disk);
+  private final BackupDirectory directory = new BackupDirectory(disk);
   private final BackupIsHistory check;
   private ProcessRun tool;
   private int runs;
@@ -56,7 +56,7 @@ public final class BackupHost {
     this.place = world.network().addCaller();
     this.power = new ProcessRun(place, 0);
     this.clock = new DriftingClock(world.timeline());
-    this.check = new BackupIsHistory(world, folder);
+    this.check = new BackupIsHistory(world, directory);
   }
 
   public int place() {
@@ -143,7 +143,8 @@ public final class BackupHost {
               throw new IllegalStateException("the backup tool has failed", fault);
             });
     Peers peers = world.network().otherSets(tool);
-    return new BackupParts(peers, threads.serial("backup"), threads, clock, folder, world.rules());
+    return new BackupParts(
+        peers, threads.serial("backup"), threads, clock, directory, world.rules());
   }
 
   private void losePower() {

@@ -10,7 +10,7 @@ import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupCheck;
-import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupDirectory;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.Restoration;
 import io.tapdb.replica.backup.RestorePlan;
@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whatever a backup folder offers after a power failure restores to the committed history of the
+ * Whatever a backup directory offers after a power failure restores to the committed history of the
  * source up to one entry, no more and no less; and a backup that was reported complete is offered.
  */
 public final class BackupIsHistory {
@@ -39,15 +39,15 @@ public final class BackupIsHistory {
   private static final Set<String> INTERNAL = Set.of("config", "local");
 
   private final BackupWorld world;
-  private final BackupFolder folder;
+  private final BackupDirectory directory;
   private final RecordHistory history;
   private final Set<String> restored = new HashSet<>();
   private final List<String> problems = new ArrayList<>();
   private BackupManifest reported;
 
-  BackupIsHistory(BackupWorld world, BackupFolder folder) {
+  BackupIsHistory(BackupWorld world, BackupDirectory directory) {
     this.world = world;
-    this.folder = folder;
+    this.directory = directory;
     this.history = new RecordHistory(world.book());
   }
 
@@ -78,10 +78,10 @@ public final class BackupIsHistory {
     problems.add("the tool has failed: " + why);
   }
 
-  /** Checks the folder, and restores its new backups, its newest moment and a random one. */
+  /** Checks the directory, and restores its new backups, its newest moment and a random one. */
   void restoreAll() {
     try {
-      List<String> names = folder.names();
+      List<String> names = directory.names();
       if (reported != null && !names.contains(reported.name()) && restored.containsAll(names)) {
         problems.add(reported.name() + " was reported complete, and is lost");
       }
@@ -89,21 +89,21 @@ public final class BackupIsHistory {
       if (names.isEmpty()) {
         return;
       }
-      problems.addAll(BackupCheck.run(folder).problems());
+      problems.addAll(BackupCheck.run(directory).problems());
       for (String name : names) {
         if (restored.add(name)) {
-          restore(RestorePlan.of(folder, name));
+          restore(RestorePlan.of(directory, name));
           world.coverage().count(Coverage.Event.BACKUP_RESTORED);
         }
       }
-      restoreMoments(folder.description(names.getFirst()).end().millis());
+      restoreMoments(directory.description(names.getFirst()).end().millis());
     } catch (IOException | TapdbException | IllegalStateException failed) {
       problems.add("restoring fails: " + failed);
     }
   }
 
   private void restoreMoments(long oldestMillis) throws IOException {
-    RestorePlan newest = RestorePlan.newest(folder);
+    RestorePlan newest = RestorePlan.newest(directory);
     if (newest.followedBytes() == 0 || newest.millis() <= oldestMillis) {
       return;
     }
@@ -111,7 +111,7 @@ public final class BackupIsHistory {
     long millis = world.random().nextLong(oldestMillis, newest.millis());
     RestorePlan plan;
     try {
-      plan = RestorePlan.until(folder, millis);
+      plan = RestorePlan.until(directory, millis);
     } catch (TapdbException notCovered) {
       if (notCovered.code() == ErrorCode.OPERATION_FAILED) {
         return;

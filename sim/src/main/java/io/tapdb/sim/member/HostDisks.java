@@ -4,13 +4,13 @@ package io.tapdb.sim.member;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.oplog.MemoryDisk;
-import io.tapdb.replica.level.FolderMark;
+import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.port.HeapStores;
 import io.tapdb.replica.port.StoreFiles;
 import io.tapdb.replica.sync.HeapRollbackFiles;
 import java.util.List;
 
-/** The data folder of a host; it outlives the processes that open it. */
+/** The data directory of a host; it outlives the processes that open it. */
 final class HostDisks {
   final MemoryDisk log = new MemoryDisk();
   final HeapStableStore base = new HeapStableStore();
@@ -24,7 +24,7 @@ final class HostDisks {
     return new HeapStores(base, localBase, rollbackFiles, new Mark(knownLevel), HeapCache::new);
   }
 
-  /** The feature level that the folder is marked with. */
+  /** The feature level that the directory is marked with. */
   int level() {
     return level;
   }
@@ -34,7 +34,7 @@ final class HostDisks {
     return rollbackFiles.files().values().stream().flatMap(List::stream).toList();
   }
 
-  private final class Mark implements FolderMark {
+  private final class Mark implements DirectoryMark {
     private final int known;
 
     Mark(int known) {

@@ -203,7 +203,7 @@ public final class SimMember implements Endpoint {
     knownLevel = level;
   }
 
-  /** The feature level that the data folder is marked with. */
+  /** The feature level that the data directory is marked with. */
   public int markedLevel() {
     return disks.level();
   }
@@ -283,13 +283,13 @@ public final class SimMember implements Endpoint {
     return disks.log.afterPowerLoss();
   }
 
-  /** Deletes the data folder of the stopped node. */
+  /** Deletes the data directory of the stopped node. */
   public void wipe() {
     disks = new HostDisks();
     threads = null;
   }
 
-  /** Swaps the data folders of two hosts where nothing runs. */
+  /** Swaps the data directories of two hosts where nothing runs. */
   public void swapDisks(SimMember other) {
     HostDisks others = other.disks;
     other.disks = disks;

@@ -16,7 +16,7 @@ import io.tapdb.election.message.VoteMessage;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.data.BsonDocuments;
 import io.tapdb.replica.data.MemberFiles;
-import io.tapdb.replica.level.FolderMark;
+import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.level.RequiredLevels;
 import io.tapdb.replica.member.Member;
 import io.tapdb.replica.member.MemberParts;
@@ -118,7 +118,7 @@ final class VotingHost implements Endpoint {
                   ElectionSimulation.SET_NAME,
                   new ObjectId(1000 + place, runs),
                   files,
-                  new RequiredLevels(FolderMark.NONE),
+                  new RequiredLevels(DirectoryMark.NONE),
                   core,
                   () -> io.tapdb.election.core.CoreSettings.DEFAULT,
                   events -> data,

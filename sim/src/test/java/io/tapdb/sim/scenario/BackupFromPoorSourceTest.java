@@ -32,7 +32,7 @@ class BackupFromPoorSourceTest {
     tool.start(Preference.PRIMARY, 0);
     tool.until(() -> tool.failure != null);
 
-    assertThat(tool.folder.names()).isEmpty();
+    assertThat(tool.directory.names()).isEmpty();
   }
 
   private void insert(TestMember primary, int id) {
@@ -55,7 +55,7 @@ class BackupFromPoorSourceTest {
   }
 
   private List<Integer> newest() throws IOException {
-    return tool.restore(RestorePlan.newest(tool.folder));
+    return tool.restore(RestorePlan.newest(tool.directory));
   }
 
   @Test
@@ -71,7 +71,7 @@ class BackupFromPoorSourceTest {
     set.isolate(lagging, false);
     tool.start(lagging, 1);
     String later = tool.awaitBackup().name();
-    assertThat(tool.folder.names()).containsExactly(later);
+    assertThat(tool.directory.names()).containsExactly(later);
   }
 
   @Test
@@ -90,7 +90,7 @@ class BackupFromPoorSourceTest {
     tool.catchUp();
 
     assertThat(newest()).containsExactly(0, 1, 2);
-    assertThat(BackupCheck.run(tool.folder).problems()).isEmpty();
+    assertThat(BackupCheck.run(tool.directory).problems()).isEmpty();
   }
 
   @Test
@@ -121,7 +121,7 @@ class BackupFromPoorSourceTest {
       BackupTool there = new BackupTool(small);
 
       assertThat(there.backup().source().primary()).isTrue();
-      assertThat(there.restore(RestorePlan.newest(there.folder))).containsExactly(0);
+      assertThat(there.restore(RestorePlan.newest(there.directory))).containsExactly(0);
     } finally {
       small.close();
     }

@@ -62,11 +62,11 @@ class BackupOfSetTest {
   }
 
   private List<Integer> newest() throws IOException {
-    return tool.restore(RestorePlan.newest(tool.folder));
+    return tool.restore(RestorePlan.newest(tool.directory));
   }
 
   private List<Integer> until(long millis) throws IOException {
-    return tool.restore(RestorePlan.until(tool.folder, millis));
+    return tool.restore(RestorePlan.until(tool.directory, millis));
   }
 
   private List<String> segments() {
@@ -166,12 +166,12 @@ class BackupOfSetTest {
     set.until(() -> added.state() == MemberState.SECONDARY, 60_000);
     tool.slow = request -> false;
     tool.backup();
-    assertThat(tool.folder.hasUnfinished()).isFalse();
+    assertThat(tool.directory.hasUnfinished()).isFalse();
     assertThat(newest()).isEqualTo(upTo(3));
   }
 
   @Test
-  void twoBackupsDoNotWriteIntoOneFolderAtOnce() {
+  void twoBackupsDoNotWriteIntoOneDirectoryAtOnce() {
     tool.slow = BackupOfSetTest::readsFile;
     tool.start(Preference.PRIMARY, 0);
     tool.start(Preference.PRIMARY, 0);
@@ -206,7 +206,7 @@ class BackupOfSetTest {
     for (Map.Entry<Long, Integer> moment : moments.entrySet()) {
       assertThat(until(moment.getKey())).isEqualTo(upTo(moment.getValue()));
     }
-    assertThat(BackupCheck.run(tool.folder).problems()).isEmpty();
+    assertThat(BackupCheck.run(tool.directory).problems()).isEmpty();
   }
 
   @Test
@@ -220,7 +220,8 @@ class BackupOfSetTest {
 
     assertThat(until(deleted - 1000)).isEqualTo(upTo(5));
     assertThat(until(deleted + 1000)).isEmpty();
-    assertThat(tool.restore(RestorePlan.of(tool.folder, tool.done.getFirst().name()))).hasSize(5);
+    assertThat(tool.restore(RestorePlan.of(tool.directory, tool.done.getFirst().name())))
+        .hasSize(5);
     assertThatThrownBy(() -> until(deleted + 60_000))
         .hasMessageContaining("the nearest moment before it is");
     assertThatThrownBy(() -> until(deleted - 60_000))
@@ -251,7 +252,7 @@ class BackupOfSetTest {
             TapdbException.class,
             why -> assertThat(why.code()).isEqualTo(ErrorCode.OPERATION_FAILED))
         .hasMessageContaining("the nearest after it is");
-    assertThat(BackupCheck.run(tool.folder).problems()).isEmpty();
+    assertThat(BackupCheck.run(tool.directory).problems()).isEmpty();
   }
 
   @Test
@@ -268,7 +269,7 @@ class BackupOfSetTest {
     insert(1, 10);
     tool.catchUp();
 
-    List<BackupManifest> kept = tool.folder.descriptions();
+    List<BackupManifest> kept = tool.directory.descriptions();
     assertThat(kept)
         .extracting(BackupManifest::name)
         .containsExactly(tool.done.get(2).name(), tool.done.get(3).name());
@@ -282,7 +283,7 @@ class BackupOfSetTest {
                 .toList());
     assertThat(until(kept.getLast().end().writtenMillis() - 1)).isEqualTo(upTo(1));
     assertThat(newest()).isEqualTo(upTo(2));
-    assertThat(BackupCheck.run(tool.folder).problems()).isEmpty();
+    assertThat(BackupCheck.run(tool.directory).problems()).isEmpty();
   }
 
   @Test
@@ -306,7 +307,7 @@ class BackupOfSetTest {
         byte[] damaged = sound.clone();
         damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
         tool.disk.put(file, damaged);
-        assertThat(BackupCheck.run(tool.folder).problems())
+        assertThat(BackupCheck.run(tool.directory).problems())
             .singleElement()
             .asString()
             .contains(file);
@@ -316,7 +317,7 @@ class BackupOfSetTest {
     }
 
     tool.disk.delete(files.get(1));
-    assertThat(BackupCheck.run(tool.folder).problems())
+    assertThat(BackupCheck.run(tool.directory).problems())
         .singleElement()
         .asString()
         .contains(files.get(2));
@@ -372,7 +373,7 @@ class BackupOfSetTest {
           }
         };
 
-    assertThat(tool.restore(RestorePlan.newest(tool.folder), counting)).isEqualTo(upTo(5));
+    assertThat(tool.restore(RestorePlan.newest(tool.directory), counting)).isEqualTo(upTo(5));
     assertThat(expired).containsExactly(3L);
   }
 

@@ -12,7 +12,7 @@ import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.backup.BackupFolder;
+import io.tapdb.replica.backup.BackupDirectory;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupParts;
 import io.tapdb.replica.backup.BackupRules;
@@ -45,7 +45,7 @@ import java.util.function.Predicate;
 /** The backup tool next to a {@link TestSet}, on its time; each call takes a millisecond. */
 final class BackupTool implements OplogArchiver.Listener {
   final HeapBackupDisk disk;
-  final BackupFolder folder;
+  final BackupDirectory directory;
   final List<BackupManifest> opened = new ArrayList<>();
   final List<BackupManifest> done = new ArrayList<>();
   final List<OpTime> lost = new ArrayList<>();
@@ -72,7 +72,7 @@ final class BackupTool implements OplogArchiver.Listener {
   BackupTool(TestSet set, HeapBackupDisk disk) {
     this.set = set;
     this.disk = disk;
-    this.folder = new BackupFolder(disk);
+    this.directory = new BackupDirectory(disk);
   }
 
   SourceAddress address(SourceAddress.Preference preference) {
@@ -81,7 +81,7 @@ final class BackupTool implements OplogArchiver.Listener {
   }
 
   private BackupParts parts() {
-    return new BackupParts(process, process, process, set.clock(), folder, BackupRules.SOUND);
+    return new BackupParts(process, process, process, set.clock(), directory, BackupRules.SOUND);
   }
 
   void start(SourceAddress.Preference preference, int keep) {
@@ -120,7 +120,9 @@ final class BackupTool implements OplogArchiver.Listener {
     new OplogArchiver(parts(), address(preference), limits, this).start();
   }
 
-  /** Lets time pass until the folder has a backup and covers the present, and returns that time. */
+  /**
+   * Lets time pass until the directory has a backup and covers the present, and returns that time.
+   */
   long catchUp() {
     until(() -> !done.isEmpty());
     long now = set.clock().millis();

@@ -183,7 +183,7 @@ class FeatureLevelTest {
       downgraded.kill();
       assertThat(require(set, set.primary())).isEqualTo("ok");
       write(set, 2, 2);
-      // its folder is from before, so the old version opens it
+      // its directory is from before, so the old version opens it
       assertThat(downgraded.markedLevel()).isZero();
       downgraded.restartKnowing(OLD);
       set.advance(10_000);
@@ -206,7 +206,7 @@ class FeatureLevelTest {
   }
 
   @Test
-  void anOldMemberOnAnEmptyFolderGetsNoFiles() {
+  void anOldMemberOnAnEmptyDirectoryGetsNoFiles() {
     try (TestSet set = set(1, 1, 1)) {
       set.advance(3000);
       assertThat(require(set, set.primary())).isEqualTo("ok");

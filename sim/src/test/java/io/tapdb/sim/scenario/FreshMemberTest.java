@@ -112,7 +112,8 @@ final class FreshMemberTest {
       set.until(() -> late.state() == MemberState.RECOVERING, 60_000);
       assertThat(late.ok("admin", "{replSetGetStatus: 1}").get("tooStale").bool()).isTrue();
       assertThat(late.messages())
-          .anyMatch(line -> line.contains("too stale") && line.contains("empty its data folder"));
+          .anyMatch(
+              line -> line.contains("too stale") && line.contains("empty its data directory"));
       // the message is right
       late.wipe();
       late.restart();

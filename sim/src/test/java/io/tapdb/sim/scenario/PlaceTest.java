@@ -72,7 +72,7 @@ final class PlaceTest {
   }
 
   @Test
-  void membersWhoseFoldersWereSwappedSaySo() {
+  void membersWhoseDirectoriesWereSwappedSaySo() {
     try (TestSet set = TestSet.of(3).initiate()) {
       TestMember one = secondary(set);
       TestMember two =

@@ -83,7 +83,7 @@ public final class TestMember {
     restart();
   }
 
-  /** The feature level that its folder is marked with. */
+  /** The feature level that its directory is marked with. */
   public int markedLevel() {
     return host.markedLevel();
   }
@@ -100,7 +100,7 @@ public final class TestMember {
     host.wipe();
   }
 
-  /** Swaps the data folders of two processes that have ended. */
+  /** Swaps the data directories of two processes that have ended. */
   public void swapDisks(TestMember other) {
     host.swapDisks(other.host);
   }

@@ -10,11 +10,11 @@ import java.util.List;
 /**
  * A copy for the memory engine: a file of entries, which the store loads when it is opened next.
  */
-final class ChronicleImport extends FolderImport {
+final class ChronicleImport extends DirectoryImport {
   /**
    * Begins a copy.
    *
-   * @param copies the folder with which the store is opened
+   * @param copies the directory with which the store is opened
    */
   ChronicleImport(Path copies) throws IOException {
     super(copies);
@@ -31,7 +31,7 @@ final class ChronicleImport extends FolderImport {
       throw unknown(format);
     }
     return read(
-        StoreFolders.file(folder(), EntriesFile.NAME),
+        StoreDirectories.file(directory(), EntriesFile.NAME),
         entries -> {
           while (entries.next()) {
             // each entry is checked, and the checksum at the end

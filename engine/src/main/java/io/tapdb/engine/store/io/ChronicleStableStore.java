@@ -80,7 +80,7 @@ public final class ChronicleStableStore implements StableStore {
   /**
    * Opens an empty store or, after an initial sync, one with the copied data.
    *
-   * @param copies a folder for copies made from and for this store; its content is deleted
+   * @param copies a directory for copies made from and for this store; its content is deleted
    *     afterwards
    * @throws IOException when this Java process was started without what Chronicle Map needs
    */
@@ -95,13 +95,13 @@ public final class ChronicleStableStore implements StableStore {
           "the memory engine needs a JDK with javac and the --add-opens flags of the launcher;"
               + " start with ./tapdb, or use --storageEngine rocksdb");
     }
-    StoreFolders folders = new StoreFolders(copies);
-    folders.tidy();
-    StoreFolders.delete(folders.checkpoints());
+    StoreDirectories directories = new StoreDirectories(copies);
+    directories.tidy();
+    StoreDirectories.delete(directories.checkpoints());
     ChronicleStableStore base = new ChronicleStableStore(limits, copies);
     Path copied = copies.resolve(EntriesFile.NAME);
     if (Files.exists(copied)) {
-      FolderImport.read(copied, entries -> base.flush(entries, entries.at()));
+      DirectoryImport.read(copied, entries -> base.flush(entries, entries.at()));
       Files.delete(copied);
     }
     return base;
@@ -110,9 +110,9 @@ public final class ChronicleStableStore implements StableStore {
   @Override
   public Checkpoint checkpoint(long id, List<String> accepted) throws IOException {
     EntriesFile.checkAccepted(accepted);
-    Path made = new StoreFolders(copies).checkpoints().resolve(String.valueOf(id));
+    Path made = new StoreDirectories(copies).checkpoints().resolve(String.valueOf(id));
     try (StableSnapshot snapshot = snapshot()) {
-      return FolderCheckpoint.ofEntries(id, snapshot, made);
+      return DirectoryCheckpoint.ofEntries(id, snapshot, made);
     }
   }
 

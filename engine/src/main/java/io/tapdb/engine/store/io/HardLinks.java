@@ -10,13 +10,13 @@ final class HardLinks {
   private HardLinks() {}
 
   /**
-   * Tries it in that folder.
+   * Tries it in that directory.
    *
    * @param prefix of the names used for the test, in case the process ends meanwhile
    */
-  static boolean areSupportedIn(Path folder, String prefix) throws IOException {
-    Path file = folder.resolve(prefix + "file");
-    Path link = folder.resolve(prefix + "link");
+  static boolean areSupportedIn(Path directory, String prefix) throws IOException {
+    Path file = directory.resolve(prefix + "file");
+    Path link = directory.resolve(prefix + "link");
     Files.deleteIfExists(file);
     Files.deleteIfExists(link);
     Files.createFile(file);

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A copy for a RocksDB store: from the files of another one, or from its entries. */
-final class RocksImport extends FolderImport {
+final class RocksImport extends DirectoryImport {
   private static final long CACHE_BYTES = 8 << 20;
 
   /**
    * Begins a copy.
    *
-   * @param base the folder of the store, which may be open until the copy is finished
+   * @param base the directory of the store, which may be open until the copy is finished
    */
   RocksImport(Path base) throws IOException {
     super(base);
@@ -33,14 +33,14 @@ final class RocksImport extends FolderImport {
     } else if (!format.equals(RocksStableStore.FORMAT)) {
       throw unknown(format);
     }
-    try (RocksStableStore copied = RocksStableStore.open(folder(), CACHE_BYTES)) {
+    try (RocksStableStore copied = RocksStableStore.open(directory(), CACHE_BYTES)) {
       return copied.flushed();
     }
   }
 
   private void takeEntries() throws IOException {
-    Path file = StoreFolders.file(folder(), EntriesFile.NAME);
-    try (RocksStableStore made = RocksStableStore.open(folder(), CACHE_BYTES)) {
+    Path file = StoreDirectories.file(directory(), EntriesFile.NAME);
+    try (RocksStableStore made = RocksStableStore.open(directory(), CACHE_BYTES)) {
       read(file, entries -> made.flush(entries, entries.at()));
     }
     Files.delete(file);

@@ -11,7 +11,7 @@ import org.rocksdb.RocksDB;
 /**
  * Loads the native code of RocksDB, which must be a file.
  *
- * <p>By default RocksDB unpacks it into the system's temporary folder and removes it at a normal
+ * <p>By default RocksDB unpacks it into the system's temporary directory and removes it at a normal
  * exit; a killed process leaves it there, and every start adds another one.
  */
 public final class RocksLibrary {
@@ -22,18 +22,18 @@ public final class RocksLibrary {
   /**
    * Loads it once per process from a file that is deleted when this returns.
    *
-   * @param folder exists, and is emptied at the next start if the process is killed meanwhile
+   * @param directory exists, and is emptied at the next start if the process is killed meanwhile
    */
-  public static void load(Path folder) throws IOException {
+  public static void load(Path directory) throws IOException {
     if (System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
       try {
-        NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
+        NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
       } catch (UnsatisfiedLinkError refused) {
         // the disk may be mounted noexec; RocksDB's own choice is tried below
       }
     }
     // a loaded library no longer needs its file name
-    try (DirectoryStream<Path> unpacked = Files.newDirectoryStream(folder, FILES)) {
+    try (DirectoryStream<Path> unpacked = Files.newDirectoryStream(directory, FILES)) {
       for (Path file : unpacked) {
         Files.deleteIfExists(file);
       }

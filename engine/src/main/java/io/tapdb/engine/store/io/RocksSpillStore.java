@@ -41,7 +41,7 @@ public final class RocksSpillStore implements SpillStore {
   private static final byte REMOVED = 0;
   private static final byte PRESENT = 1;
 
-  private final Path folder;
+  private final Path directory;
   private final long minFreeBytes;
   private RocksOptions settings;
   private RocksDB db;
@@ -49,27 +49,27 @@ public final class RocksSpillStore implements SpillStore {
   private int layers;
   private boolean usesReserve;
 
-  /** Uses that folder; its content is deleted. */
-  public RocksSpillStore(Path folder) throws IOException {
-    this(folder, MIN_FREE_BYTES);
+  /** Uses that directory; its content is deleted. */
+  public RocksSpillStore(Path directory) throws IOException {
+    this(directory, MIN_FREE_BYTES);
   }
 
-  RocksSpillStore(Path folder, long minFreeBytes) throws IOException {
-    this.folder = folder;
+  RocksSpillStore(Path directory, long minFreeBytes) throws IOException {
+    this.directory = directory;
     this.minFreeBytes = minFreeBytes;
-    if (Files.exists(folder)) {
-      try (Stream<Path> paths = Files.walk(folder)) {
+    if (Files.exists(directory)) {
+      try (Stream<Path> paths = Files.walk(directory)) {
         for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
           Files.delete(path);
         }
       }
     }
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
   }
 
   @Override
   public synchronized Spilled spill(Versions versions) throws IOException {
-    long free = folder.toFile().getUsableSpace();
+    long free = directory.toFile().getUsableSpace();
     if (!usesReserve && free < minFreeBytes) {
       throw new DiskFullException(
           "spilling versions that may not be flushed yet needs "
@@ -111,14 +111,14 @@ public final class RocksSpillStore implements SpillStore {
   }
 
   private String file(int layer, int number) {
-    return folder.resolve("spill-" + layer + "-" + number + ".sst").toString();
+    return directory.resolve("spill-" + layer + "-" + number + ".sst").toString();
   }
 
   private void open() throws IOException, RocksDBException {
     if (db == null) {
       settings = new RocksOptions(BLOCK_CACHE_BYTES);
-      db = RocksDB.open(settings.options(), folder.toString());
-      links = HardLinks.areSupportedIn(folder, "links-");
+      db = RocksDB.open(settings.options(), directory.toString());
+      links = HardLinks.areSupportedIn(directory, "links-");
     }
   }
 

@@ -49,7 +49,7 @@ public final class RocksStableStore implements StableStore {
     LOGGED_BATCH
   }
 
-  private final Path folder;
+  private final Path directory;
   private final Method method;
   private final RocksOptions settings;
   private final RocksDB db;
@@ -66,9 +66,9 @@ public final class RocksStableStore implements StableStore {
   private long files;
 
   private RocksStableStore(
-      Path folder, Method method, RocksOptions settings, RocksDB db, boolean links)
+      Path directory, Method method, RocksOptions settings, RocksDB db, boolean links)
       throws RocksDBException {
-    this.folder = folder;
+    this.directory = directory;
     this.method = method;
     this.settings = settings;
     this.db = db;
@@ -79,46 +79,48 @@ public final class RocksStableStore implements StableStore {
   }
 
   /**
-   * Opens or creates the store in that folder.
+   * Opens or creates the store in that directory.
    *
    * @param blockCacheBytes off-heap memory for cached blocks
    * @param openFiles how many files it may keep open
    */
-  public static RocksStableStore open(Path folder, long blockCacheBytes, int openFiles)
+  public static RocksStableStore open(Path directory, long blockCacheBytes, int openFiles)
       throws IOException {
     return open(
-        folder, Method.FILES, RocksOptions.forStableStore(blockCacheBytes, openFiles), true);
+        directory, Method.FILES, RocksOptions.forStableStore(blockCacheBytes, openFiles), true);
   }
 
   /** The same with few open files, for a small store. */
-  public static RocksStableStore open(Path folder, long blockCacheBytes) throws IOException {
-    return open(folder, blockCacheBytes, RocksOptions.FEW_OPEN_FILES);
+  public static RocksStableStore open(Path directory, long blockCacheBytes) throws IOException {
+    return open(directory, blockCacheBytes, RocksOptions.FEW_OPEN_FILES);
   }
 
   /** The same as on a file system without hard links. */
-  static RocksStableStore openWithoutLinks(Path folder, long blockCacheBytes) throws IOException {
+  static RocksStableStore openWithoutLinks(Path directory, long blockCacheBytes)
+      throws IOException {
     RocksOptions settings =
         RocksOptions.forStableStore(blockCacheBytes, RocksOptions.FEW_OPEN_FILES);
-    return open(folder, Method.FILES, settings, false);
+    return open(directory, Method.FILES, settings, false);
   }
 
   /**
    * Opens a store for small, frequent flushes of data that are not in the oplog: each is one batch,
    * synced to RocksDB's WAL.
    */
-  public static RocksStableStore openLogged(Path folder, long blockCacheBytes) throws IOException {
-    return open(folder, Method.LOGGED_BATCH, new RocksOptions(blockCacheBytes), true);
+  public static RocksStableStore openLogged(Path directory, long blockCacheBytes)
+      throws IOException {
+    return open(directory, Method.LOGGED_BATCH, new RocksOptions(blockCacheBytes), true);
   }
 
   /**
-   * Opens the store of a stopped node read-only, without changing a byte of the folder; flushes
+   * Opens the store of a stopped node read-only, without changing a byte of the directory; flushes
    * fail.
    */
-  public static RocksStableStore openReadOnly(Path folder) throws IOException {
+  public static RocksStableStore openReadOnly(Path directory) throws IOException {
     RocksOptions settings = new RocksOptions(READ_ONLY_CACHE_BYTES);
     settings.options().setCreateIfMissing(false);
     try {
-      Path present = new StoreFolders(folder).present();
+      Path present = new StoreDirectories(directory).present();
       RocksDB db = RocksDB.openReadOnly(settings.options(), present.toString());
       return new RocksStableStore(present, Method.FILES, settings, db, false);
     } catch (RocksDBException failure) {
@@ -141,14 +143,14 @@ public final class RocksStableStore implements StableStore {
   }
 
   private static RocksStableStore open(
-      Path folder, Method method, RocksOptions settings, boolean mayLink) throws IOException {
+      Path directory, Method method, RocksOptions settings, boolean mayLink) throws IOException {
     try {
-      new StoreFolders(folder).tidy();
-      StoreFolders.create(folder);
-      deleteLeftovers(folder);
-      boolean links = mayLink && HardLinks.areSupportedIn(folder, FILE_PREFIX);
-      RocksDB db = RocksDB.open(settings.options(), folder.toString());
-      return new RocksStableStore(folder, method, settings, db, links);
+      new StoreDirectories(directory).tidy();
+      StoreDirectories.create(directory);
+      deleteLeftovers(directory);
+      boolean links = mayLink && HardLinks.areSupportedIn(directory, FILE_PREFIX);
+      RocksDB db = RocksDB.open(settings.options(), directory.toString());
+      return new RocksStableStore(directory, method, settings, db, links);
     } catch (IOException failure) {
       settings.close();
       throw failure;
@@ -159,8 +161,8 @@ public final class RocksStableStore implements StableStore {
   }
 
   /** Files that were written but not ingested before a crash. */
-  private static void deleteLeftovers(Path folder) throws IOException {
-    try (Stream<Path> paths = Files.list(folder)) {
+  private static void deleteLeftovers(Path directory) throws IOException {
+    try (Stream<Path> paths = Files.list(directory)) {
       for (Path path : paths.toList()) {
         if (path.getFileName().toString().startsWith(FILE_PREFIX)) {
           Files.delete(path);
@@ -247,7 +249,7 @@ public final class RocksStableStore implements StableStore {
   }
 
   private String nextFile() {
-    return folder.resolve(FILE_PREFIX + files++ + ".sst").toString();
+    return directory.resolve(FILE_PREFIX + files++ + ".sst").toString();
   }
 
   private void ingest(List<String> written) throws IOException {
@@ -299,12 +301,12 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public Checkpoint checkpoint(long id, List<String> accepted) throws IOException {
-    return new LinkedCheckpoints(folder).make(id, accepted, this);
+    return new LinkedCheckpoints(directory).make(id, accepted, this);
   }
 
   @Override
   public List<Checkpoint> leftoverCheckpoints() throws IOException {
-    return new LinkedCheckpoints(folder).leftovers();
+    return new LinkedCheckpoints(directory).leftovers();
   }
 
   /** Whether a checkpoint can be made of hard links. */
@@ -312,7 +314,7 @@ public final class RocksStableStore implements StableStore {
     return links;
   }
 
-  /** Links the files of the current state into a folder, and returns its optime. */
+  /** Links the files of the current state into a directory, and returns its optime. */
   OpTime link(Path into) throws IOException {
     try (org.rocksdb.Checkpoint linked = org.rocksdb.Checkpoint.create(db)) {
       synchronized (shape) {
@@ -326,7 +328,7 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public StableStoreImport beginImport() throws IOException {
-    return new RocksImport(folder);
+    return new RocksImport(directory);
   }
 
   @Override

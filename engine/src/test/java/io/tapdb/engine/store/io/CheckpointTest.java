@@ -35,7 +35,7 @@ class CheckpointTest {
   private static final int INDEX = Tables.id(21, Tables.RANGE);
   private static final int GONE = Tables.id(22, Tables.RECORDS);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /** Opens a store, for the first time or again. */
   private interface Kind {
@@ -43,7 +43,7 @@ class CheckpointTest {
   }
 
   private Map<String, Kind> kinds(String name) {
-    Path at = folder.resolve(name);
+    Path at = directory.resolve(name);
     HeapStableStore heap = new HeapStableStore();
     Map<String, Kind> kinds = new LinkedHashMap<>();
     kinds.put("heap", () -> heap);
@@ -225,10 +225,10 @@ class CheckpointTest {
   }
 
   @Test
-  void aCheckpointOfRocksIsMadeOfLinksAndGoesWithItsFolder() throws IOException {
-    try (StableStore store = RocksStableStore.open(folder.resolve("base"), 8 << 20)) {
+  void aCheckpointOfRocksIsMadeOfLinksAndGoesWithItsDirectory() throws IOException {
+    try (StableStore store = RocksStableStore.open(directory.resolve("base"), 8 << 20)) {
       fill(store, Seeds.random(1), 1, 9);
-      Path beside = folder.resolve("base.checkpoint");
+      Path beside = directory.resolve("base.checkpoint");
       try (Checkpoint first = store.checkpoint(1, List.of(RocksStableStore.FORMAT));
           Checkpoint second =
               store.checkpoint(2, List.of(RocksStableStore.FORMAT, EntriesFile.FORMAT))) {
@@ -236,7 +236,7 @@ class CheckpointTest {
         assertThat(second.at()).isEqualTo(at(8));
         // compaction may have replaced some of them meanwhile, but not all
         int links = 0;
-        for (Path file : StoreFolders.list(StoreFolders.list(beside).getFirst())) {
+        for (Path file : StoreDirectories.list(StoreDirectories.list(beside).getFirst())) {
           if (file.toString().endsWith(".sst")) {
             links = Math.max(links, (int) Files.getAttribute(file, "unix:nlink"));
           }
@@ -245,11 +245,11 @@ class CheckpointTest {
         assertThatThrownBy(() -> first.read("../x/CURRENT", 0, new byte[9], 0, 9))
             .hasMessageContaining("is not the name of a file");
       }
-      assertThat(StoreFolders.list(beside)).isEmpty();
+      assertThat(StoreDirectories.list(beside)).isEmpty();
       assertThat(store.checkpoint(3, List.of(RocksStableStore.FORMAT)).files()).isNotEmpty();
     }
-    Path begun = Files.createDirectories(folder.resolve("base.checkpoint").resolve("9_new"));
-    try (StableStore again = RocksStableStore.open(folder.resolve("base"), 8 << 20)) {
+    Path begun = Files.createDirectories(directory.resolve("base.checkpoint").resolve("9_new"));
+    try (StableStore again = RocksStableStore.open(directory.resolve("base"), 8 << 20)) {
       // a complete checkpoint is still valid, an incomplete one has been deleted
       Checkpoint left = again.leftoverCheckpoints().getFirst();
       assertThat(begun).doesNotExist();
@@ -283,9 +283,9 @@ class CheckpointTest {
     }
   }
 
-  /** Leaves the folders as if the process had ended after that many steps of the last phase. */
+  /** Leaves the directories as if the process had ended after that many steps of the last phase. */
   private void crashAfter(int steps, List<String> old, List<String> copied) throws IOException {
-    Path base = folder.resolve("crash" + steps);
+    Path base = directory.resolve("crash" + steps);
     try (StableStore store = RocksStableStore.open(base, 8 << 20)) {
       fill(store, Seeds.random(1), 1, 4);
       old.addAll(content(store));
@@ -296,7 +296,7 @@ class CheckpointTest {
       copied.addAll(content(store));
     }
     if (steps >= 1) {
-      Files.createFile(imported.resolve(StoreFolders.COMPLETE));
+      Files.createFile(imported.resolve(StoreDirectories.COMPLETE));
     }
     if (steps >= 2) {
       Files.move(base, base.resolveSibling(base.getFileName() + ".old"));
@@ -305,7 +305,7 @@ class CheckpointTest {
       Files.move(imported, base);
     }
     if (steps >= 4) {
-      Files.delete(base.resolve(StoreFolders.COMPLETE));
+      Files.delete(base.resolve(StoreDirectories.COMPLETE));
     }
   }
 
@@ -315,12 +315,12 @@ class CheckpointTest {
       List<String> old = new ArrayList<>();
       List<String> copied = new ArrayList<>();
       crashAfter(steps, old, copied);
-      Path base = folder.resolve("crash" + steps);
+      Path base = directory.resolve("crash" + steps);
       for (int start = 0; start < 2; start++) {
         try (StableStore store = RocksStableStore.open(base, 8 << 20)) {
           assertThat(content(store)).as("%s", steps).isEqualTo(steps == 0 ? old : copied);
         }
-        assertThat(base.resolve(StoreFolders.COMPLETE)).doesNotExist();
+        assertThat(base.resolve(StoreDirectories.COMPLETE)).doesNotExist();
         assertThat(base.resolveSibling(base.getFileName() + ".old")).doesNotExist();
         Path imported = base.resolveSibling(base.getFileName() + ".import");
         // an incomplete copy may be continued
@@ -330,14 +330,14 @@ class CheckpointTest {
   }
 
   @Test
-  @SuppressWarnings("try") // the folders exist while copy and checkpoint are open
-  void theFoldersOfAStoreAndItsCopiesArePrivate() throws IOException {
+  @SuppressWarnings("try") // the directories exist while copy and checkpoint are open
+  void theDirectoriesOfAStoreAndItsCopiesArePrivate() throws IOException {
     try (StableStore store = kinds("private").get("rocks").open()) {
       fill(store, Seeds.random(8), 1, 2);
       try (StableStoreImport copy = store.beginImport();
           Checkpoint checkpoint = store.checkpoint(1, copy.formats())) {
         for (String name : List.of("rocks", "rocks.import", "rocks.checkpoint")) {
-          assertThat(Files.getPosixFilePermissions(folder.resolve("private").resolve(name)))
+          assertThat(Files.getPosixFilePermissions(directory.resolve("private").resolve(name)))
               .as(name)
               .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         }

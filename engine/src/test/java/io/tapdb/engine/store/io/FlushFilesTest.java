@@ -24,7 +24,7 @@ class FlushFilesTest {
   private static final int RECORDS = Tables.id(Tables.FIRST_FREE, Tables.RECORDS);
   private static final int VALUE_BYTES = 10_000;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final RocksOptions options = new RocksOptions(1 << 20);
   private final Map<Integer, byte[]> ends = new HashMap<>();
@@ -39,7 +39,8 @@ class FlushFilesTest {
   private List<Integer> flush(long from, long to, long step) throws RocksDBException {
     List<String> written = new ArrayList<>();
     try (SstWriter out =
-        new SstWriter(options.options(), () -> folder.resolve("f" + files++).toString(), written)) {
+        new SstWriter(
+            options.options(), () -> directory.resolve("f" + files++).toString(), written)) {
       FlushFiles tables = new FlushFiles(out, ends);
       byte[] value = new byte[VALUE_BYTES];
       for (long id = from; id < to; id += step) {
@@ -100,7 +101,7 @@ class FlushFilesTest {
     byte[] key = new byte[1 << 20];
     try (SstWriter out =
         new SstWriter(
-            options.options(), () -> folder.resolve("long").toString(), new ArrayList<>())) {
+            options.options(), () -> directory.resolve("long").toString(), new ArrayList<>())) {
       FlushFiles tables = new FlushFiles(out, ends);
       tables.put(Tables.id(Tables.FIRST_FREE, Tables.POINT), key, new byte[1]);
       tables.finish();

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
 class RocksLoggedTest extends StableStoreContract {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Override
   protected StableStore open() throws IOException {
-    return RocksStableStore.openLogged(folder.resolve("local"), 8 << 20);
+    return RocksStableStore.openLogged(directory.resolve("local"), 8 << 20);
   }
 
   @Override

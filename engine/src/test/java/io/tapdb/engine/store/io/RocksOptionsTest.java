@@ -21,13 +21,13 @@ import org.rocksdb.WriteOptions;
 class RocksOptionsTest {
   private static final int RECORDS = Tables.id(Tables.FIRST_FREE, Tables.RECORDS);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /** Flushes are ingested while snapshots are open, and RocksDB would write them again. */
   @Test
   void whatIsInsertedIsNotWrittenAgainBecauseSnapshotsEnd() throws RocksDBException {
     try (RocksOptions options = new RocksOptions(1 << 20);
-        RocksDB store = RocksDB.open(options.options(), folder.resolve("store").toString())) {
+        RocksDB store = RocksDB.open(options.options(), directory.resolve("store").toString())) {
       store.pauseBackgroundWork();
       Snapshot last = store.getSnapshot();
       for (int flush = 0; flush < 5; flush++) {
@@ -51,7 +51,7 @@ class RocksOptionsTest {
         WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
         FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
       options.options().setDisableAutoCompactions(true);
-      try (RocksDB store = RocksDB.open(options.options(), folder.resolve("store").toString())) {
+      try (RocksDB store = RocksDB.open(options.options(), directory.resolve("store").toString())) {
         for (int flush = 0; flush < 50; flush++) {
           ingest(options, store, 0);
         }
@@ -71,7 +71,7 @@ class RocksOptionsTest {
   void theManifestIsRenewedWhileItIsSmall() throws RocksDBException {
     // each file is noted with its smallest and its largest key
     byte[] key = new byte[256 << 10];
-    Path path = folder.resolve("store");
+    Path path = directory.resolve("store");
     try (RocksOptions options = new RocksOptions(1 << 20);
         FlushOptions wait = new FlushOptions().setWaitForFlush(true);
         RocksDB store = RocksDB.open(options.options(), path.toString())) {
@@ -87,7 +87,7 @@ class RocksOptionsTest {
     List<String> written = new ArrayList<>();
     try (SstWriter out =
             new SstWriter(
-                options.options(), () -> folder.resolve("flush" + flush).toString(), written);
+                options.options(), () -> directory.resolve("flush" + flush).toString(), written);
         IngestExternalFileOptions whole = new IngestExternalFileOptions()) {
       for (int i = 0; i < 10_000; i++) {
         long id = flush * 10_000L + i;

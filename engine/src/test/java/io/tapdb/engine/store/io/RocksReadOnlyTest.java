@@ -24,10 +24,10 @@ class RocksReadOnlyTest {
   private static final int TABLE = 64;
   private static final byte[] KEY = {1, 2};
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private Path written() throws IOException {
-    Path base = folder.resolve("base");
+    Path base = directory.resolve("base");
     try (RocksStableStore open = RocksStableStore.open(base, 8 << 20)) {
       FlushRows rows = new FlushRows().put(TABLE, KEY, new byte[5000]);
       for (byte i = 3; i < 60; i++) {
@@ -63,8 +63,8 @@ class RocksReadOnlyTest {
   }
 
   @Test
-  void aFolderWithoutABaseIsNotMadeOne() {
-    Path nothing = folder.resolve("nothing");
+  void aDirectoryWithoutABaseIsNotMadeOne() {
+    Path nothing = directory.resolve("nothing");
     assertThatThrownBy(() -> RocksStableStore.openReadOnly(nothing))
         .isInstanceOf(IOException.class);
     assertThat(nothing).doesNotExist();

@@ -21,18 +21,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RocksSpillStoreTest extends SpillStoreContract {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Override
   protected SpillStore open() throws IOException {
-    return new RocksSpillStore(folder.resolve("scratch"));
+    return new RocksSpillStore(directory.resolve("scratch"));
   }
 
   @Test
   void aSpillThatFailsLeavesNoFileBehind() throws IOException {
     try (SpillStore scratch = open()) {
       assertThatThrownBy(() -> scratch.spill(new Failing())).hasMessage("failed half-way");
-      try (Stream<Path> files = Files.list(folder.resolve("scratch"))) {
+      try (Stream<Path> files = Files.list(directory.resolve("scratch"))) {
         assertThat(files.map(path -> path.getFileName().toString()))
             .noneMatch(name -> name.startsWith("spill-"));
       }
@@ -41,7 +41,7 @@ class RocksSpillStoreTest extends SpillStoreContract {
 
   @Test
   void aDiskThatIsNearlyFullIsLeftToFlushes() throws IOException {
-    try (SpillStore scratch = new RocksSpillStore(folder.resolve("scratch"), Long.MAX_VALUE)) {
+    try (SpillStore scratch = new RocksSpillStore(directory.resolve("scratch"), Long.MAX_VALUE)) {
       // what was there before a restart has to be rebuilt
       scratch.useReserve(true);
       scratch.spill(new Many()).close();
@@ -78,7 +78,7 @@ class RocksSpillStoreTest extends SpillStoreContract {
   }
 
   private List<Path> tableFiles() throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("scratch"))) {
+    try (Stream<Path> files = Files.list(directory.resolve("scratch"))) {
       return files.filter(path -> path.toString().endsWith(".sst")).toList();
     }
   }

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RocksStableStoreTest extends StableStoreContract {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Override
   protected StableStore open() throws IOException {
-    return RocksStableStore.open(folder.resolve("base"), 8 << 20);
+    return RocksStableStore.open(directory.resolve("base"), 8 << 20);
   }
 
   @Override

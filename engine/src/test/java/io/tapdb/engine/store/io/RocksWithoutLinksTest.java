@@ -9,11 +9,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A store on a file system without hard links, such as exFAT. */
 class RocksWithoutLinksTest extends StableStoreContract {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Override
   protected StableStore open() throws IOException {
-    return RocksStableStore.openWithoutLinks(folder.resolve("base"), 8 << 20);
+    return RocksStableStore.openWithoutLinks(directory.resolve("base"), 8 << 20);
   }
 
   @Override

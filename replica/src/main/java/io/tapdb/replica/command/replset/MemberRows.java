@@ -99,7 +99,7 @@ final class MemberRows {
   }
 
   private static String tooStale() {
-    return "too stale: no member still has the next oplog entries for this one; empty its data folder"
+    return "too stale: no member still has the next oplog entries for this one; empty its data directory"
         + " and start it again";
   }
 

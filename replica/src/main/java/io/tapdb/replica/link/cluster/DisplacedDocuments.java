@@ -96,7 +96,7 @@ record DisplacedDocuments(NodeContext node, RollbackFiles files) {
           "documents of "
               + namespace
               + " that the origin does not have could not be saved in "
-              + files.folder()
+              + files.directory()
               + ": "
               + failed.getMessage());
     }
@@ -108,7 +108,7 @@ record DisplacedDocuments(NodeContext node, RollbackFiles files) {
             new DocWriter()
                 .put("ns", namespace.toString())
                 .put("documents", documents.size())
-                .put("folder", files.folder()));
+                .put("folder", files.directory()));
   }
 
   private void writeFile(Namespace namespace, UUID uuid, List<Doc> documents) throws IOException {

@@ -106,7 +106,7 @@ final class UnsentWrites {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED,
           "the writes that the origin never got could not be saved in "
-              + files.folder()
+              + files.directory()
               + ": "
               + failed.getMessage());
     }
@@ -222,6 +222,6 @@ final class UnsentWrites {
         NodeLog.Component.REPL,
         LOG_SAVED,
         "Writes that the new origin never got are saved; tapdb rollback puts them back",
-        new DocWriter().put("changes", changes).put("folder", files.folder()));
+        new DocWriter().put("changes", changes).put("folder", files.directory()));
   }
 }

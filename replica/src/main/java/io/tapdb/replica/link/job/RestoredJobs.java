@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The jobs in a restored data folder. They are paused, or a run that is due or was in progress
+ * The jobs in a restored data directory. They are paused, or a run that is due or was in progress
  * would replace the restored collections at the first start.
  */
 public final class RestoredJobs {

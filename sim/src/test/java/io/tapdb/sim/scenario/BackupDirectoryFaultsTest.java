@@ -13,8 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Backups into a folder that is of another set, has lost power, or refuses to delete. */
-class BackupFolderFaultsTest {
+/** Backups into a directory that is of another set, has lost power, or refuses to delete. */
+class BackupDirectoryFaultsTest {
   private static final OplogArchiver.Limits USUAL = OplogArchiver.Limits.keeping(0);
 
   private final TestSet set = TestSet.of(1).initiate();
@@ -30,7 +30,7 @@ class BackupFolderFaultsTest {
   }
 
   private List<Integer> newest() throws IOException {
-    return tool.restore(RestorePlan.newest(tool.folder));
+    return tool.restore(RestorePlan.newest(tool.directory));
   }
 
   @Test
@@ -70,7 +70,7 @@ class BackupFolderFaultsTest {
 
     for (int written : List.of(0, 30, 56, 150)) {
       tool.disk.put(file, Arrays.copyOf(Arrays.copyOf(whole, forced + written), whole.length));
-      assertThat(BackupCheck.run(tool.folder).problems()).isEmpty();
+      assertThat(BackupCheck.run(tool.directory).problems()).isEmpty();
       assertThat(newest()).containsExactly(1);
     }
     tool.follow(USUAL);
@@ -80,7 +80,10 @@ class BackupFolderFaultsTest {
 
     Arrays.fill(whole, forced, forced + 56, (byte) 0);
     tool.disk.put(file, whole);
-    assertThat(BackupCheck.run(tool.folder).problems()).singleElement().asString().contains(file);
+    assertThat(BackupCheck.run(tool.directory).problems())
+        .singleElement()
+        .asString()
+        .contains(file);
   }
 
   @Test
@@ -107,6 +110,6 @@ class BackupFolderFaultsTest {
     tool.start(Preference.PRIMARY, 2);
     tool.awaitBackup();
 
-    assertThat(tool.folder.names()).contains(sound);
+    assertThat(tool.directory.names()).contains(sound);
   }
 }

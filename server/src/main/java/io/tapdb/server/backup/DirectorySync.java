@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.backup;
 
-import io.tapdb.oplog.io.DurableFolders;
+import io.tapdb.oplog.io.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,39 +10,39 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Syncs the folders of a backup, where the file system can. Shared folders of virtual machines and
- * some network drives cannot; a backup there goes on after one warning. Thread-safe.
+ * Syncs the directories of a backup, where the file system can. Shared directories of virtual
+ * machines and some network drives cannot; a backup there goes on after one warning. Thread-safe.
  */
-final class FolderSync {
-  /** One fsync of a folder. */
+final class DirectorySync {
+  /** One fsync of a directory. */
   interface Call {
-    void force(Path folder) throws IOException;
+    void force(Path directory) throws IOException;
   }
 
   private final Call call;
   private final Consumer<String> warn;
   private final AtomicBoolean warned = new AtomicBoolean();
 
-  FolderSync(Consumer<String> warn) {
-    this(DurableFolders::force, warn);
+  DirectorySync(Consumer<String> warn) {
+    this(DurableDirectories::force, warn);
   }
 
-  FolderSync(Call call, Consumer<String> warn) {
+  DirectorySync(Call call, Consumer<String> warn) {
     this.call = call;
     this.warn = warn;
   }
 
-  /** Whether a folder can be synced, as those of a node must. */
-  static boolean isPossible(Path folder) throws IOException {
-    FolderSync trial = new FolderSync(warning -> {});
-    trial.force(folder);
+  /** Whether a directory can be synced, as those of a node must. */
+  static boolean isPossible(Path directory) throws IOException {
+    DirectorySync trial = new DirectorySync(warning -> {});
+    trial.force(directory);
     return !trial.warned.get();
   }
 
-  /** Makes the list of a folder's files durable. */
-  void force(Path folder) throws IOException {
+  /** Makes the list of a directory's files durable. */
+  void force(Path directory) throws IOException {
     try {
-      call.force(folder);
+      call.force(directory);
     } catch (IOException failed) {
       if (!isUnsupported(failed)) {
         throw failed;
@@ -61,14 +61,14 @@ final class FolderSync {
         .anyMatch(String.valueOf(failed.getMessage())::endsWith);
   }
 
-  /** Creates a folder and its missing parents, durably. */
-  void create(Path folder) throws IOException {
-    Path parent = folder.toAbsolutePath().getParent();
-    if (!Files.isDirectory(folder) && parent != null) {
+  /** Creates a directory and its missing parents, durably. */
+  void create(Path directory) throws IOException {
+    Path parent = directory.toAbsolutePath().getParent();
+    if (!Files.isDirectory(directory) && parent != null) {
       if (!Files.exists(parent)) {
         create(parent);
       }
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       force(parent);
     }
   }

@@ -4,13 +4,13 @@ package io.tapdb.replica.level;
 import java.io.IOException;
 
 /**
- * The feature level that a data folder requires, stored in the folder so that an older version
- * refuses it instead of misreading it.
+ * The feature level that a data directory requires, stored in the directory so that an older
+ * version refuses it instead of misreading it.
  */
-public interface FolderMark {
+public interface DirectoryMark {
   /** For stores that no other version will ever open. */
-  FolderMark NONE =
-      new FolderMark() {
+  DirectoryMark NONE =
+      new DirectoryMark() {
         @Override
         public int level() {
           return 0;
@@ -23,7 +23,7 @@ public interface FolderMark {
 
         @Override
         public void set(int level, int data) {
-          // no other version opens the folder
+          // no other version opens the directory
         }
       };
 
@@ -35,7 +35,7 @@ public interface FolderMark {
     return FeatureLevel.NEWEST;
   }
 
-  /** The level required to read the folder. */
+  /** The level required to read the directory. */
   int level();
 
   /** The level that log and data require; lower if only the configuration requires more. */

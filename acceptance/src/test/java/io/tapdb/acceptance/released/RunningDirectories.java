@@ -19,30 +19,30 @@ import java.util.stream.IntStream;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
 
-/** The nodes on the folders of one set, or one standalone node, with a client for each. */
-final class RunningFolders implements AutoCloseable {
+/** The nodes on the directories of one set, or one standalone node, with a client for each. */
+final class RunningDirectories implements AutoCloseable {
   private final List<ChildProcess> nodes = new ArrayList<>();
   private final List<TapClient> clients = new ArrayList<>();
 
-  private RunningFolders() {}
+  private RunningDirectories() {}
 
   /**
    * Starts the nodes side by side.
    *
-   * @param ports the port for each folder; 0 for any
+   * @param ports the port for each directory; 0 for any
    * @param login {@code USER:PASSWORD@} of a user of {@code admin}, or empty
    */
-  static RunningFolders start(Map<Path, Integer> ports, List<String> options, String login)
+  static RunningDirectories start(Map<Path, Integer> ports, List<String> options, String login)
       throws IOException {
     List<Future<ChildProcess>> starts = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Path folder : ports.keySet().stream().sorted().toList()) {
+      for (Path directory : ports.keySet().stream().sorted().toList()) {
         List<String> all = new ArrayList<>(options);
-        all.addAll(List.of("--port", ports.get(folder).toString()));
-        starts.add(threads.submit(() -> NodeOnFolder.process(folder, all)));
+        all.addAll(List.of("--port", ports.get(directory).toString()));
+        starts.add(threads.submit(() -> NodeOnDirectory.process(directory, all)));
       }
     }
-    RunningFolders running = new RunningFolders();
+    RunningDirectories running = new RunningDirectories();
     starts.stream()
         .filter(start -> start.state() == Future.State.SUCCESS)
         .forEach(start -> running.nodes.add(start.resultNow()));
@@ -77,7 +77,7 @@ final class RunningFolders implements AutoCloseable {
         () -> client.database(database).collection(collection).countDocuments(filter) > 0);
   }
 
-  /** The clients, in the order of the folders' names. */
+  /** The clients, in the order of the directories' names. */
   List<TapClient> all() {
     return clients;
   }
@@ -88,8 +88,8 @@ final class RunningFolders implements AutoCloseable {
 
   /** Waits for the node that takes writes. */
   TapClient primary() {
-    TestCluster.await("a primary", () -> clients.stream().anyMatch(RunningFolders::leads));
-    return clients.stream().filter(RunningFolders::leads).findAny().orElseThrow();
+    TestCluster.await("a primary", () -> clients.stream().anyMatch(RunningDirectories::leads));
+    return clients.stream().filter(RunningDirectories::leads).findAny().orElseThrow();
   }
 
   /** A new client of the primary, for another user. */

@@ -23,19 +23,19 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The folder of a node that was killed, whole and damaged. */
-class DamagedFolderTest {
+/** The directory of a node that was killed, whole and damaged. */
+class DamagedDirectoryTest {
   private static final int DOCUMENTS = 500;
   private static final int HEADER_BYTES = 4096;
 
   private static final String SEGMENT = "0000000000000001.log";
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static Path killed;
 
   @BeforeAll
   static void runANodeAndKillIt() throws Exception {
-    killed = folder.resolve("killed");
+    killed = directory.resolve("killed");
     try (ServerProcess node = ServerProcess.start("256m", killed)) {
       try (TapClient client = TapClient.connect("tapdb://127.0.0.1:" + node.port() + "/test")) {
         for (int i = 0; i < DOCUMENTS; i++) {
@@ -82,7 +82,7 @@ class DamagedFolderTest {
   }
 
   @Test
-  void aKilledNodesFolderIsWholeAndStaysAsItIs() throws IOException {
+  void aKilledNodesDirectoryIsWholeAndStaysAsItIs() throws IOException {
     Map<String, Integer> before = content(killed);
     Inspected overview = Inspected.run(killed, "--verify");
     assertThat(overview.err()).isEmpty();
@@ -104,7 +104,7 @@ class DamagedFolderTest {
 
   @Test
   void documentsOfTheStableStoreCanBeSavedWithTheirTypes() throws Exception {
-    Path stopped = copy(folder.resolve("stopped"));
+    Path stopped = copy(directory.resolve("stopped"));
     try (ServerProcess node = ServerProcess.start("256m", stopped)) {
       node.terminate();
       assertThat(node.exitCode()).isZero();
@@ -118,11 +118,11 @@ class DamagedFolderTest {
 
   @Test
   void damageIsFoundWhereItWasDone() {
-    Seeds.forEach(10, DamagedFolderTest::damageAndInspect);
+    Seeds.forEach(10, DamagedDirectoryTest::damageAndInspect);
   }
 
   private static void damageAndInspect(RandomGenerator random) throws IOException {
-    Path copy = copy(folder.resolve("copy"));
+    Path copy = copy(directory.resolve("copy"));
     try {
       String file = damage(copy, random);
       Inspected inspected = Inspected.run(copy, "--json");

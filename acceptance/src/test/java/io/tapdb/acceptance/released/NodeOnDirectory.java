@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Starts nodes on existing or new folders. */
-final class NodeOnFolder {
-  private NodeOnFolder() {}
+/** Starts nodes on existing or new directories. */
+final class NodeOnDirectory {
+  private NodeOnDirectory() {}
 
   /** Starts a node, on a free port unless the options name one. */
-  static ChildProcess process(Path folder, List<String> options) throws IOException {
-    List<String> arguments = new ArrayList<>(List.of("--dbpath", folder.toString()));
+  static ChildProcess process(Path directory, List<String> options) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("--dbpath", directory.toString()));
     if (!options.contains("--port")) {
       arguments.addAll(List.of("--port", "0"));
     }

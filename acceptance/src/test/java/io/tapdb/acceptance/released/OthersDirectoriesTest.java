@@ -23,16 +23,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Goal: nodes, sets and backups that other people created with a release open completely. Method:
- * archives in a folder next to the project, if there are any, are opened and compared with what is
- * {@link Expected}. A set is started twice, the second time with access control if it has users.
+ * archives in a directory next to the project, if there are any, are opened and compared with what
+ * is {@link Expected}. A set is started twice, the second time with access control if it has users.
  * Its members have fixed ports, so only one such test can run at a time.
  */
 @Tag("full")
-class OthersFoldersTest {
+class OthersDirectoriesTest {
   private static final Path OTHERS = Released.ROOT.resolveSibling("shared").resolve("released");
   private static final String ENDING = ".tar.xz";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static List<Path> archives(String kind) throws IOException {
     if (!Files.isDirectory(OTHERS)) {
@@ -67,7 +67,7 @@ class OthersFoldersTest {
 
   private Expected unpack(Path archive) throws Exception {
     Process tar =
-        new ProcessBuilder("tar", "-xJf", archive.toString(), "-C", folder.toString())
+        new ProcessBuilder("tar", "-xJf", archive.toString(), "-C", directory.toString())
             .inheritIO()
             .start();
     assertThat(tar.waitFor()).isZero();
@@ -92,8 +92,8 @@ class OthersFoldersTest {
   void aNodeOpensWhole(Path archive) throws Exception {
     Expected expected = unpack(archive);
     for (int start = 0; start < 2; start++) {
-      try (RunningFolders node =
-          RunningFolders.start(Map.of(folder.resolve("node"), 0), List.of(), "")) {
+      try (RunningDirectories node =
+          RunningDirectories.start(Map.of(directory.resolve("node"), 0), List.of(), "")) {
         expected.checkInventory(node.primary(), name(archive));
       }
     }
@@ -104,17 +104,17 @@ class OthersFoldersTest {
   void aSetOpensWholeAndGoesOnWorking(Path archive) throws Exception {
     Expected expected = unpack(archive);
     Map<Path, Integer> ports = new HashMap<>();
-    expected.ports().forEach(port -> ports.put(folder.resolve("fixture" + ports.size()), port));
+    expected.ports().forEach(port -> ports.put(directory.resolve("fixture" + ports.size()), port));
     List<String> options = new ArrayList<>(List.of("--replSet", "fixture"));
-    try (RunningFolders set = RunningFolders.start(ports, options, "")) {
+    try (RunningDirectories set = RunningDirectories.start(ports, options, "")) {
       expected.checkRetriedWrite(set.primary());
       checkContent(set, expected, name(archive));
     }
-    expected.checkRollback(folder);
+    expected.checkRollback(directory);
     if (!expected.root().isEmpty()) {
       options.addAll(List.of("--auth", "--keyFile", keyFile().toString()));
     }
-    try (RunningFolders set = RunningFolders.start(ports, options, expected.root())) {
+    try (RunningDirectories set = RunningDirectories.start(ports, options, expected.root())) {
       checkContent(set, expected, name(archive));
       expected.checkUsers(set);
       expected.checkNamedReader(set.primary());
@@ -125,7 +125,7 @@ class OthersFoldersTest {
     }
   }
 
-  private static void checkContent(RunningFolders set, Expected expected, String name) {
+  private static void checkContent(RunningDirectories set, Expected expected, String name) {
     set.awaitEqual();
     for (TapClient member : set.all()) {
       expected.checkInventory(member, name);
@@ -136,7 +136,7 @@ class OthersFoldersTest {
   }
 
   private Path keyFile() throws IOException {
-    Path file = Files.writeString(folder.resolve("keys"), "theKeyOfTheMembersOfThisSet");
+    Path file = Files.writeString(directory.resolve("keys"), "theKeyOfTheMembersOfThisSet");
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
   }
 
@@ -144,19 +144,19 @@ class OthersFoldersTest {
   @MethodSource("backups")
   void aBackupRestoresEachOfItsMoments(Path archive) throws Exception {
     Expected expected = unpack(archive);
-    String dir = folder.resolve("backup").toString();
+    String dir = directory.resolve("backup").toString();
     assertThat(ToolRun.of("restore", "--dir", dir, "--check").out()).endsWith("no damage");
     assertThat(expected.moments()).isNotEmpty();
     for (Document moment : expected.moments()) {
       String name = moment.getString("collections");
-      Path dbpath = folder.resolve("restored-" + name);
+      Path dbpath = directory.resolve("restored-" + name);
       List<String> choice = moment.getList("options", String.class);
       Stream<String> restore = Stream.of("restore", "--dir", dir, "--dbpath", dbpath.toString());
       ToolRun run = ToolRun.of(Stream.concat(restore, choice.stream()).toArray(String[]::new));
       assertThat(run.code()).as("%s", run).isZero();
       List<String> options = expected.root().isEmpty() ? List.of() : List.of("--auth");
-      try (RunningFolders node =
-          RunningFolders.start(Map.of(dbpath, 0), options, expected.root())) {
+      try (RunningDirectories node =
+          RunningDirectories.start(Map.of(dbpath, 0), options, expected.root())) {
         expected.checkInventory(node.primary(), name);
         if (choice.isEmpty()) {
           expected.checkQueries(node.primary());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.config;
 
-import io.tapdb.oplog.io.DurableFolders;
-import io.tapdb.replica.level.FolderMark;
+import io.tapdb.oplog.io.DurableDirectories;
+import io.tapdb.replica.level.DirectoryMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -20,28 +20,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The data folder of a node, locked by one process at a time. It contains {@code FORMAT}, {@code
+ * The data directory of a node, locked by one process at a time. It contains {@code FORMAT}, {@code
  * ROOM}, {@code tapdb.lock}, {@code oplog/}, {@code base/}, {@code local/}, {@code scratch/} and
- * {@code rollback/}. The folders that it creates are private to their owner, so data are private
- * also in a data folder that somebody else has created.
+ * {@code rollback/}. The directories that it creates are private to their owner, so data are
+ * private also in a data directory that somebody else has created.
  */
-public final class DataFolder implements AutoCloseable {
+public final class DataDirectory implements AutoCloseable {
   /**
-   * The subfolder in which a restore builds the data; named like none of a user's, as it is
+   * The subdirectory in which a restore builds the data; named like none of a user's, as it is
    * deleted.
    */
   public static final String RESTORING = "tapdb.restoring";
 
-  /** The subfolder that exists while a restore moves them into place. */
+  /** The subdirectory that exists while a restore moves them into place. */
   public static final String RESTORED = "tapdb.restored";
 
   private static final String LOCK_FILE = "tapdb.lock";
   private static final String SCRATCH = "scratch";
 
   /**
-   * Real paths of the folders that this process has locked. POSIX releases a file lock as soon as
-   * the process closes any descriptor of that file, so the lock file of a locked folder must not be
-   * opened again.
+   * Real paths of the directories that this process has locked. POSIX releases a file lock as soon
+   * as the process closes any descriptor of that file, so the lock file of a locked directory must
+   * not be opened again.
    */
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
@@ -49,15 +49,15 @@ public final class DataFolder implements AutoCloseable {
   private final Path held;
   private final FileChannel channel;
   private final FileLock lock;
-  private final FolderFormat format;
+  private final DirectoryFormat format;
   private final List<String> lost;
 
-  private DataFolder(
+  private DataDirectory(
       Path path,
       Path held,
       FileChannel channel,
       FileLock lock,
-      FolderFormat format,
+      DirectoryFormat format,
       List<String> lost) {
     this.format = format;
     this.path = path;
@@ -68,15 +68,15 @@ public final class DataFolder implements AutoCloseable {
   }
 
   /**
-   * Locks the folder, and creates it if it is missing.
+   * Locks the directory, and creates it if it is missing.
    *
    * @param engine the storage engine that will use it
    * @throws IOException if another process has locked it, or it has another format or storage
    *     engine; the message says which
    */
-  public static DataFolder open(Path path, String engine) throws IOException {
+  public static DataDirectory open(Path path, String engine) throws IOException {
     create(path);
-    MongodFolder.refuse(path);
+    MongodDirectory.refuse(path);
     Path held = path.toRealPath();
     if (!HELD.add(held)) {
       throw inUse(path, String.valueOf(ProcessHandle.current().pid()));
@@ -91,16 +91,16 @@ public final class DataFolder implements AutoCloseable {
 
   private static void create(Path path) throws IOException {
     try {
-      DurableFolders.createPrivate(path);
+      DurableDirectories.createPrivate(path);
     } catch (NoSuchFileException impossible) {
-      // the file system has no room for folders of users, as /proc
+      // the file system has no room for directories of users, as /proc
       throw new IOException(
-          "the data folder " + path + " cannot be created there; give another --dbpath",
+          "the data directory " + path + " cannot be created there; give another --dbpath",
           impossible);
     }
   }
 
-  private static DataFolder open(Path path, Path held, String engine) throws IOException {
+  private static DataDirectory open(Path path, Path held, String engine) throws IOException {
     FileChannel channel =
         FileChannel.open(
             path.resolve(LOCK_FILE),
@@ -111,12 +111,12 @@ public final class DataFolder implements AutoCloseable {
       FileLock lock = lock(path, channel);
       checkNotRestoring(path);
       List<String> lost = lost(path);
-      FolderFormat format = FolderFormat.open(path, engine);
+      DirectoryFormat format = DirectoryFormat.open(path, engine);
       for (String part : new String[] {"oplog", "base", "local", SCRATCH, "rollback"}) {
-        DurableFolders.createPrivate(path.resolve(part));
+        DurableDirectories.createPrivate(path.resolve(part));
       }
       empty(path.resolve(SCRATCH));
-      return new DataFolder(path, held, channel, lock, format, lost);
+      return new DataDirectory(path, held, channel, lock, format, lost);
     } catch (IOException refused) {
       channel.close();
       throw refused;
@@ -133,39 +133,40 @@ public final class DataFolder implements AutoCloseable {
   }
 
   /**
-   * Files and folders that every start creates and that are missing although the oplog has entries.
+   * Files and directories that every start creates and that are missing although the oplog has
+   * entries.
    */
   private static List<String> lost(Path path) throws IOException {
     Path oplog = path.resolve("oplog");
     if (!Files.isDirectory(oplog) || isEmpty(oplog)) {
       return List.of();
     }
-    return Stream.of(FolderFormat.FILE, "base", "local")
+    return Stream.of(DirectoryFormat.FILE, "base", "local")
         .filter(part -> !Files.exists(path.resolve(part)))
         .toList();
   }
 
-  private static boolean isEmpty(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static boolean isEmpty(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.findAny().isEmpty();
     }
   }
 
-  /** Parts that were missing from a folder with data and have been created again, empty. */
+  /** Parts that were missing from a directory with data and have been created again, empty. */
   public List<String> lost() {
     return lost;
   }
 
-  /** Whether any user of the machine may enter the folder and a part of it that has data. */
+  /** Whether any user of the machine may enter the directory and a part of it that has data. */
   public boolean isOpenToOthers() {
     return othersMayEnter(path)
         && Stream.of("oplog", "base", "local", "rollback")
             .anyMatch(part -> othersMayEnter(path.resolve(part)));
   }
 
-  private static boolean othersMayEnter(Path folder) {
+  private static boolean othersMayEnter(Path directory) {
     try {
-      return Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE);
+      return Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_EXECUTE);
     } catch (IOException unknown) {
       return false;
     }
@@ -184,8 +185,8 @@ public final class DataFolder implements AutoCloseable {
   }
 
   /**
-   * The id of the process that uses the folder, or null if there is none. Nothing is changed, and a
-   * node can start at any time after this.
+   * The id of the process that uses the directory, or null if there is none. Nothing is changed,
+   * and a node can start at any time after this.
    */
   public static String processUsing(Path path) throws IOException {
     Path lockFile = path.resolve(LOCK_FILE);
@@ -203,7 +204,7 @@ public final class DataFolder implements AutoCloseable {
 
   private static IOException inUse(Path path, String process) {
     return new IOException(
-        "the data folder "
+        "the data directory "
             + path
             + " is in use by process "
             + process
@@ -225,8 +226,8 @@ public final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Keeps out versions that could not read the folder. */
-  public FolderMark mark() {
+  /** Keeps out versions that could not read the directory. */
+  public DirectoryMark mark() {
     return format;
   }
 

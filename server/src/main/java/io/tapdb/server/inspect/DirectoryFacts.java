@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything that was read from a data folder.
+ * Everything that was read from a data directory.
  *
- * @param folder path as the user gave it
+ * @param directory path as the user gave it
  * @param format content of {@code FORMAT}, or null if the file is missing or damaged
  * @param stored content of the stable store, or null if it cannot be read or the memory engine was
  *     used
- * @param diskUse size in bytes of each existing part of the folder
+ * @param diskUse size in bytes of each existing part of the directory
  * @param problems damage outside of the oplog's segments
  */
-record FolderFacts(
-    String folder,
+record DirectoryFacts(
+    String directory,
     StoredFormat format,
     MemberFacts member,
     StoredData stored,

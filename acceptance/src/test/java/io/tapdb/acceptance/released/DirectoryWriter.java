@@ -12,13 +12,13 @@ import java.util.List;
 import org.bson.Document;
 import org.bson.json.JsonWriterSettings;
 
-/** Writes the data folders of this version that later versions must be able to open. */
-final class FolderWriter {
+/** Writes the data directories of this version that later versions must be able to open. */
+final class DirectoryWriter {
   static final String STOPPED = "stopped";
   static final String KILLED = "killed";
   static final String MEMBER = "member";
 
-  /** The content of the folders, by name. */
+  /** The content of the directories, by name. */
   static final String INVENTORY = "inventory.json";
 
   private static final int OPLOG_MEGABYTES = 64;
@@ -28,12 +28,12 @@ final class FolderWriter {
   private final Document inventory = new Document();
 
   /**
-   * A writer of folders.
+   * A writer of directories.
    *
-   * @param scratch folder for running nodes
-   * @param kept target folder
+   * @param scratch directory for running nodes
+   * @param kept target directory
    */
-  FolderWriter(Path scratch, Path kept) {
+  DirectoryWriter(Path scratch, Path kept) {
     this.scratch = scratch;
     this.kept = kept;
   }
@@ -48,22 +48,23 @@ final class FolderWriter {
   }
 
   private void node(String name) throws IOException {
-    Path folder = scratch.resolve(name);
-    ChildProcess node = NodeOnFolder.process(folder, List.of("--oplogSize", "" + OPLOG_MEGABYTES));
+    Path directory = scratch.resolve(name);
+    ChildProcess node =
+        NodeOnDirectory.process(directory, List.of("--oplogSize", "" + OPLOG_MEGABYTES));
     try (node;
-        TapClient client = NodeOnFolder.connect(node)) {
+        TapClient client = NodeOnDirectory.connect(node)) {
       SampleData.write(client);
       inventory.append(name, Inventory.take(client));
       if (name.equals(KILLED)) {
         node.kill();
       }
     }
-    Packed.pack(folder, kept.resolve(name + Packed.ENDING));
+    Packed.pack(directory, kept.resolve(name + Packed.ENDING));
   }
 
   /** A secondary that was killed. */
   private void member() throws IOException {
-    Path folder;
+    Path directory;
     try (TestCluster set =
             TestCluster.start(scratch.resolve("set"), SetShape.of(3).withOplog(OPLOG_MEGABYTES));
         TapClient client = set.connect("")) {
@@ -73,8 +74,8 @@ final class FolderWriter {
       int secondary = (set.primary() + 1) % set.size();
       inventory.append(MEMBER, Inventory.take(set.direct(secondary)));
       set.process(secondary).kill();
-      folder = set.dataFolder(secondary);
+      directory = set.dataDirectory(secondary);
     }
-    Packed.pack(folder, kept.resolve(MEMBER + Packed.ENDING));
+    Packed.pack(directory, kept.resolve(MEMBER + Packed.ENDING));
   }
 }

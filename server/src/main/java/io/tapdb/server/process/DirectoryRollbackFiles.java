@@ -26,14 +26,14 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The rollback files in a node's data folder. {@code rollback/NAMESPACE/removed.TIME.N.bson} has
+ * The rollback files in a node's data directory. {@code rollback/NAMESPACE/removed.TIME.N.bson} has
  * the removed documents and nothing else, as MongoDB's tools expect. {@code
  * rollback.changes/NAMESPACE/TIME.N.bson} has {@code {format, ns, uuid}}, then {@code {before,
  * after}} for each lost change, then {@code {end: count}}. In format 2, which a cluster writes that
  * gives up its writes to another one, the header may have {@code since}, and a change whose earlier
  * state is unknown has {@code op}.
  */
-final class FolderRollbackFiles implements RollbackFiles {
+final class DirectoryRollbackFiles implements RollbackFiles {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final int CHANGES_FORMAT = 1;
@@ -41,12 +41,12 @@ final class FolderRollbackFiles implements RollbackFiles {
   private static final int LONGEST_NAME = 200;
   private static final int BUFFER_BYTES = 256 << 10;
 
-  private final Path folder;
+  private final Path directory;
   private final Path changes;
 
-  FolderRollbackFiles(Path folder) {
-    this.folder = folder;
-    this.changes = folder.resolveSibling(folder.getFileName() + ".changes");
+  DirectoryRollbackFiles(Path directory) {
+    this.directory = directory;
+    this.changes = directory.resolveSibling(directory.getFileName() + ".changes");
   }
 
   @Override
@@ -54,7 +54,7 @@ final class FolderRollbackFiles implements RollbackFiles {
     String home = safeName(namespace.toString());
     for (int number = 0; true; number++) {
       String name = TIME.format(Instant.ofEpochMilli(wallMillis)) + "." + number + ".bson";
-      Path removed = folder.resolve(home).resolve("removed." + name);
+      Path removed = directory.resolve(home).resolve("removed." + name);
       Path changed = changes.resolve(home).resolve(name);
       try {
         if (!Files.exists(changed)) {
@@ -84,13 +84,13 @@ final class FolderRollbackFiles implements RollbackFiles {
   }
 
   @Override
-  public String folder() {
-    return folder.toString();
+  public String directory() {
+    return directory.toString();
   }
 
   @Override
   public Map<String, Long> lostDocuments() {
-    return LostDocuments.count(folder, changes);
+    return LostDocuments.count(directory, changes);
   }
 
   /** The file of documents, and that of changes if they are kept. */
@@ -210,9 +210,9 @@ final class FolderRollbackFiles implements RollbackFiles {
       Files.deleteIfExists(file);
     }
 
-    /** A new file name is durable only once its folder has been fsynced. */
-    private static void force(Path folder) throws IOException {
-      try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
+    /** A new file name is durable only once its directory has been fsynced. */
+    private static void force(Path directory) throws IOException {
+      try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
         names.force(true);
       }
     }

@@ -18,18 +18,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FolderRollbackFilesTest extends RollbackFilesContract {
-  @TempDir Path folder;
+class DirectoryRollbackFilesTest extends RollbackFilesContract {
+  @TempDir Path directory;
 
   @Override
   RollbackFiles files() {
-    return new FolderRollbackFiles(folder);
+    return new DirectoryRollbackFiles(directory);
   }
 
   @Override
   List<List<String>> written(Namespace namespace) throws IOException {
     List<List<String>> all = new ArrayList<>();
-    for (Path file : list(folder.resolve(FolderRollbackFiles.safeName(namespace.toString())))) {
+    for (Path file :
+        list(directory.resolve(DirectoryRollbackFiles.safeName(namespace.toString())))) {
       all.add(documents(Files.readAllBytes(file)));
     }
     return all;
@@ -61,7 +62,7 @@ class FolderRollbackFilesTest extends RollbackFilesContract {
 
   @Test
   void lostChangesAreCountedUntilTheyArePutBack() throws IOException {
-    RollbackFiles files = new FolderRollbackFiles(folder.resolve("rollback"));
+    RollbackFiles files = new DirectoryRollbackFiles(directory.resolve("rollback"));
     assertThat(files.lostDocuments()).isEmpty();
     Namespace orders = Namespace.parse("shop.訂單 1+1");
     Doc document = new DocWriter().put("_id", 1).build();
@@ -70,13 +71,13 @@ class FolderRollbackFilesTest extends RollbackFilesContract {
       onlyDeletes.change(document, null);
       onlyDeletes.change(document, null);
     }
-    String home = FolderRollbackFiles.safeName(orders.toString());
-    assertThat(folder.resolve("rollback").resolve(home)).isEmptyDirectory();
+    String home = DirectoryRollbackFiles.safeName(orders.toString());
+    assertThat(directory.resolve("rollback").resolve(home)).isEmptyDirectory();
     try (RollbackFiles.Writing onlyDocuments = files.create(orders, 0)) {
       onlyDocuments.add(document);
     }
     assertThat(files.lostDocuments()).isEqualTo(Map.of(orders.toString(), 3L));
-    Path changes = folder.resolve("rollback.changes").resolve(home);
+    Path changes = directory.resolve("rollback.changes").resolve(home);
     Files.writeString(changes.resolve("1970-01-01T00-00-00.0.left"), "0\n");
     Files.write(changes.resolve("1970-01-01T00-00-09.0.bson"), new byte[7]);
     assertThat(files.lostDocuments()).isEqualTo(Map.of(orders.toString(), 1L));
@@ -85,18 +86,18 @@ class FolderRollbackFilesTest extends RollbackFilesContract {
   @Test
   void aFileIsNamedAfterItsCollectionAndMoment() throws IOException {
     files().create(Namespace.parse("shop.users"), 1_795_192_200_000L).close();
-    assertThat(list(folder.resolve("shop.users")))
+    assertThat(list(directory.resolve("shop.users")))
         .singleElement()
         .satisfies(
             file ->
                 assertThat(file.getFileName().toString())
                     .isEqualTo("removed.2026-11-20T16-30-00.0.bson"));
-    assertThat(files().folder()).isEqualTo(folder.toString());
+    assertThat(files().directory()).isEqualTo(directory.toString());
   }
 
   @Test
   void namesStayWithinWhatAFileSystemTakes() {
-    assertThat(FolderRollbackFiles.safeName("a.b/c")).isEqualTo("a.b%2Fc");
-    assertThat(FolderRollbackFiles.safeName("a." + "é".repeat(120)).length()).isLessThan(255);
+    assertThat(DirectoryRollbackFiles.safeName("a.b/c")).isEqualTo("a.b%2Fc");
+    assertThat(DirectoryRollbackFiles.safeName("a." + "é".repeat(120)).length()).isLessThan(255);
   }
 }

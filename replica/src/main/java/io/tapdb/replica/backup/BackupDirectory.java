@@ -19,14 +19,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * A folder of backups: a description for each, the files that they share, and the oplog that was
+ * A directory of backups: a description for each, the files that they share, and the oplog that was
  * followed. A backup exists from the moment at which its description does. All are of one source,
  * and none has an earlier moment than those before it. Confined to one thread.
  */
-public final class BackupFolder {
+public final class BackupDirectory {
   /** Ends the messages that refuse a source. */
-  static final String OWN_FOLDER =
-      "; give each source, also one that was restored, a folder of its own";
+  static final String OWN_DIRECTORY =
+      "; give each source, also one that was restored, a directory of its own";
 
   private static final String SUFFIX = ".json";
   private static final String UNFINISHED = "UNFINISHED";
@@ -44,7 +44,7 @@ public final class BackupFolder {
 
   private final BackupDisk disk;
 
-  public BackupFolder(BackupDisk disk) {
+  public BackupDirectory(BackupDisk disk) {
     this.disk = disk;
   }
 
@@ -100,7 +100,7 @@ public final class BackupFolder {
       try {
         found.add(description(names.get(i)));
       } catch (TapdbException unreadable) {
-        // a check of the folder reports it; it must not prevent new backups
+        // a check of the directory reports it; it must not prevent new backups
       }
     }
     return found;
@@ -111,14 +111,14 @@ public final class BackupFolder {
     return disk.list("").containsKey(UNFINISHED);
   }
 
-  /** The error for a folder without a backup. */
+  /** The error for a directory without a backup. */
   TapdbException nothingComplete() throws IOException {
     return new TapdbException(
         ErrorCode.OPERATION_FAILED,
         disk.show("")
             + (hasUnfinished()
                 ? " has no complete backup: one was begun and is not complete; run tapdb backup again"
-                : " has no backup: give the folder that tapdb backup --dir was given"));
+                : " has no backup: give the directory that tapdb backup --dir was given"));
   }
 
   /** Notes that a backup is in progress. */
@@ -176,11 +176,11 @@ public final class BackupFolder {
       // which files that backup needs is unknown
       return dropped.size();
     }
-    Set<String> unused = new TreeSet<>(disk.list(StoredFile.FOLDER).keySet());
+    Set<String> unused = new TreeSet<>(disk.list(StoredFile.DIRECTORY).keySet());
     unused.removeIf(file -> !StoredFile.isStoredName(file) && !DRAFT.matcher(file).matches());
     kept.forEach(each -> each.files().forEach(file -> unused.remove(file.storedName())));
     for (String file : unused) {
-      disk.delete(StoredFile.FOLDER + "/" + file);
+      disk.delete(StoredFile.DIRECTORY + "/" + file);
     }
     if (keep > 0 && !kept.isEmpty()) {
       dropLogBefore(kept.getFirst().end().entry());

@@ -7,12 +7,12 @@ import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
 /** Tells a standalone node from all others, as {@code replicaSetId} does for a set. Thread-safe. */
-public final class FolderId {
+public final class DirectoryId {
   private final MemberFiles files;
   private final RandomGenerator random;
   private String id;
 
-  FolderId(LogDisk disk, RandomGenerator random) {
+  DirectoryId(LogDisk disk, RandomGenerator random) {
     this.files = new MemberFiles(disk);
     this.random = random;
   }
@@ -20,7 +20,7 @@ public final class FolderId {
   /** The same at each start; a restored node has a new one. */
   public synchronized String get() throws IOException {
     if (id == null) {
-      id = HexFormat.of().toHexDigits(files.folderId(random));
+      id = HexFormat.of().toHexDigits(files.directoryId(random));
     }
     return id;
   }

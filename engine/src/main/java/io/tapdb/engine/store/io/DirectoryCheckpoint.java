@@ -14,38 +14,38 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A checkpoint in its own folder, which is deleted when it is closed. */
-final class FolderCheckpoint implements Checkpoint {
+/** A checkpoint in its own directory, which is deleted when it is closed. */
+final class DirectoryCheckpoint implements Checkpoint {
   private static final int BUFFER_BYTES = 1 << 20;
 
   private final long id;
-  private final Path folder;
+  private final Path directory;
   private final String format;
   private final OpTime at;
   private final List<FileInfo> files = new ArrayList<>();
 
-  FolderCheckpoint(long id, Path folder, String format, OpTime at) throws IOException {
+  DirectoryCheckpoint(long id, Path directory, String format, OpTime at) throws IOException {
     this.id = id;
-    this.folder = folder;
+    this.directory = directory;
     this.format = format;
     this.at = at;
-    for (Path file : StoreFolders.list(folder)) {
+    for (Path file : StoreDirectories.list(directory)) {
       files.add(new FileInfo(file.getFileName().toString(), Files.size(file)));
     }
   }
 
-  /** Writes all entries of a state into a new folder. */
-  static Checkpoint ofEntries(long id, StableSnapshot snapshot, Path folder) throws IOException {
-    Files.createDirectories(folder);
+  /** Writes all entries of a state into a new directory. */
+  static Checkpoint ofEntries(long id, StableSnapshot snapshot, Path directory) throws IOException {
+    Files.createDirectories(directory);
     try (OutputStream out =
         new BufferedOutputStream(
-            Files.newOutputStream(folder.resolve(EntriesFile.NAME)), BUFFER_BYTES)) {
+            Files.newOutputStream(directory.resolve(EntriesFile.NAME)), BUFFER_BYTES)) {
       EntriesFile.write(snapshot, out);
     } catch (IOException failure) {
-      StoreFolders.delete(folder);
+      StoreDirectories.delete(directory);
       throw failure;
     }
-    return new FolderCheckpoint(id, folder, EntriesFile.FORMAT, snapshot.flushed());
+    return new DirectoryCheckpoint(id, directory, EntriesFile.FORMAT, snapshot.flushed());
   }
 
   @Override
@@ -70,12 +70,12 @@ final class FolderCheckpoint implements Checkpoint {
 
   @Override
   public int read(String name, long offset, byte[] into, int from, int length) throws IOException {
-    return StoreFolders.read(
-        StoreFolders.file(folder, name), offset, ByteBuffer.wrap(into, from, length));
+    return StoreDirectories.read(
+        StoreDirectories.file(directory, name), offset, ByteBuffer.wrap(into, from, length));
   }
 
   @Override
   public void close() throws IOException {
-    StoreFolders.delete(folder);
+    StoreDirectories.delete(directory);
   }
 }

@@ -12,11 +12,11 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.io.ReadOnlyDisk;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.SyncMarker;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.config.StoredFormat;
-import io.tapdb.server.inspect.FolderFacts.MemberFacts;
-import io.tapdb.server.inspect.FolderFacts.Problem;
+import io.tapdb.server.inspect.DirectoryFacts.MemberFacts;
+import io.tapdb.server.inspect.DirectoryFacts.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads the data folder of a stopped node. All files are opened read-only. */
-final class FolderReader implements AutoCloseable {
+/** Reads the data directory of a stopped node. All files are opened read-only. */
+final class DirectoryReader implements AutoCloseable {
   private static final List<String> PARTS =
       List.of(
           "oplog",
@@ -43,45 +43,47 @@ final class FolderReader implements AutoCloseable {
           "base.checkpoint");
 
   /**
-   * Reads a part of the folder. If it is damaged, the problem is recorded and a default value used.
+   * Reads a part of the directory. If it is damaged, the problem is recorded and a default value
+   * used.
    */
   private interface Reading<T> {
     T read() throws IOException;
   }
 
-  private final Path folder;
+  private final Path directory;
   private final boolean verify;
   private final ReadOnlyDisk oplogDisk;
   private final List<Problem> problems = new ArrayList<>();
 
-  private FolderReader(Path folder, boolean verify) {
-    this.folder = folder;
+  private DirectoryReader(Path directory, boolean verify) {
+    this.directory = directory;
     this.verify = verify;
-    this.oplogDisk = new ReadOnlyDisk(folder.resolve("oplog"));
+    this.oplogDisk = new ReadOnlyDisk(directory.resolve("oplog"));
   }
 
   /**
-   * Opens a folder.
+   * Opens a directory.
    *
    * @param verify whether to read all of it, not only what is needed for an overview
-   * @throws NotReadableException when it is not a data folder of TapDB or a node uses it
+   * @throws NotReadableException when it is not a data directory of TapDB or a node uses it
    */
-  static FolderReader open(Path folder, boolean verify) throws IOException, NotReadableException {
-    FolderKind.check(folder);
-    String process = DataFolder.processUsing(folder);
+  static DirectoryReader open(Path directory, boolean verify)
+      throws IOException, NotReadableException {
+    DirectoryKind.check(directory);
+    String process = DataDirectory.processUsing(directory);
     if (process != null) {
       throw new NotReadableException(
           InspectCommand.REFUSED,
-          folder
+          directory
               + " is in use by process "
               + process
               + ": stop that node first, or query it: rs.status() and the collection oplog.rs of"
               + " the database local show the same");
     }
-    return new FolderReader(folder, verify);
+    return new DirectoryReader(directory, verify);
   }
 
-  FolderFacts facts() throws IOException, NotReadableException {
+  DirectoryFacts facts() throws IOException, NotReadableException {
     StoredFormat format = format();
     MemberFacts member = member();
     StoredData stored = stored(format);
@@ -93,7 +95,8 @@ final class FolderReader implements AutoCloseable {
         problems.add(new Problem("oplog", misfit));
       }
     }
-    return new FolderFacts(folder.toString(), format, member, stored, log, diskUse(), problems);
+    return new DirectoryFacts(
+        directory.toString(), format, member, stored, log, diskUse(), problems);
   }
 
   /** The oplog, to read entries from. */
@@ -112,7 +115,7 @@ final class FolderReader implements AutoCloseable {
    */
   boolean documents(Namespace namespace, Predicate<Doc> to) throws IOException {
     return StoredData.documents(
-        RocksStableStore.openReadOnly(folder.resolve("base")), namespace, to);
+        RocksStableStore.openReadOnly(directory.resolve("base")), namespace, to);
   }
 
   private static OpTime upTo(StoredData stored) {
@@ -120,15 +123,15 @@ final class FolderReader implements AutoCloseable {
   }
 
   private StoredFormat format() throws IOException, NotReadableException {
-    if (!Files.exists(folder.resolve(StoredFormat.FILE))) {
+    if (!Files.exists(directory.resolve(StoredFormat.FILE))) {
       problems.add(new Problem(StoredFormat.FILE, "the file is missing"));
       return null;
     }
-    StoredFormat format = noting(StoredFormat.FILE, () -> StoredFormat.read(folder), null);
+    StoredFormat format = noting(StoredFormat.FILE, () -> StoredFormat.read(directory), null);
     if (format != null && format.level() < 0) {
       throw new NotReadableException(
           InspectCommand.REFUSED,
-          folder
+          directory
               + " has format "
               + format.format()
               + ", which this version cannot read; use the version that wrote it");
@@ -156,14 +159,14 @@ final class FolderReader implements AutoCloseable {
         "base",
         () -> {
           check("base");
-          return StoredData.read(RocksStableStore.openReadOnly(folder.resolve("base")));
+          return StoredData.read(RocksStableStore.openReadOnly(directory.resolve("base")));
         },
         null);
   }
 
   /** Opens a store, and reads all of it if {@code verify} is set. */
   private OpTime check(String part) throws IOException {
-    try (RocksStableStore base = RocksStableStore.openReadOnly(folder.resolve(part))) {
+    try (RocksStableStore base = RocksStableStore.openReadOnly(directory.resolve(part))) {
       if (verify) {
         base.verify();
       }
@@ -183,8 +186,8 @@ final class FolderReader implements AutoCloseable {
   private Map<String, Long> diskUse() throws IOException {
     Map<String, Long> use = new LinkedHashMap<>();
     for (String part : PARTS) {
-      if (Files.exists(folder.resolve(part))) {
-        use.put(part, bytes(folder.resolve(part)));
+      if (Files.exists(directory.resolve(part))) {
+        use.put(part, bytes(directory.resolve(part)));
       }
     }
     return use;

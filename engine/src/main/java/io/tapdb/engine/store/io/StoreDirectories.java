@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * The folder of a stable store and those next to it, by suffix: {@code .import} is being copied
+ * The directory of a stable store and those next to it, by suffix: {@code .import} is being copied
  * from another member, {@code .old} has been replaced by such a copy, {@code .checkpoint} is being
  * copied by others.
  *
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * the next start completes them. Until the copy is marked complete the old store is used, from then
  * on the copy. An incomplete copy is kept, so that it can be continued.
  */
-final class StoreFolders {
+final class StoreDirectories {
   /**
    * The JDK reads into an array through a native buffer of the same size, which each thread keeps.
    * A small one stays in the processor's cache.
@@ -41,14 +41,15 @@ final class StoreFolders {
 
   private final Path base;
 
-  StoreFolders(Path base) {
+  StoreDirectories(Path base) {
     this.base = base;
   }
 
-  /** Creates a folder that only its owner may enter, unless it exists. */
-  static void create(Path folder) throws IOException {
+  /** Creates a directory that only its owner may enter, unless it exists. */
+  static void create(Path directory) throws IOException {
     Files.createDirectories(
-        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        directory,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
   private Path beside(String end) {
@@ -63,7 +64,7 @@ final class StoreFolders {
     return beside(".checkpoint");
   }
 
-  /** The folder that the next start will open. */
+  /** The directory that the next start will open. */
   Path present() {
     return Files.exists(imported().resolve(COMPLETE)) ? imported() : base;
   }
@@ -102,10 +103,10 @@ final class StoreFolders {
   }
 
   /** Several at a time, so that they share the commits of the file system's journal. */
-  private static void forceAll(Path folder) throws IOException {
+  private static void forceAll(Path directory) throws IOException {
     List<CompletableFuture<Void>> forced = new ArrayList<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(FORCED_AT_ONCE)) {
-      for (Path file : list(folder)) {
+      for (Path file : list(directory)) {
         forced.add(CompletableFuture.runAsync(() -> forceUnchecked(file), threads));
       }
       forced.forEach(CompletableFuture::join);
@@ -124,8 +125,8 @@ final class StoreFolders {
     }
   }
 
-  static List<Path> list(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.sorted().toList();
     }
   }
@@ -149,9 +150,9 @@ final class StoreFolders {
     return into.position() - begin;
   }
 
-  static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> paths = Files.walk(folder)) {
+  static void delete(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      try (Stream<Path> paths = Files.walk(directory)) {
         for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
           Files.delete(path);
         }
@@ -159,17 +160,17 @@ final class StoreFolders {
     }
   }
 
-  /** The file of that name in a folder; the name may come from an untrusted source. */
-  static Path file(Path folder, String name) throws IOException {
+  /** The file of that name in a directory; the name may come from an untrusted source. */
+  static Path file(Path directory, String name) throws IOException {
     boolean plain =
         !name.isEmpty()
             && !name.equals(COMPLETE)
             && !name.startsWith(".")
-            && name.chars().allMatch(StoreFolders::isPlain);
+            && name.chars().allMatch(StoreDirectories::isPlain);
     if (!plain) {
       throw new IOException("'" + name + "' is not the name of a file of a store");
     }
-    return folder.resolve(name);
+    return directory.resolve(name);
   }
 
   private static boolean isPlain(int c) {

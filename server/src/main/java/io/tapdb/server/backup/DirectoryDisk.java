@@ -2,8 +2,8 @@
 package io.tapdb.server.backup;
 
 import io.tapdb.oplog.io.BulkWriter;
+import io.tapdb.replica.backup.BackupDirectory;
 import io.tapdb.replica.backup.BackupDisk;
-import io.tapdb.replica.backup.BackupFolder;
 import io.tapdb.replica.backup.StoredFile;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -39,61 +39,61 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A backup folder in the file system. Finished files are synced on a thread of their own, while the
- * next ones arrive.
+ * A backup directory in the file system. Finished files are synced on a thread of their own, while
+ * the next ones arrive.
  */
-public final class FolderDisk implements BackupDisk {
+public final class DirectoryDisk implements BackupDisk {
   private static final int MAX_UNSETTLED = 32;
 
   private static final Executor SYNCING =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
 
-  private final Path folder;
-  private final FolderSync sync;
+  private final Path directory;
+  private final DirectorySync sync;
   private final Deque<CompletableFuture<Void>> unsettled = new ArrayDeque<>();
   private final Set<Path> renamedIn = new HashSet<>();
   private final BulkWriter drafts = new BulkWriter();
 
-  FolderDisk(Path folder, FolderSync sync) {
-    this.folder = folder;
+  DirectoryDisk(Path directory, DirectorySync sync) {
+    this.directory = directory;
     this.sync = sync;
   }
 
   /**
-   * A folder to write backups into. If it is new, only its owner can read it: it has all data.
+   * A directory to write backups into. If it is new, only its owner can read it: it has all data.
    *
-   * @param warn is told once if its file system cannot sync folders
+   * @param warn is told once if its file system cannot sync directories
    */
-  public static BackupFolder writable(Path folder, Consumer<String> warn) throws IOException {
-    return writable(folder, new FolderSync(warn));
+  public static BackupDirectory writable(Path directory, Consumer<String> warn) throws IOException {
+    return writable(directory, new DirectorySync(warn));
   }
 
-  static BackupFolder writable(Path folder, FolderSync sync) throws IOException {
-    if (!Files.exists(folder)) {
-      sync.create(folder);
+  static BackupDirectory writable(Path directory, DirectorySync sync) throws IOException {
+    if (!Files.exists(directory)) {
+      sync.create(directory);
       try {
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
       } catch (UnsupportedOperationException | FileSystemException withoutPermissions) {
         // as on a FAT drive
       }
     }
-    if (Files.isDirectory(folder.resolve("oplog"))) {
-      throw new IOException(folder + " is the data folder of a node; give another --dir");
+    if (Files.isDirectory(directory.resolve("oplog"))) {
+      throw new IOException(directory + " is the data directory of a node; give another --dir");
     }
-    return existing(folder, sync);
+    return existing(directory, sync);
   }
 
-  /** A folder to read backups from. */
-  public static BackupFolder existing(Path folder) throws IOException {
-    return existing(folder, new FolderSync(warning -> {}));
+  /** A directory to read backups from. */
+  public static BackupDirectory existing(Path directory) throws IOException {
+    return existing(directory, new DirectorySync(warning -> {}));
   }
 
-  private static BackupFolder existing(Path folder, FolderSync sync) throws IOException {
-    if (!Files.isDirectory(folder)) {
+  private static BackupDirectory existing(Path directory, DirectorySync sync) throws IOException {
+    if (!Files.isDirectory(directory)) {
       throw new IOException(
-          folder + (Files.exists(folder) ? " is not a folder" : " does not exist"));
+          directory + (Files.exists(directory) ? " is not a directory" : " does not exist"));
     }
-    return new BackupFolder(new FolderDisk(folder, sync));
+    return new BackupDirectory(new DirectoryDisk(directory, sync));
   }
 
   /** The message of a failure; that of a file system is often just the path. */
@@ -106,7 +106,7 @@ public final class FolderDisk implements BackupDisk {
           case NoSuchFileException missing -> " does not exist";
           case AccessDeniedException denied -> " may not be read or written by this user";
           case FileAlreadyExistsException taken -> " is in the way";
-          case NotDirectoryException plain -> " is not a folder";
+          case NotDirectoryException plain -> " is not a directory";
           default -> " cannot be used";
         };
   }
@@ -119,21 +119,21 @@ public final class FolderDisk implements BackupDisk {
   }
 
   @Override
-  public Map<String, Long> list(String subfolder) throws IOException {
+  public Map<String, Long> list(String subdirectory) throws IOException {
     Map<String, Long> found = new TreeMap<>();
-    try (Stream<Path> files = Files.list(folder.resolve(subfolder))) {
+    try (Stream<Path> files = Files.list(directory.resolve(subdirectory))) {
       files
           .filter(Files::isRegularFile)
           .forEach(file -> found.put(file.getFileName().toString(), file.toFile().length()));
     } catch (NoSuchFileException none) {
-      // subfolders are created with their first file
+      // subdirectories are created with their first file
     }
     return found;
   }
 
   @Override
   public InputStream read(String name) throws IOException {
-    Path file = folder.resolve(name);
+    Path file = directory.resolve(name);
     try {
       return new BufferedInputStream(new Reading(file));
     } catch (NoSuchFileException none) {
@@ -143,7 +143,8 @@ public final class FolderDisk implements BackupDisk {
 
   @Override
   public Draft draft() throws IOException {
-    return new Writing(folder.resolve(StoredFile.FOLDER).resolve(DRAFT + UUID.randomUUID()), true);
+    return new Writing(
+        directory.resolve(StoredFile.DIRECTORY).resolve(DRAFT + UUID.randomUUID()), true);
   }
 
   @Override
@@ -167,21 +168,21 @@ public final class FolderDisk implements BackupDisk {
 
   @Override
   public Output create(String name) throws IOException {
-    Writing file = new Writing(folder.resolve(name), false);
+    Writing file = new Writing(directory.resolve(name), false);
     sync.force(file.path.toAbsolutePath().getParent());
     return file;
   }
 
   @Override
   public void delete(String name) throws IOException {
-    if (Files.deleteIfExists(folder.resolve(name))) {
-      sync.force(folder.resolve(name).toAbsolutePath().getParent());
+    if (Files.deleteIfExists(directory.resolve(name))) {
+      sync.force(directory.resolve(name).toAbsolutePath().getParent());
     }
   }
 
   @Override
   public Closeable lock(String name) throws IOException {
-    FileChannel channel = open(folder.resolve(name));
+    FileChannel channel = open(directory.resolve(name));
     try {
       if (channel.tryLock() != null) {
         return channel;
@@ -208,7 +209,7 @@ public final class FolderDisk implements BackupDisk {
 
   @Override
   public String show(String name) {
-    return folder.resolve(name).toString();
+    return directory.resolve(name).toString();
   }
 
   /** For a buffer, which reads only arrays. */
@@ -278,7 +279,7 @@ public final class FolderDisk implements BackupDisk {
         settleOldest();
       }
       finished = true;
-      Path named = folder.resolve(name).toAbsolutePath();
+      Path named = directory.resolve(name).toAbsolutePath();
       renamedIn.add(named.getParent());
       unsettled.add(
           drafts

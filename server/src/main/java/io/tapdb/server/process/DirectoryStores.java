@@ -9,11 +9,11 @@ import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.store.io.ChronicleStableStore;
 import io.tapdb.engine.store.io.RocksSpillStore;
 import io.tapdb.engine.store.io.RocksStableStore;
-import io.tapdb.replica.level.FolderMark;
+import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.StoreFiles;
 import io.tapdb.replica.port.UserRequests;
-import io.tapdb.server.config.DataFolder;
+import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.user.OperatorRequests;
 import java.io.IOException;
@@ -22,15 +22,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The stores of a node in its data folder, or in memory for the memory engine. */
-public final class FolderStores implements StoreFiles {
+/** The stores of a node in its data directory, or in memory for the memory engine. */
+public final class DirectoryStores implements StoreFiles {
   private static final int LOCAL_CACHE_BYTES = 8 << 20;
 
-  private final DataFolder folder;
+  private final DataDirectory directory;
   private final ServerOptions options;
 
-  public FolderStores(DataFolder folder, ServerOptions options) {
-    this.folder = folder;
+  public DirectoryStores(DataDirectory directory, ServerOptions options) {
+    this.directory = directory;
     this.options = options;
   }
 
@@ -41,7 +41,8 @@ public final class FolderStores implements StoreFiles {
       long offHeap = given > 0 ? given : MachineMemory.memoryEngineBytes();
       long keys = Runtime.getRuntime().maxMemory() / 4;
       return ChronicleStableStore.open(
-          new ChronicleStableStore.Limits(offHeap, keys), folder.part("scratch").resolve("copies"));
+          new ChronicleStableStore.Limits(offHeap, keys),
+          directory.part("scratch").resolve("copies"));
     }
     long blockCache = given > 0 ? given : MachineMemory.blockCacheBytes();
     int openFiles = StoreSettings.openFilesOfBase(OpenFiles.ofProcess().most());
@@ -55,7 +56,7 @@ public final class FolderStores implements StoreFiles {
 
   @Override
   public SpillStore spillStore() throws IOException {
-    return new RocksSpillStore(folder.part("scratch").resolve("versions"));
+    return new RocksSpillStore(directory.part("scratch").resolve("versions"));
   }
 
   @Override
@@ -65,17 +66,17 @@ public final class FolderStores implements StoreFiles {
 
   @Override
   public RollbackFiles rollbackFiles() {
-    return new FolderRollbackFiles(folder.part("rollback"));
+    return new DirectoryRollbackFiles(directory.part("rollback"));
   }
 
   @Override
   public UserRequests userRequests() {
-    return new OperatorRequests(System.getenv(), folder.path());
+    return new OperatorRequests(System.getenv(), directory.path());
   }
 
   @Override
-  public FolderMark mark() {
-    return folder.mark();
+  public DirectoryMark mark() {
+    return directory.mark();
   }
 
   /** How to open a store on disk. */
@@ -84,7 +85,7 @@ public final class FolderStores implements StoreFiles {
   }
 
   private RocksStableStore store(String part, Opening opening) throws IOException {
-    Path path = folder.part(part);
+    Path path = directory.part(part);
     try {
       return opening.open(path);
     } catch (IOException refused) {
@@ -102,10 +103,10 @@ public final class FolderStores implements StoreFiles {
   private static String advice(Path path) {
     return isOurs(path)
         ? "if it is damaged, restore a backup; a member of a set copies the data from another one if its"
-            + " data folder is emptied"
+            + " data directory is emptied"
         : "the user "
             + System.getProperty("user.name")
-            + " may not read and write all of it: give the data folder and everything in it to the"
+            + " may not read and write all of it: give the data directory and everything in it to the"
             + " user that runs the node, or start the node as the one that owns it";
   }
 

@@ -7,26 +7,26 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Recognises the data folder of MongoDB's mongod, which a configuration file of mongod names. Some
- * of its files have the names of TapDB's.
+ * Recognises the data directory of MongoDB's mongod, which a configuration file of mongod names.
+ * Some of its files have the names of TapDB's.
  */
-public final class MongodFolder {
+public final class MongodDirectory {
   private static final List<String> FILES =
       List.of("WiredTiger", "WiredTiger.wt", "mongod.lock", "storage.bson");
 
-  private MongodFolder() {}
+  private MongodDirectory() {}
 
   /** Whether mongod has data there, and TapDB has none. */
-  public static boolean is(Path folder) {
-    return !Files.exists(folder.resolve("oplog"))
-        && FILES.stream().anyMatch(file -> Files.exists(folder.resolve(file)));
+  public static boolean is(Path directory) {
+    return !Files.exists(directory.resolve("oplog"))
+        && FILES.stream().anyMatch(file -> Files.exists(directory.resolve(file)));
   }
 
-  static void refuse(Path folder) throws IOException {
-    if (is(folder)) {
+  static void refuse(Path directory) throws IOException {
+    if (is(directory)) {
       throw new IOException(
-          "the data folder "
-              + folder
+          "the data directory "
+              + directory
               + " belongs to MongoDB's mongod, whose data TapDB cannot read; give another --dbpath,"
               + " and copy the data with mongoexport and tapdb import");
     }

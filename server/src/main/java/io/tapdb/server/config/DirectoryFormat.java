@@ -3,8 +3,8 @@ package io.tapdb.server.config;
 
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.io.FileDisk;
+import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.level.FeatureLevel;
-import io.tapdb.replica.level.FolderMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,16 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The file {@code FORMAT} of a data folder: the format version, and the storage engine that wrote
- * the folder. Format 1 belongs to feature level 0, and so on; a version refuses formats that it
- * does not know. The number is followed by a text that names the version needed, which an older
- * version prints when it refuses. If only host names in the replica set configuration require this
- * format, an extra line gives the format of the data itself.
+ * The file {@code FORMAT} of a data directory: the format version, and the storage engine that
+ * wrote the directory. Format 1 belongs to feature level 0, and so on; a version refuses formats
+ * that it does not know. The number is followed by a text that names the version needed, which an
+ * older version prints when it refuses. If only host names in the replica set configuration require
+ * this format, an extra line gives the format of the data itself.
  *
  * <p>Raising the format must not fail on a full disk, because the member could not continue: the
  * file {@code ROOM} reserves the space.
  */
-final class FolderFormat implements FolderMark {
+final class DirectoryFormat implements DirectoryMark {
   static final String FILE = "FORMAT";
   private static final String FORMAT_KEY = "format";
   private static final String ENGINE_KEY = "engine";
@@ -34,7 +34,7 @@ final class FolderFormat implements FolderMark {
   private volatile int level;
   private volatile int data;
 
-  private FolderFormat(FileDisk disk, String engine, int level, int data) {
+  private DirectoryFormat(FileDisk disk, String engine, int level, int data) {
     this.disk = disk;
     this.engine = engine;
     this.level = level;
@@ -42,15 +42,15 @@ final class FolderFormat implements FolderMark {
   }
 
   /**
-   * Reads the file, or creates it in a new folder.
+   * Reads the file, or creates it in a new directory.
    *
-   * @throws IOException if the folder belongs to another storage engine or has an unknown format;
-   *     the message says which
+   * @throws IOException if the directory belongs to another storage engine or has an unknown
+   *     format; the message says which
    */
-  static FolderFormat open(Path folder, String engine) throws IOException {
-    Path file = folder.resolve(FILE);
+  static DirectoryFormat open(Path directory, String engine) throws IOException {
+    Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
-      FolderFormat first = new FolderFormat(new FileDisk(folder), engine, 0, 0);
+      DirectoryFormat first = new DirectoryFormat(new FileDisk(directory), engine, 0, 0);
       first.set(0, 0);
       return first;
     }
@@ -59,36 +59,36 @@ final class FolderFormat implements FolderMark {
     int level = level(format);
     if (level < 0) {
       throw new IOException(
-          "the data folder "
-              + folder
+          "the data directory "
+              + directory
               + " has format "
               + format
               + ", this version of TapDB reads format "
               + FIRST
               + " to "
               + (FIRST + FeatureLevel.NEWEST)
-              + "; use the version that wrote it, or an empty folder");
+              + "; use the version that wrote it, or an empty directory");
     }
     if (!engine.equals(found.get(ENGINE_KEY))) {
       throw new IOException(
-          "the data folder "
-              + folder
+          "the data directory "
+              + directory
               + " was written by the storage engine '"
               + found.get(ENGINE_KEY)
               + "'; start with --storageEngine "
               + found.get(ENGINE_KEY)
-              + " or use an empty folder");
+              + " or use an empty directory");
     }
     int data = level(found.getOrDefault(DATA_KEY, format));
-    FolderFormat present =
-        new FolderFormat(new FileDisk(folder), engine, level, data < 0 ? level : data);
+    DirectoryFormat present =
+        new DirectoryFormat(new FileDisk(directory), engine, level, data < 0 ? level : data);
     present.keepRoom();
     return present;
   }
 
   /** What the file says, without changing anything. */
-  static StoredFormat look(Path folder) throws IOException {
-    Map<String, String> found = read(folder.resolve(FILE));
+  static StoredFormat look(Path directory) throws IOException {
+    Map<String, String> found = read(directory.resolve(FILE));
     String format = found.get(FORMAT_KEY);
     int level = level(format);
     int data = level(found.getOrDefault(DATA_KEY, format));
@@ -107,8 +107,8 @@ final class FolderFormat implements FolderMark {
       throw new IOException(
           "the file "
               + file
-              + " cannot be understood; it is damaged, or the folder is not a data folder"
-              + " of TapDB's: restore the file, or use an empty folder");
+              + " cannot be understood; it is damaged, or the directory is not a data directory"
+              + " of TapDB's: restore the file, or use an empty directory");
     }
     return found;
   }

@@ -18,29 +18,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A copy in a folder next to the stable store, which that folder replaces at the end. */
-abstract class FolderImport implements StableStoreImport {
+/** A copy in a directory next to the stable store, which that directory replaces at the end. */
+abstract class DirectoryImport implements StableStoreImport {
   private static final int BUFFER_BYTES = 1 << 20;
 
-  private final StoreFolders folders;
+  private final StoreDirectories directories;
   private final BulkWriter behind = new BulkWriter();
   private boolean finished;
 
   /** Begins with what an earlier copy has left. */
-  FolderImport(Path base) throws IOException {
-    this.folders = new StoreFolders(base);
-    StoreFolders.create(folders.imported());
+  DirectoryImport(Path base) throws IOException {
+    this.directories = new StoreDirectories(base);
+    StoreDirectories.create(directories.imported());
   }
 
-  /** The folder of the files until the copy is finished. */
-  final Path folder() {
-    return folders.imported();
+  /** The directory of the files until the copy is finished. */
+  final Path directory() {
+    return directories.imported();
   }
 
   @Override
   public final Map<String, Long> files() throws IOException {
     Map<String, Long> found = new TreeMap<>();
-    for (Path file : StoreFolders.list(folder())) {
+    for (Path file : StoreDirectories.list(directory())) {
       found.put(file.getFileName().toString(), Files.size(file));
     }
     return found;
@@ -49,13 +49,13 @@ abstract class FolderImport implements StableStoreImport {
   @Override
   public final int read(String name, long offset, byte[] into, int from, int length)
       throws IOException {
-    return StoreFolders.read(
-        StoreFolders.file(folder(), name), offset, ByteBuffer.wrap(into, from, length));
+    return StoreDirectories.read(
+        StoreDirectories.file(directory(), name), offset, ByteBuffer.wrap(into, from, length));
   }
 
   @Override
   public final void keep(String name, long bytes) throws IOException {
-    Path file = StoreFolders.file(folder(), name);
+    Path file = StoreDirectories.file(directory(), name);
     if (bytes == 0) {
       Files.delete(file);
       return;
@@ -70,7 +70,7 @@ abstract class FolderImport implements StableStoreImport {
       throws IOException {
     try (FileChannel channel =
         FileChannel.open(
-            StoreFolders.file(folder(), name),
+            StoreDirectories.file(directory(), name),
             StandardOpenOption.CREATE,
             StandardOpenOption.WRITE)) {
       ByteBuffer buffer = ByteBuffer.wrap(bytes, from, length);
@@ -84,7 +84,7 @@ abstract class FolderImport implements StableStoreImport {
   public final void writeBehind(String name, long offset, byte[] bytes, int from, int length)
       throws IOException {
     synchronized (behind) {
-      behind.write(StoreFolders.file(folder(), name), offset, bytes, from, length);
+      behind.write(StoreDirectories.file(directory(), name), offset, bytes, from, length);
     }
   }
 
@@ -98,11 +98,11 @@ abstract class FolderImport implements StableStoreImport {
       throw new IOException("the copied data end at " + found + ", not at " + at);
     }
     finished = true;
-    folders.replace();
+    directories.replace();
   }
 
   /**
-   * Checks that the folder holds a complete store and returns its newest entry.
+   * Checks that the directory holds a complete store and returns its newest entry.
    *
    * @throws IOException when it does not
    */
@@ -135,7 +135,7 @@ abstract class FolderImport implements StableStoreImport {
       synchronized (behind) {
         behind.awaitQuietly();
       }
-      StoreFolders.delete(folder());
+      StoreDirectories.delete(directory());
     }
   }
 
