@@ -33,7 +33,10 @@ public final class MemberFiles {
   private static final String DELAY = "DELAY";
   private static final String PLACE = "PLACE";
   private static final String READ_ONLY = "READ_ONLY";
-  private static final String DIRECTORY_ID = "DIRECTORY_ID";
+
+  /** Released data directories have a file of this name. */
+  private static final String DIRECTORY_ID = "FOLDER_ID";
+
   private static final int CHECKSUM_BYTES = 4;
 
   private final LogDisk disk;

@@ -16,12 +16,12 @@ enum FaultKind {
   /** An I/O error. Some errors of a store look like this too, although the disk is fine. */
   DISK(
       "a file could not be read or written: check the disk and start the node again; if it stops"
-          + " again although the disk is fine, keep a copy of its directory and report this line"),
+          + " again although the disk is fine, keep a copy of its folder and report this line"),
 
   /** Any other fault. It may happen again when the next start replays the oplog. */
   INVARIANT(
       "start it again, unless the error asks for something else; if it stops again, keep a copy of"
-          + " its directory and report this line");
+          + " its folder and report this line");
 
   private final String advice;
 
