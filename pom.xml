@@ -30,6 +30,7 @@
     <module>driver</module>
     <module>server</module>
     <module>shell</module>
+    <module>tools</module>
     <module>sim</module>
     <module>perf</module>
     <module>dist</module>
@@ -179,12 +180,23 @@
       </dependency>
       <dependency>
         <groupId>io.tapdb</groupId>
+        <artifactId>tapdb-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.tapdb</groupId>
         <artifactId>tapdb-driver</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.tapdb</groupId>
         <artifactId>tapdb-shell</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.tapdb</groupId>
+        <artifactId>tapdb-tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-tools</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
       <artifactId>tapdb-sim</artifactId>
     </dependency>
     <!-- the official driver, as a client of what the node says over the wire protocol -->

@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-tools</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
       <artifactId>tapdb-sim</artifactId>
     </dependency>
   </dependencies>

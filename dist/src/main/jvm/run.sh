@@ -138,7 +138,7 @@ rehearse_backup() {
   backup_tool_flags
   with_natives "$directory"
   "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/backup" -cp "$class_path" \
-    io.tapdb.server.backup.Main backup "tapdb://127.0.0.1:$port" --dir "$directory/recording/copy" \
+    io.tapdb.tools.Main backup "tapdb://127.0.0.1:$port" --dir "$directory/recording/copy" \
     </dev/null >>"$directory/tools.log" 2>&1 9>&- &
   tool=$!
   wait "$tool"
@@ -224,7 +224,7 @@ become_backup_tool() {
   # a node on the same machine comes first, unless the tool is in a hurry
   [[ $1 == backup && ! ${*:2} =~ --follow|--full-speed ]] && type -P nice >/dev/null && priority='nice -n 7'
   [[ -t 1 ]] && flags+=(-Dtapdb.terminals=1)
-  become_node -cp "$class_path" io.tapdb.server.backup.Main "${arguments[@]}"
+  become_node -cp "$class_path" io.tapdb.tools.Main "${arguments[@]}"
 }
 
 # Runs a command that every installation has; version and usage are functions of the caller.
@@ -256,7 +256,7 @@ run_command() {
       tool_flags
       with_natives "$current"
       with_archive tools
-      become_node -cp "$class_path" "io.tapdb.server.$command.Main" "$@"
+      become_node -cp "$class_path" io.tapdb.tools.Main "$command" "$@"
       ;;
     sim)
       prepare

@@ -5,6 +5,18 @@
  * <p>{@code script} has the JavaScript API, {@code console} the interactive shell, {@code print}
  * formats values, {@code transfer} is import and export, {@code cluster} runs local replica sets,
  * {@code watch} is monitoring, {@code demo} the demo. All of them use the server only through the
- * driver.
+ * driver; tools that need parts of a node are in the module {@code tools}.
+ *
+ * <p>To add a tool:
+ *
+ * <ol>
+ *   <li>Write a picocli command that mixes in {@code LoginOptions} and opens a {@code Connection};
+ *       {@code ReportCommand} is a short example.
+ *   <li>List it among the subcommands of {@code Main}.
+ *   <li>Add its name to {@code list_commands} and {@code run_command} in the launcher, {@code
+ *       dist/src/main/jvm/run.sh}.
+ *   <li>Describe it and its options in {@code docs/shell.md}, and let {@code EveryCommandTest} run
+ *       it from a package.
+ * </ol>
  */
 package io.tapdb.shell;

@@ -79,7 +79,8 @@ class FirstUserTest {
     List<String> command = JvmFlags.java(List.of());
     command.addAll(
         List.of(
-            "io.tapdb.server.user.Main",
+            "io.tapdb.tools.Main",
+            "user",
             "reset",
             "--dbpath",
             directory.resolve("data").toString(),

@@ -8,10 +8,10 @@ import io.tapdb.perf.backup.BackupTool;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
-import io.tapdb.server.backup.DirectoryDisk;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.tools.backup.DirectoryDisk;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -272,7 +272,7 @@ class KilledBackupTest {
   }
 
   private static int execute(StringWriter text, Object... arguments) {
-    return io.tapdb.server.backup.Main.commandLine()
+    return io.tapdb.tools.Main.commandLine()
         .setOut(new PrintWriter(text))
         .setErr(new PrintWriter(text))
         .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));

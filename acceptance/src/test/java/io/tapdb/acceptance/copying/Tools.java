@@ -26,7 +26,7 @@ final class Tools {
             Locale.ROOT,
             """
             #!/bin/sh
-            case $1 in backup | restore) main=server.backup.Main ;; *) main=shell.Main ;; esac
+            case $1 in backup | restore) main=tools.Main ;; *) main=shell.Main ;; esac
             JAVA_HOME='%s' exec '%s/tapdb' java -Xmx256m -XX:TieredStopAtLevel=1 -cp '%s' io.tapdb.$main "$@"
             """,
             System.getProperty("java.home"),

@@ -36,7 +36,7 @@ public final class Launcher {
     return """
         case $1 in
           start) shift; main=io.tapdb.server.Main ;;
-          backup | restore) main=io.tapdb.server.backup.Main ;;
+          backup | restore) main=io.tapdb.tools.Main ;;
           *) main=io.tapdb.shell.Main ;;
         esac
         JAVA_HOME='%s' exec '%s/tapdb' java -Xmx256m -XX:TieredStopAtLevel=1 -Dtapdb.launcher="$0" -cp '%s' $main "$@"

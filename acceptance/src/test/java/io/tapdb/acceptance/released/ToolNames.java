@@ -4,7 +4,6 @@ package io.tapdb.acceptance.released;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -28,10 +27,7 @@ final class ToolNames {
     add(CommandSpec.forAnnotatedObject(io.tapdb.shell.Main.class), "tapdb", today);
     add(CommandSpec.forAnnotatedObject(io.tapdb.sim.Main.class), "tapdb sim", today);
     add(start(), "tapdb start", today);
-    for (String tool : List.of("backup", "restore", "inspect", "user")) {
-      CommandLine line = ToolRun.ofServer(tool);
-      add(line.getSubcommands().getOrDefault(tool, line).getCommandSpec(), "tapdb " + tool, today);
-    }
+    add(io.tapdb.tools.Main.commandLine().getCommandSpec(), "tapdb", today);
     return today;
   }
 

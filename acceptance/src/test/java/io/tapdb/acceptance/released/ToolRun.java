@@ -3,9 +3,7 @@ package io.tapdb.acceptance.released;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Set;
 import picocli.CommandLine;
 
@@ -17,7 +15,7 @@ import picocli.CommandLine;
  * @param err its standard error output
  */
 public record ToolRun(int code, String out, String err) {
-  private static final Set<String> OF_SERVER = Set.of("backup", "restore", "inspect", "user");
+  private static final Set<String> OF_TOOLS = Set.of("backup", "restore", "inspect", "user");
 
   /** Runs a tool; the first argument is its name. */
   public static ToolRun of(String... arguments) {
@@ -30,9 +28,10 @@ public record ToolRun(int code, String out, String err) {
     try {
       String name = arguments[0];
       CommandLine tool =
-          OF_SERVER.contains(name) ? ofServer(name) : new CommandLine(new io.tapdb.shell.Main());
-      boolean isNamed = tool.getSubcommands().containsKey(name);
-      int code = tool.execute(Arrays.copyOfRange(arguments, isNamed ? 0 : 1, arguments.length));
+          OF_TOOLS.contains(name)
+              ? io.tapdb.tools.Main.commandLine()
+              : new CommandLine(new io.tapdb.shell.Main());
+      int code = tool.execute(arguments);
       tool.getOut().flush();
       return new ToolRun(
           code,
@@ -41,21 +40,6 @@ public record ToolRun(int code, String out, String err) {
     } finally {
       System.setOut(out);
       System.setErr(err);
-    }
-  }
-
-  /** The command line of a tool that contains parts of a node, as its {@code main} builds it. */
-  static CommandLine ofServer(String tool) {
-    if (tool.equals("backup") || tool.equals("restore")) {
-      return io.tapdb.server.backup.Main.commandLine();
-    }
-    try {
-      Method build =
-          Class.forName("io.tapdb.server." + tool + ".Main").getDeclaredMethod("commandLine");
-      build.setAccessible(true);
-      return (CommandLine) build.invoke(null);
-    } catch (ReflectiveOperationException missing) {
-      throw new LinkageError("there is no tool " + tool, missing);
     }
   }
 }

@@ -27,7 +27,7 @@ final class TidyRules {
   static final Set<String> MODULES =
       Set.of(
           ("testkit proto document oplog engine election flowcontrol mirrorreads replica server"
-                  + " driver shell sim perf acceptance dist")
+                  + " driver shell tools sim perf acceptance dist")
               .split(" "));
 
   static final List<String> ROOT_DOCS =

@@ -36,7 +36,7 @@ public final class BackupTool implements AutoCloseable {
     List<String> command = new ArrayList<>();
     if (NodeUnderTest.launcher().isEmpty()) {
       command.addAll(JvmFlags.java(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1")));
-      command.add(io.tapdb.server.backup.Main.class.getName());
+      command.add(io.tapdb.tools.Main.class.getName());
     } else {
       command.add(NodeUnderTest.launcher());
     }

@@ -27,7 +27,7 @@ public record RemoteLogin(String user, String password, String database) {
   public static final RemoteLogin BY_CERTIFICATE = new RemoteLogin("", null, "$external");
 
   /** Begins the login of one connection. */
-  MemberSecurity.Proof begin() {
+  public MemberSecurity.Proof begin() {
     return password == null ? this::byCertificate : new ByPassword();
   }
 

@@ -8,6 +8,6 @@
  * with an {@code Outbox}. A connection begins with TLS and a login, as {@code MemberSecurity} says:
  * {@code OutgoingLogin} at one end, {@code IncomingLogin} and {@code MembersOnly} at the other.
  * {@code Partition} lets tests cut members off. Links and tools reach other sets by {@code
- * RemotePeers}; without TLS the tools move their data by {@code BulkPeers}, in the wire protocol.
+ * RemotePeers}.
  */
 package io.tapdb.server.peer;

@@ -38,7 +38,7 @@ public final class OperatorRequests implements UserRequests {
   }
 
   /** The first line of a file. */
-  static String passwordIn(Path file) throws IOException {
+  public static String passwordIn(Path file) throws IOException {
     String line;
     try (var reader = Files.newBufferedReader(file)) {
       line = reader.readLine();

@@ -24,15 +24,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** The file in a data directory that asks for a user's new password. It has only SCRAM's keys. */
-final class ResetFile {
-  static final String NAME = "user-reset.json";
+public final class ResetFile {
+  public static final String NAME = "user-reset.json";
 
   private static final int MAX_BYTES = 1 << 16;
 
   private final Path directory;
   private final Path file;
 
-  ResetFile(Path directory) {
+  public ResetFile(Path directory) {
     this.directory = directory;
     this.file = directory.resolve(NAME);
   }
@@ -40,7 +40,7 @@ final class ResetFile {
   /**
    * Writes the request, in place of an earlier one; only the owner of the directory can read it.
    */
-  void write(UserRequests.Reset reset) throws IOException {
+  public void write(UserRequests.Reset reset) throws IOException {
     Doc request =
         reset
             .user()

@@ -26,7 +26,6 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.slow.Secrets;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
-import io.tapdb.server.backup.Tool;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.PeerNetwork;
@@ -211,7 +210,7 @@ class LinkLoginsTest {
   }
 
   @Test
-  void mirrorsAndSourcesLogInAndKeepThePasswordOutOfDataReportsLogsAndBackups(@TempDir Path data)
+  void mirrorsAndSourcesLogInAndKeepThePasswordOutOfDataReportsAndLogs(@TempDir Path data)
       throws IOException {
     String from = "'tapdb://127.0.0.1:" + origin.port() + "/shop.c?credential=reader'";
     Map<String, String> parameters =
@@ -245,7 +244,6 @@ class LinkLoginsTest {
               ok("config", "{find: 'feeds'}"))) {
         assertThat(shown.toString()).doesNotContain("errmsg", PASSWORD);
       }
-      Tool.ok("backup", "tapdb://127.0.0.1:" + copy.port(), "--dir", data.resolve("backup"));
     }
     assertThat(Files.readString(directory.resolve("log"))).doesNotContain(PASSWORD);
     // the store is compressed, but what it holds is also in the oplog, which is not

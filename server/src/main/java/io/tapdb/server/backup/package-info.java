@@ -1,7 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/**
- * The tools {@code tapdb backup} and {@code tapdb restore}: their options and output, and the real
- * disk, network and threads for {@link io.tapdb.replica.backup}. Start with {@link
- * io.tapdb.server.backup.BackupCommand} and {@link io.tapdb.server.backup.RestoreCommand}.
- */
-package io.tapdb.server.backup;

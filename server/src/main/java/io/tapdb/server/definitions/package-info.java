@@ -1,9 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/**
- * The definitions of a set as JSON files that people can edit: {@code tapdb backup --definitions}
- * and {@code tapdb restore --definitions}. Start at {@link
- * io.tapdb.server.definitions.Definitions}; what has to change is decided by {@code
- * CollectionChanges} and {@code SettingChanges}, which do no I/O, and tried out by {@link
- * io.tapdb.server.definitions.Rehearsal}.
- */
-package io.tapdb.server.definitions;

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.replica.backup.BackupCheck;
+import io.tapdb.replica.backup.BackupDirectory;
+import io.tapdb.replica.backup.BackupManifest;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Checks a backup directory, and says what it covers and what is damaged. */
+final class Checking {
+  private final BackupDirectory directory;
+  private final Terminal terminal;
+
+  Checking(BackupDirectory directory, Terminal terminal) {
+    this.directory = directory;
+    this.terminal = terminal;
+  }
+
+  /** Returns whether all is well. */
+  boolean run() throws IOException {
+    long begun = System.nanoTime();
+    AtomicLong read = new AtomicLong();
+    BackupCheck check;
+    try (Bar bar = terminal.bar(BackupCheck.bytes(directory))) {
+      check = BackupCheck.run(directory, bytes -> bar.moveTo(read.addAndGet(bytes)));
+      bar.finish();
+    }
+    check.backups().forEach(each -> terminal.say(line(each)));
+    if (!check.backups().isEmpty()) {
+      terminal.say("Timeline:");
+      Timeline.lines(check.backups().stream().map(Timeline.Point::of).toList())
+          .forEach(terminal::say);
+    }
+    if (directory.hasUnfinished()) {
+      terminal.say("A later backup was begun and is not complete");
+    }
+    check.problems().forEach(terminal::warn);
+    terminal.say(
+        "Checked "
+            + Sizes.bytes(read.get())
+            + " in "
+            + Sizes.seconds(System.nanoTime() - begun)
+            + ": "
+            + (check.problems().isEmpty()
+                ? "no damage"
+                : Sizes.count(check.problems().size(), "problem")
+                    + ". Delete damaged files, so that the next backup fetches them again"));
+    return check.problems().isEmpty();
+  }
+
+  private static String line(BackupCheck.Checked checked) {
+    BackupManifest backup = checked.backup();
+    long millis = backup.end().millis();
+    return backup.name()
+        + (checked.sound() ? ": complete, " : ": DAMAGED, ")
+        + Sizes.source(backup)
+        + ", "
+        + Sizes.count(backup.content().collections(), "collection")
+        + ", "
+        + Sizes.bytes(backup.bytes())
+        + ", as of "
+        + Sizes.time(millis)
+        + (checked.reachMillis() > millis
+            ? ", any moment up to " + Sizes.time(checked.reachMillis())
+            : "");
+  }
+}

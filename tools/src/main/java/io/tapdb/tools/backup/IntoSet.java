@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.tools.definitions.Definitions;
+import io.tapdb.tools.definitions.Endpoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of a restore into a running set, and the choice of its source. */
+final class IntoSet {
+  @Mixin private Parts parts;
+
+  @Option(
+      names = "--from",
+      paramLabel = "URI",
+      description = "copies from this running set instead of a backup directory")
+  private String from;
+
+  @Option(
+      names = "--as",
+      paramLabel = "NAME",
+      description = "another name for the database or collection of --ns")
+  private String rename;
+
+  @Option(
+      names = "--upsert",
+      description = "adds to collections that exist; replaces documents with the same _id")
+  private boolean upsert;
+
+  @Option(names = "--users", description = "also adds the users and roles that the set lacks")
+  private boolean users;
+
+  @Option(names = "--dry-run", description = "with --definitions: only shows what would change")
+  private boolean dryRun;
+
+  /** Finds the moment of the backup directory to restore. */
+  interface Planner {
+    RestorePlan plan() throws IOException;
+  }
+
+  /**
+   * What the other options of the command say.
+   *
+   * @param dir the backup directory, or null
+   */
+  record Common(Remote remote, Path dir, Planner planner, boolean drop, boolean noExpiry) {}
+
+  /** What is wrong with the given options together, if anything. */
+  Optional<String> problem(Predicate<String> isGiven) {
+    List<List<String>> exclusions =
+        List.of(
+            List.of(
+                "--definitions",
+                "--from --as --upsert --users --query --fields --timezone --until --backup --no-expiry"),
+            List.of("--from", "--dir --until --backup"),
+            List.of("--upsert", "--drop"),
+            List.of("--as", "--users"));
+    for (List<String> each : exclusions) {
+      for (String other : each.getLast().split(" ", -1)) {
+        if (isGiven.test(each.getFirst()) && isGiven.test(other)) {
+          return Optional.of(other + " does not go with " + each.getFirst());
+        }
+      }
+    }
+    if (isGiven.test("--read-only") || (dryRun && !parts.areDefinitions())) {
+      return Optional.of(dryRun ? "--dry-run needs --definitions" : "--read-only needs --dbpath");
+    }
+    if (rename != null && parts.selection().names().size() != 1) {
+      return Optional.of("--as needs exactly one --ns");
+    }
+    return from == null && !isGiven.test("--dir")
+        ? Optional.of("give --dir DIR, the backup directory, or --from URI, a running set")
+        : Optional.empty();
+  }
+
+  void run(Common common, Terminal terminal) throws IOException {
+    SetRestore.Wishes wishes =
+        new SetRestore.Wishes(parts.selection(), options(common), rename, users);
+    try (Remote.Connection connection = common.remote().connect()) {
+      Endpoint target = new SetEndpoint(connection.peers(), connection.address(), false);
+      if (parts.areDefinitions()) {
+        new Definitions(common.dir(), target, wishes.selection(), terminal::say)
+            .apply(common.drop(), dryRun, ToolNode::scratch);
+      } else if (from == null) {
+        fromBackup(common, target, wishes, terminal);
+      } else {
+        try (Remote.Connection other = common.remote().connectTo(from)) {
+          Endpoint source = new SetEndpoint(other.peers(), other.address(), true);
+          if (rename == null && processOf(source).sameBytes(processOf(target))) {
+            throw new TapdbException(
+                ErrorCode.INVALID_OPTIONS, "--from names the target itself; give --as NAME");
+          }
+          String origin = other.address().seeds().getFirst().toString();
+          new SetRestore(source, target, terminal, wishes).run(origin, "from " + origin);
+        }
+      }
+    }
+  }
+
+  private static Value processOf(Endpoint set) {
+    return set.admin("hello").get("topologyVersion").doc().get("processId");
+  }
+
+  private Doc options(Common common) {
+    return new DocWriter()
+        .copyAll(parts.cloneFields())
+        .put("drop", common.drop() ? Value.TRUE : Value.MISSING)
+        .put("upsert", upsert ? Value.TRUE : Value.MISSING)
+        .put("expiry", common.noExpiry() ? Value.FALSE : Value.MISSING)
+        .build();
+  }
+
+  private static void fromBackup(
+      Common common, Endpoint target, SetRestore.Wishes wishes, Terminal terminal)
+      throws IOException {
+    RestorePlan plan = common.planner().plan();
+    // waking a large backup takes a while, so a wrong address or password should show first
+    var unused = target.admin("ping");
+    Value partial = plan.backup().details().get(BackupManifest.PARTIAL);
+    if (!partial.isMissing()) {
+      terminal.say("The backup is a partial one: " + Json.write(partial));
+    }
+    try (ToolNode woken = ToolNode.wake(plan, common.dir(), terminal)) {
+      new SetRestore(woken, target, terminal, wishes)
+          .run("The backup", "as of " + Sizes.time(plan.millis()));
+    }
+  }
+}

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.backup.BackupRequests;
+import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.server.peer.RemoteLogin;
+import io.tapdb.server.peer.RemotePeers;
+import io.tapdb.server.peer.RemoteTls;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The server that a tool connects to, with the options for login and TLS of the other tools. */
+public final class Remote {
+  private static final String DEFAULT_URI = "tapdb://127.0.0.1:27017";
+  private static final String PASSWORD_VARIABLE = "TAPDB_PASSWORD";
+  private static final String X509 = "MONGODB-X509";
+
+  /** The options of a URI that are used, or are about requests that these tools do not make. */
+  private static final Pattern KNOWN =
+      Pattern.compile(
+          "replicaset|directconnection|readpreference|serverselectiontimeoutms|authsource"
+              + "|authmechanism|ssl|tls(?:cafile|certificatekeyfile(?:password)?|insecure"
+              + "|allowinvalid(?:hostnames|certificates))?"
+              + "|appname|w|wtimeoutms|journal|retrywrites|retryreads|readconcernlevel");
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @CommandLine.Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "URI",
+      description = "server to connect to (default: " + DEFAULT_URI + ")")
+  private String uri;
+
+  @Option(
+      names = {"-u", "--username"},
+      paramLabel = "NAME",
+      description = "user to log in as")
+  private String user;
+
+  @Option(
+      names = {"-p", "--password"},
+      arity = "0..1",
+      paramLabel = "PASSWORD",
+      description = "its password (default: $" + PASSWORD_VARIABLE + ", else it is asked for)")
+  private String password;
+
+  @Option(
+      names = "--authenticationDatabase",
+      paramLabel = "NAME",
+      description = "database of the user (default: the one in the URI, else admin)")
+  private String source;
+
+  @Option(
+      names = "--authenticationMechanism",
+      paramLabel = "NAME",
+      description = "SCRAM-SHA-256 (default) or " + X509)
+  private String mechanism;
+
+  @Option(
+      names = {"--tls", "--ssl"},
+      description = "encrypts the connection; the following options imply it")
+  private boolean tls;
+
+  @Option(
+      names = "--tlsCAFile",
+      paramLabel = "FILE",
+      description = "CAs to trust (default: those of the Java runtime)")
+  private String caFile;
+
+  @Option(
+      names = "--tlsCertificateKeyFile",
+      paramLabel = "FILE",
+      description = "the client's certificate and key")
+  private String keyFile;
+
+  @Option(
+      names = "--tlsCertificateKeyFilePassword",
+      paramLabel = "PASSWORD",
+      description = "password of that key")
+  private String keyPassword;
+
+  @Option(names = "--tlsAllowInvalidHostnames", description = "accepts another host's certificate")
+  private boolean anyHost;
+
+  @Option(
+      names = {"--tlsAllowInvalidCertificates", "--tlsInsecure"},
+      description = "accepts any certificate")
+  private boolean anyCertificate;
+
+  /**
+   * The way to the members of a set. Commands run with the user's privileges, on {@code admin} or
+   * the database in their field {@code $db}.
+   */
+  public record Connection(Peers peers, SourceAddress address, Runnable closing)
+      implements AutoCloseable {
+    @Override
+    public void close() {
+      closing.run();
+    }
+  }
+
+  /** Whether a URI was given. */
+  public boolean isGiven() {
+    return uri != null;
+  }
+
+  /** Prepares connections to the server of the command line; none is opened yet. */
+  public Connection connect() throws IOException {
+    return connect(uri == null ? DEFAULT_URI : uri);
+  }
+
+  /** The same for another URI, which has its own login and TLS options. */
+  public Connection connectTo(String other) throws IOException {
+    Remote plain = new Remote();
+    plain.spec = spec;
+    return plain.connect(other);
+  }
+
+  private Connection connect(String text) throws IOException {
+    try {
+      RemoteUri parsed = RemoteUri.parse(text);
+      parsed.options().keySet().stream()
+          .filter(option -> !KNOWN.matcher(option).matches())
+          .forEach(option -> warn("the URI's option " + option + " has no effect in this tool"));
+      SourceAddress address = parsed.address();
+      RemoteTls encryption = tls(parsed);
+      RemoteLogin login = login(parsed);
+      RemotePeers usual = RemotePeers.open(login, encryption, event -> {}, this::fault);
+      if (!encryption.equals(RemoteTls.NONE)) {
+        return new Connection(usual, address, usual::close);
+      }
+      BulkPeers bulk = new BulkPeers(usual, login, Remote::carriesData);
+      return new Connection(
+          bulk,
+          address,
+          () -> {
+            bulk.close();
+            usual.close();
+          });
+    } catch (IllegalArgumentException invalid) {
+      throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
+    }
+  }
+
+  private static boolean carriesData(Doc command) {
+    return BackupRequests.isRead(command) || SetEndpoint.carriesRounds(command);
+  }
+
+  private void warn(String line) {
+    Terminal.of(spec.commandLine(), true).warn(line);
+  }
+
+  /** The call that is concerned fails at its timeout. */
+  private void fault(Throwable cause) {
+    warn("a reply could not be handled: " + cause);
+  }
+
+  private RemoteLogin login(RemoteUri parsed) {
+    String chosen = either(mechanism, parsed.option("authMechanism"));
+    if (X509.equals(chosen)) {
+      return RemoteLogin.BY_CERTIFICATE;
+    }
+    if (chosen != null && !chosen.equals("SCRAM-SHA-256")) {
+      throw new IllegalArgumentException(
+          "this tool logs in with SCRAM-SHA-256 or " + X509 + ", not with " + chosen);
+    }
+    String name = either(user, parsed.user());
+    if (name == null) {
+      if (password != null) {
+        throw new IllegalArgumentException("--password needs a user: add --username");
+      }
+      return null;
+    }
+    String secret = either(password, name.equals(parsed.user()) ? parsed.password() : null);
+    secret = either(secret, System.getenv(PASSWORD_VARIABLE));
+    String database = either(either(source, parsed.option("authSource")), parsed.database());
+    return new RemoteLogin(name, secret == null ? ask() : secret, either(database, "admin"));
+  }
+
+  // Console.isTerminal, which the check suggests, is not in Java 21
+  @SuppressWarnings("SystemConsoleNull")
+  private static String ask() {
+    Console console = System.console();
+    char[] typed = console == null ? null : console.readPassword("Enter password: ");
+    if (typed == null || typed.length == 0) {
+      throw new IllegalArgumentException(
+          "no password was entered; without a terminal, set " + PASSWORD_VARIABLE);
+    }
+    return new String(typed);
+  }
+
+  private RemoteTls tls(RemoteUri parsed) throws IOException {
+    String caCertificates = either(caFile, parsed.option("tlsCAFile"));
+    String certificate = either(keyFile, parsed.option("tlsCertificateKeyFile"));
+    boolean trustsAll =
+        anyCertificate || parsed.flag("tlsAllowInvalidCertificates") || parsed.flag("tlsInsecure");
+    boolean trustsHost = trustsAll || anyHost || parsed.flag("tlsAllowInvalidHostnames");
+    boolean wanted = tls || parsed.flag("tls") || parsed.flag("ssl");
+    if (!wanted && caCertificates == null && certificate == null && !trustsHost) {
+      return RemoteTls.NONE;
+    }
+    return new RemoteTls.Files(
+            caCertificates == null ? null : Path.of(caCertificates),
+            certificate == null ? null : Path.of(certificate),
+            either(keyPassword, parsed.option("tlsCertificateKeyFilePassword")),
+            trustsHost,
+            trustsAll)
+        .read();
+  }
+
+  /** The first that is given and not empty, or null. */
+  private static String either(String first, String second) {
+    return first != null && !first.isEmpty()
+        ? first
+        : second != null && !second.isEmpty() ? second : null;
+  }
+}

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.backup.SourceAddress;
+import java.net.URLDecoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A connection string, as drivers take it.
+ *
+ * @param user null if there is none
+ * @param password null if there is none
+ * @param database empty if there is none
+ * @param options by their names in lower case
+ */
+record RemoteUri(
+    List<HostPort> hosts,
+    String user,
+    String password,
+    String database,
+    Map<String, String> options) {
+  private static final long TIMEOUT_MILLIS = 30_000;
+  private static final Pattern FORM =
+      Pattern.compile(
+          "(?:(?:tapdb|mongodb)://)?(?:([^:@/]*)(?::([^@/]*))?@)?([^@/?]+)(?:/([^/?@]*))?(?:\\?(.*))?");
+
+  /**
+   * Parses a URI.
+   *
+   * @throws IllegalArgumentException with a message that does not repeat a password
+   */
+  static RemoteUri parse(String text) {
+    Matcher form = FORM.matcher(text);
+    if (!form.matches()) {
+      throw new IllegalArgumentException(
+          "the URI must be like tapdb://HOST:PORT,HOST:PORT/?replicaSet=NAME, with @ : / in a"
+              + " password percent-encoded");
+    }
+    List<HostPort> hosts = new ArrayList<>();
+    for (String host : form.group(3).split(",", -1)) {
+      hosts.add(
+          HostPort.parse(host)
+              .orElseThrow(
+                  () -> new IllegalArgumentException("the URI has an invalid host or port")));
+    }
+    Map<String, String> options = new TreeMap<>();
+    for (String option : Objects.toString(form.group(5), "").split("&", -1)) {
+      String[] parts = option.split("=", 2);
+      if (parts.length == 2) {
+        options.put(parts[0].toLowerCase(Locale.ROOT), decode(parts[1]));
+      } else if (!option.isEmpty()) {
+        throw new IllegalArgumentException("an option of the URI has no value");
+      }
+    }
+    return new RemoteUri(
+        hosts,
+        decode(form.group(1)),
+        decode(form.group(2)),
+        Objects.toString(decode(form.group(4)), ""),
+        options);
+  }
+
+  private static String decode(String encoded) {
+    try {
+      return encoded == null ? null : URLDecoder.decode(encoded.replace("+", "%2B"), UTF_8);
+    } catch (IllegalArgumentException malformed) {
+      throw new IllegalArgumentException("a % in the URI must be written as %25", malformed);
+    }
+  }
+
+  /** The value of an option, or null. */
+  String option(String name) {
+    return options.get(name.toLowerCase(Locale.ROOT));
+  }
+
+  boolean flag(String name) {
+    String value = Objects.toString(option(name), "false");
+    if (!value.equals("true") && !value.equals("false")) {
+      throw new IllegalArgumentException("the URI's option " + name + " is true or false");
+    }
+    return value.equals("true");
+  }
+
+  /** The members that it names, and which one to ask. */
+  SourceAddress address() {
+    String timeout = Objects.toString(option("serverSelectionTimeoutMS"), "" + TIMEOUT_MILLIS);
+    if (!timeout.matches("\\d{1,9}")) {
+      throw new IllegalArgumentException("the URI's option serverSelectionTimeoutMS is a number");
+    }
+    String set = Objects.toString(option("replicaSet"), "");
+    return new SourceAddress(hosts, set, preference(), Long.parseLong(timeout));
+  }
+
+  private SourceAddress.Preference preference() {
+    if (flag("directConnection")) {
+      if (hosts.size() > 1) {
+        throw new IllegalArgumentException("directConnection=true needs a URI with one host");
+      }
+      return SourceAddress.Preference.DIRECT;
+    }
+    String mode = Objects.toString(option("readPreference"), "primary");
+    return switch (mode.toLowerCase(Locale.ROOT)) {
+      case "primary" -> SourceAddress.Preference.PRIMARY;
+      case "primarypreferred" -> SourceAddress.Preference.PRIMARY_PREFERRED;
+      case "secondary" -> SourceAddress.Preference.SECONDARY;
+      case "secondarypreferred", "nearest" -> SourceAddress.Preference.SECONDARY_PREFERRED;
+      default -> throw new IllegalArgumentException("there is no readPreference '" + mode + "'");
+    };
+  }
+
+  @Override
+  public String toString() {
+    return hosts.toString();
+  }
+}

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.replica.backup.BackupDirectory;
+import io.tapdb.replica.backup.RestorePlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code tapdb restore}: checks a backup directory, or restores a moment that it covers. */
+@CommandLine.Command(
+    name = "restore",
+    description =
+        "Restores a backup into a running set or a data directory, or checks it. Without --until or --backup it"
+            + " restores the latest moment that the backup directory has.",
+    sortOptions = false)
+public final class RestoreCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(names = "--dir", paramLabel = "DIR", description = "the backup directory")
+  private Path dir;
+
+  @Option(
+      names = "--dbpath",
+      paramLabel = "DIR",
+      description = "restores into this data directory, which is empty or missing")
+  private Path dbpath;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      converter = Moment.class,
+      description =
+          "restores what was written up to then, such as 2026-12-21T15:20:00Z; without a zone it"
+              + " is this machine's")
+  private Instant until;
+
+  @Option(
+      names = "--backup",
+      paramLabel = "NAME",
+      description = "restores this backup as of its own moment; --check lists the names")
+  private String backup;
+
+  @Option(
+      names = "--drop",
+      description =
+          "replaces what is there; the old content of a data directory is moved, not deleted")
+  private boolean drop;
+
+  @Option(
+      names = "--read-only",
+      description = "with --dbpath: a node on that directory takes no writes, and nothing expires")
+  private boolean readOnly;
+
+  @Option(
+      names = "--no-expiry",
+      description = "turns expiry off for each collection, until collMod turns it on")
+  private boolean noExpiry;
+
+  @Option(
+      names = "--check",
+      description =
+          "reads all files of the backup directory and lists what it covers; changes nothing")
+  private boolean check;
+
+  @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
+  private boolean noProgress;
+
+  @Mixin private IntoSet intoSet;
+
+  @Mixin private Remote remote;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "shows this text")
+  boolean help;
+
+  /** Reads a time with or without a zone. */
+  static final class Moment implements CommandLine.ITypeConverter<Instant> {
+    @Override
+    public Instant convert(String text) {
+      try {
+        TemporalAccessor time =
+            DateTimeFormatter.ISO_DATE_TIME.parseBest(
+                text.strip().replaceFirst(" ", "T"), ZonedDateTime::from, LocalDateTime::from);
+        Instant instant =
+            time instanceof LocalDateTime local
+                ? local.atZone(ZoneId.systemDefault()).toInstant()
+                : Instant.from(time);
+        return Instant.ofEpochMilli(instant.toEpochMilli());
+      } catch (DateTimeException | ArithmeticException malformed) {
+        throw new CommandLine.TypeConversionException(
+            "'" + text + "' is not a time such as 2026-12-21T15:20:00Z");
+      }
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
+    refuseIf(until != null && backup != null, "--until and --backup exclude each other");
+    if (check) {
+      allowOnly("--check", "--dir", "--no-progress");
+      return new Checking(directory(), terminal).run() ? 0 : 1;
+    }
+    if (dbpath == null) {
+      intoSet
+          .problem(spec.commandLine().getParseResult()::hasMatchedOption)
+          .ifPresent(problem -> refuseIf(true, problem));
+      intoSet.run(new IntoSet.Common(remote, dir, this::plan, drop, noExpiry), terminal);
+      return 0;
+    }
+    allowOnly(
+        "--dbpath",
+        "--dir",
+        "--until",
+        "--backup",
+        "--drop",
+        "--read-only",
+        "--no-expiry",
+        "--no-progress");
+    new Restoring(dir, plan(), terminal)
+        .into(dbpath, new Restoring.Choices(drop, readOnly, noExpiry));
+    return 0;
+  }
+
+  private BackupDirectory directory() throws IOException {
+    refuseIf(dir == null, "--dir DIR is missing: it names the backup directory");
+    return DirectoryDisk.existing(dir);
+  }
+
+  private RestorePlan plan() throws IOException {
+    if (backup != null) {
+      return RestorePlan.of(directory(), backup.replaceFirst("\\.json$", ""));
+    }
+    return until == null
+        ? RestorePlan.newest(directory())
+        : RestorePlan.until(directory(), until.toEpochMilli());
+  }
+
+  /** Refuses all but an option and those that go with it, instead of ignoring them. */
+  private void allowOnly(String option, String... others) {
+    CommandLine.ParseResult given = spec.commandLine().getParseResult();
+    refuseIf(remote.isGiven(), option + " needs no server, so give no URI");
+    for (CommandLine.Model.OptionSpec each : given.matchedOptions()) {
+      String name = each.longestName();
+      refuseIf(
+          !name.equals(option) && !List.of(others).contains(name),
+          name + " does not go with " + option);
+    }
+  }
+
+  private void refuseIf(boolean wrong, String message) {
+    if (wrong) {
+      throw new ParameterException(spec.commandLine(), message);
+    }
+  }
+}

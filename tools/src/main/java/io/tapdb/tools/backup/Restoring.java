@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.engine.store.io.RocksLibrary;
+import io.tapdb.oplog.io.FileDisk;
+import io.tapdb.replica.backup.Restoration;
+import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.replica.backup.RestoreTarget;
+import io.tapdb.replica.backup.RestoredData;
+import io.tapdb.replica.backup.StoredFile;
+import io.tapdb.server.config.DataDirectory;
+import io.tapdb.server.process.DirectoryStores;
+import io.tapdb.server.process.SystemClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** Restores a backup into a data directory, and says what happens. */
+final class Restoring {
+  /**
+   * What the operator has chosen.
+   *
+   * @param drop whether data in the directory may be moved aside
+   */
+  record Choices(boolean drop, boolean readOnly, boolean noExpiry) {}
+
+  private final Path dir;
+  private final RestorePlan plan;
+  private final Terminal terminal;
+  private final List<String> remarks = new ArrayList<>();
+
+  Restoring(Path dir, RestorePlan plan, Terminal terminal) {
+    this.dir = dir;
+    this.plan = plan;
+    this.terminal = terminal;
+  }
+
+  /** Restores; a failure before the last renames leaves the directory as it was. */
+  void into(Path dbpath, Choices choices) throws IOException {
+    long begun = System.nanoTime();
+    try (Staging staging = Staging.in(dbpath, dir, choices.drop())) {
+      announce();
+      Restoration.Result result =
+          build(staging.directory(), choices.readOnly(), data -> finish(data, choices));
+      staging
+          .moveIntoPlace()
+          .ifPresent(old -> terminal.say("The old content of " + dbpath + " is now in " + old));
+      terminal.say(
+          "Restored "
+              + Sizes.count(result.content().collections(), "collection")
+              + " with "
+              + Sizes.count(result.content().documents(), "document")
+              + " into "
+              + dbpath
+              + " in "
+              + Sizes.seconds(System.nanoTime() - begun)
+              + ", "
+              + Sizes.bytes(result.content().bytes())
+              + " uncompressed");
+      remarks.forEach(terminal::say);
+    }
+  }
+
+  private void finish(RestoredData data, Choices choices) throws IOException {
+    List<String> paused = choices.readOnly() ? List.of() : data.stopCopying();
+    if (!paused.isEmpty()) {
+      remarks.add(
+          "These jobs are paused until they get enabled: true in config.jobs: "
+              + String.join(", ", paused));
+    }
+    List<String> halted = choices.readOnly() ? List.of() : data.haltedLinks();
+    if (!halted.isEmpty()) {
+      remarks.add("These links do not run until startReplication: " + String.join(", ", halted));
+    }
+    if (!choices.readOnly() && data.haltsClusterLink()) {
+      remarks.add(
+          "The replication from another cluster does not run until startClusterReplication");
+    }
+    expiry(data, choices);
+  }
+
+  private static String pastAge(long documents) {
+    return Sizes.count(documents, "document")
+        + (documents == 1 ? " is past its age" : " are past their age");
+  }
+
+  private void expiry(RestoredData data, Choices choices) throws IOException {
+    long expired = data.countExpired();
+    boolean keepsAll = choices.noExpiry() || choices.readOnly();
+    long due = keepsAll || expired == 0 ? 0 : data.countDue();
+    if (due > 0) {
+      remarks.add(
+          pastAge(due) + " and will be removed after the start; --no-expiry would prevent that");
+    }
+    if (expired > due) {
+      remarks.add(
+          pastAge(expired - due) + (keepsAll ? "" : " and will stay, because expiry is off there"));
+    }
+    List<Namespace> off = choices.noExpiry() ? data.turnExpiryOff() : List.of();
+    if (!off.isEmpty()) {
+      remarks.add(
+          "Expiry is off for "
+              + Sizes.count(off.size(), "collection")
+              + "; turn it on with db.runCommand({collMod: NAME, expiry: true})");
+    }
+    if (!plan.backup().filesOf(StoredFile.MEMORY).isEmpty() && !choices.readOnly()) {
+      remarks.add("Collections in memory have their documents at the first start only");
+    }
+  }
+
+  /** What is done with the data before they are flushed. */
+  private interface Finishing {
+    void finish(RestoredData data) throws IOException;
+  }
+
+  private void announce() throws IOException {
+    if (plan.directory().hasUnfinished()) {
+      terminal.warn(
+          "the last backup that was begun in " + dir + " is not complete, and is not used");
+    }
+    terminal.say(
+        "Starting restore of "
+            + Sizes.source(plan.backup())
+            + " as of "
+            + Sizes.time(plan.millis())
+            + " from backup "
+            + plan.backup().name()
+            + (plan.followedBytes() == 0
+                ? ""
+                : " and " + Sizes.bytes(plan.followedBytes()) + " of oplog"));
+  }
+
+  /** Makes the data in a directory that is new, and closes it. */
+  Restoration.Result build(DataDirectory directory, boolean readOnly) throws IOException {
+    return build(directory, readOnly, data -> {});
+  }
+
+  private Restoration.Result build(DataDirectory directory, boolean readOnly, Finishing finishing)
+      throws IOException {
+    try (directory;
+        Bar bar = terminal.bar(plan.bytes())) {
+      RocksLibrary.load(directory.part("scratch"));
+      RestoreTarget target =
+          new RestoreTarget(
+              new DirectoryStores(directory, ToolNode.options(directory.path())),
+              new FileDisk(directory.part("oplog")),
+              Runtime.getRuntime().maxMemory(),
+              new SystemClock(),
+              new Random(),
+              readOnly);
+      Restoration.Listener progress =
+          new Restoration.Listener() {
+            @Override
+            public void moved(long bytes) {
+              bar.moveTo(bytes);
+            }
+
+            @Override
+            public void replayed(RestoredData data) throws IOException {
+              finishing.finish(data);
+            }
+          };
+      Restoration.Result result = new Restoration(plan, target, progress).run();
+      bar.finish();
+      return result;
+    }
+  }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.replica.backup.BackupManifest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+
+/** Sizes, counts and times as the tools print them. */
+public final class Sizes {
+  private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB");
+
+  private Sizes() {}
+
+  /** Such as {@code 813 MiB} or {@code 13.4 MiB}. */
+  public static String bytes(long bytes) {
+    if (bytes < 1024) {
+      return bytes + " B";
+    }
+    int unit = Math.min((63 - Long.numberOfLeadingZeros(bytes)) / 10, UNITS.size());
+    double size = bytes / Math.pow(1024, unit);
+    return String.format(
+        Locale.ROOT, size < 100 ? "%.1f %s" : "%.0f %s", size, UNITS.get(unit - 1));
+  }
+
+  /** Such as {@code 0.56 s}. */
+  public static String seconds(long nanos) {
+    return String.format(Locale.ROOT, nanos < 10_000_000_000L ? "%.2f s" : "%.1f s", nanos / 1e9);
+  }
+
+  /** A time in the form that {@code --until} takes. */
+  public static String time(long millis) {
+    return Instant.ofEpochMilli(millis).toString();
+  }
+
+  /** Such as {@code 1 chunk} or {@code 4 chunks}. */
+  public static String count(long number, String thing) {
+    return number + " " + thing + (number == 1 ? "" : "s");
+  }
+
+  /** How the tools refer to the source of a backup. */
+  public static String source(BackupManifest backup) {
+    if (backup.isPartial()) {
+      return "a part";
+    }
+    return backup.source().set().isEmpty()
+        ? "a standalone node"
+        : "set \"" + backup.source().set() + "\"";
+  }
+}

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.oplog.DiskFullException;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupDirectory;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.BackupParts;
+import io.tapdb.replica.backup.BackupRules;
+import io.tapdb.replica.backup.BackupRun;
+import io.tapdb.replica.backup.OplogArchiver;
+import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.server.process.SystemClock;
+import io.tapdb.server.process.WorkerPool;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** Takes backups into a directory on real threads, and says what happens. */
+public final class TakeBackup {
+  private static final long REACHED_NANOS = 60_000_000_000L;
+
+  private final Path dir;
+  private final Terminal terminal;
+  private int keep;
+  private boolean fullSpeed;
+
+  public TakeBackup(Path dir, Terminal terminal) {
+    this.dir = dir;
+    this.terminal = terminal;
+  }
+
+  /** Has each backup drop all but the newest ones; 0 keeps all. */
+  public TakeBackup keeping(int backups) {
+    keep = backups;
+    return this;
+  }
+
+  /** Sets whether a single backup goes on without pauses while its source takes writes. */
+  TakeBackup atFullSpeed(boolean wanted) {
+    fullSpeed = wanted;
+    return this;
+  }
+
+  /**
+   * Takes one backup.
+   *
+   * @param partial what a partial backup selects; empty for a whole one
+   * @throws TapdbException if it is not complete
+   */
+  public BackupManifest once(Peers peers, SourceAddress address, Doc partial) throws IOException {
+    Report report = new Report(address, false);
+    return run(
+        peers,
+        report,
+        parts ->
+            new BackupRun(parts, address, partial, report)
+                .keeping(keep)
+                .atFullSpeed(fullSpeed)
+                .start());
+  }
+
+  /** Follows the oplog; returns only by an exception. */
+  void follow(Peers peers, SourceAddress address) throws IOException {
+    Report report = new Report(address, true);
+    run(peers, report, parts -> new OplogArchiver(parts, address, keep, report).start());
+  }
+
+  private BackupManifest run(Peers peers, Report report, Consumer<BackupParts> start)
+      throws IOException {
+    BackupDirectory directory = DirectoryDisk.writable(dir, report::warn);
+    WorkerPool loop = new WorkerPool(1, Integer.MAX_VALUE, report.end::completeExceptionally);
+    try {
+      start.accept(
+          new BackupParts(peers, loop, loop, new SystemClock(), directory, BackupRules.SOUND));
+      return report.end.join();
+    } catch (CompletionException failed) {
+      if (failed.getCause() instanceof TapdbException why) {
+        throw new TapdbException(
+            why.code(),
+            report.begun
+                ? "the backup is not complete: " + why.getMessage()
+                : why.getMessage() + advice(why, report.wasConnected));
+      }
+      throw failed;
+    } finally {
+      var unused = loop.stop();
+    }
+  }
+
+  /**
+   * What to do about a backup that has not begun; {@code answered} says that a source was found.
+   */
+  private static String advice(TapdbException why, boolean answered) {
+    if (why.code() != ErrorCode.HOST_UNREACHABLE) {
+      return "";
+    }
+    if (answered) {
+      return DiskFullException.isReportedBy(why.getMessage())
+          ? ". A source needs a little room on its own disk: make some, or choose another member"
+              + " with readPreference=secondary or directConnection=true in the URI"
+          : "";
+    }
+    return why.getMessage().contains(": it is ")
+        ? ""
+        : ". Is a node running there, and does it need --tls?";
+  }
+
+  private final class Report implements OplogArchiver.Listener {
+    final CompletableFuture<BackupManifest> end = new CompletableFuture<>();
+    volatile boolean begun;
+    volatile boolean wasConnected;
+    private final SourceAddress address;
+    private final boolean follows;
+    private long begunNanos = System.nanoTime();
+    private long reachedNanos = System.nanoTime();
+    private Bar bar;
+    private String problem = "";
+
+    Report(SourceAddress address, boolean follows) {
+      this.address = address;
+      this.follows = follows;
+    }
+
+    /** Until then the tool has mostly loaded its classes. */
+    @Override
+    public void connected() {
+      if (!wasConnected) {
+        wasConnected = true;
+        begunNanos = System.nanoTime();
+      }
+    }
+
+    @Override
+    public void opened(BackupManifest backup) {
+      if (follows && !begun) {
+        begunNanos = System.nanoTime();
+      }
+      begun = true;
+      String host = backup.source().host();
+      say(
+          host.isEmpty() && address.seeds().contains(ToolNode.HOST)
+              ? "Storing the copy in " + Sizes.count(backup.files().size(), "data block")
+              : "Starting backup of "
+                  + Sizes.source(backup)
+                  + " from "
+                  + (host.isEmpty() ? address.seeds().getFirst() : host)
+                  + " as of "
+                  + Sizes.time(backup.end().millis())
+                  + " with "
+                  + Sizes.count(backup.files().size(), "data block"));
+      bar = terminal.bar(backup.bytes());
+    }
+
+    @Override
+    public void moved(long bytes) {
+      bar.moveTo(bytes);
+    }
+
+    @Override
+    public void found(long bytes) {
+      bar.skip(bytes);
+    }
+
+    @Override
+    public void retrying(String reason) {
+      if (!reason.equals(problem)) {
+        problem = reason;
+        warn(reason + "; trying again");
+      }
+    }
+
+    @Override
+    public void done(BackupManifest backup, BackupRun.Totals totals) {
+      begun = false;
+      bar.finish();
+      if (!totals.leftOver().isEmpty()) {
+        warn("old backups and files were not all removed: " + totals.leftOver());
+      }
+      say(
+          "Backup "
+              + backup.name()
+              + " is complete"
+              + (totals.shared() == 0
+                  ? ""
+                  : "; " + Sizes.bytes(totals.shared()) + " of it were in the directory already")
+              + (totals.dropped() == 0
+                  ? ""
+                  : "; removed " + Sizes.count(totals.dropped(), "old backup")));
+      boolean isSmaller = totals.received() < backup.content().bytes();
+      say(
+          "Received "
+              + Sizes.bytes(totals.received())
+              + (isSmaller ? " of compressed data in " : " of files and oplog in ")
+              + Sizes.count(totals.chunks(), "chunk")
+              + " for "
+              + Sizes.count(backup.content().collections(), "collection")
+              + " in "
+              + Sizes.seconds(System.nanoTime() - begunNanos)
+              + ", "
+              + Sizes.bytes(backup.content().bytes())
+              + (isSmaller ? " uncompressed" : " of documents")
+              + "; not included: "
+              + String.join(", ", backup.omitted()));
+      if (!follows) {
+        end.complete(backup);
+      }
+    }
+
+    @Override
+    public void following(HostPort source) {
+      problem = "";
+      say("Following the oplog of " + source + " until this process is stopped");
+    }
+
+    @Override
+    public void reached(OpTime entry, long millis) {
+      if (System.nanoTime() - reachedNanos > REACHED_NANOS) {
+        reachedNanos = System.nanoTime();
+        say("The oplog is stored up to " + Sizes.time(millis));
+      }
+    }
+
+    @Override
+    public void lost(OpTime after) {
+      warn(
+          "the source no longer has the oplog after "
+              + Sizes.time(after.seconds() * 1000)
+              + "; the time from then to the next backup cannot be restored");
+    }
+
+    @Override
+    public void failed(TapdbException why) {
+      endLine();
+      end.completeExceptionally(why);
+    }
+
+    private void say(String line) {
+      endLine();
+      terminal.say(line);
+    }
+
+    private void warn(String line) {
+      endLine();
+      terminal.warn(line);
+    }
+
+    private void endLine() {
+      if (bar != null) {
+        bar.close();
+      }
+    }
+  }
+}

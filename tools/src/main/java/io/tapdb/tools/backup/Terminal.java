@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.document.Printable;
+import java.io.PrintWriter;
+import picocli.CommandLine;
+
+/** Where the tools write for people. */
+public final class Terminal {
+  private final PrintWriter out;
+  private final PrintWriter err;
+  private final boolean redraws;
+
+  /**
+   * A terminal on those streams.
+   *
+   * @param redraws whether a line of the output can be written again
+   */
+  public Terminal(PrintWriter out, PrintWriter err, boolean redraws) {
+    this.out = out;
+    this.err = err;
+    this.redraws = redraws;
+  }
+
+  /** The streams of a command; the launcher says whether its output is a terminal. */
+  static Terminal of(CommandLine line, boolean noProgress) {
+    boolean isTerminal = System.getProperty("tapdb.terminals", "").contains("1");
+    return new Terminal(line.getOut(), line.getErr(), isTerminal && !noProgress);
+  }
+
+  /** Writes a line of the result. */
+  public void say(String line) {
+    out.println(Printable.line(line));
+    out.flush();
+  }
+
+  /** Writes a line about a problem. */
+  public void warn(String line) {
+    err.println("tapdb: " + Printable.line(line));
+    err.flush();
+  }
+
+  /** Begins to show the progress towards that many bytes. */
+  public Bar bar(long total) {
+    return new Bar(out, redraws, total, System::nanoTime);
+  }
+}

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.oplog.io.DurableDirectories;
+import io.tapdb.replica.ReplicaNode;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.backup.StoredFile;
+import io.tapdb.replica.peer.PeerStream;
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.peer.StreamListener;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.ReplySink;
+import io.tapdb.server.config.DataDirectory;
+import io.tapdb.server.config.SecurityOptions;
+import io.tapdb.server.config.ServerOptions;
+import io.tapdb.server.log.ServerLog;
+import io.tapdb.server.process.NodeProcess;
+import io.tapdb.tools.definitions.Rehearsal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A standalone node inside a tool, on a temporary directory: a backup that is woken to be read, or
+ * an empty node that collects a partial one or tries definitions out. It listens nowhere and
+ * connects to no other set, so only this process can use it.
+ */
+public final class ToolNode implements Rehearsal.Stage {
+  private static final String TEMPORARY = "tmp";
+  private static final String PREFIX = "tapdb-node-";
+  static final HostPort HOST = new HostPort("this-tool", HostPort.DEFAULT_PORT);
+  private static final long OPLOG_MEGABYTES = 256;
+  private static final long CACHE_MEGABYTES = 32;
+  private static final long TIMEOUT_MILLIS = 30_000;
+  private static final long ABANDONED_MILLIS = 600_000;
+
+  private final Path directory;
+  private final NodeProcess process;
+
+  private ToolNode(Path directory, NodeProcess process) {
+    this.directory = directory;
+    this.process = process;
+  }
+
+  /**
+   * Shows a moment of a backup: the node takes no writes, and nothing expires.
+   *
+   * @param dir the backup directory, which has the temporary directory if it can be written to
+   * @throws TapdbException if a file of the backup is damaged or missing
+   */
+  public static ToolNode wake(RestorePlan plan, Path dir, Terminal terminal) throws IOException {
+    Path directory = temporary(dir);
+    try {
+      DataDirectory data = DataDirectory.open(directory, ServerOptions.ROCKSDB);
+      link(plan.backup(), dir, DurableDirectories.createPrivate(directory.resolve("base.import")));
+      new Restoring(dir, plan, terminal).build(data, true);
+      return start(directory);
+    } catch (IOException | RuntimeException failed) {
+      Staging.delete(directory);
+      throw failed;
+    }
+  }
+
+  /** A node without data that takes writes, for a backup directory. */
+  public static ToolNode empty(Path dir) throws IOException {
+    // the backup that follows gives the warnings
+    var unused = DirectoryDisk.writable(dir, warning -> {});
+    return start(temporary(dir));
+  }
+
+  /** The same in the temporary directory of the system. */
+  static ToolNode scratch() throws IOException {
+    Path directory = Files.createTempDirectory(PREFIX);
+    try {
+      return start(directory);
+    } catch (IOException | RuntimeException failed) {
+      Staging.delete(directory);
+      throw failed;
+    }
+  }
+
+  private static ToolNode start(Path directory) throws IOException {
+    ServerLog log = ServerLog.open(directory.resolve("node.log"));
+    return new ToolNode(directory, NodeProcess.embed(options(directory), log));
+  }
+
+  static ServerOptions options(Path directory) {
+    return new ServerOptions(
+        "",
+        directory,
+        0,
+        ServerOptions.DEFAULT_BIND_ADDRESS,
+        OPLOG_MEGABYTES,
+        0,
+        CACHE_MEGABYTES,
+        ServerOptions.ROCKSDB,
+        null,
+        Map.of("ttlMonitorEnabled", "false"),
+        SecurityOptions.NONE);
+  }
+
+  /** Table files are never changed, so they need no room a second time. */
+  private static void link(BackupManifest backup, Path dir, Path into) {
+    try {
+      for (StoredFile file : backup.files()) {
+        if (file.isTable()) {
+          Files.createLink(into.resolve(file.name()), dir.resolve(file.path()));
+        }
+      }
+    } catch (IOException | UnsupportedOperationException withoutLinks) {
+      // the others are copied
+    }
+  }
+
+  /** Also removes what killed tools have left in the backup directory. */
+  private static Path temporary(Path dir) throws IOException {
+    if (!Files.isWritable(dir) || !DirectorySync.isPossible(dir)) {
+      return Files.createTempDirectory(PREFIX);
+    }
+    Path parent = Files.createDirectories(dir.resolve(TEMPORARY));
+    try (Stream<Path> left = Files.list(parent)) {
+      for (Path each : left.toList()) {
+        if (each.getFileName().toString().startsWith(PREFIX)
+            && each.toFile().lastModified() < System.currentTimeMillis() - ABANDONED_MILLIS
+            && DataDirectory.processUsing(each) == null) {
+          Staging.delete(each);
+        }
+      }
+    }
+    return Files.createTempDirectory(parent, PREFIX);
+  }
+
+  public ReplicaNode node() {
+    return process.node();
+  }
+
+  /** The name under which {@link #peers} reaches it. */
+  public HostPort host() {
+    return HOST;
+  }
+
+  /** This node as the source of a backup. */
+  public SourceAddress address() {
+    return new SourceAddress(List.of(HOST), "", SourceAddress.Preference.DIRECT, TIMEOUT_MILLIS);
+  }
+
+  /**
+   * Runs a command and waits for its reply.
+   *
+   * @throws TapdbException if it fails
+   */
+  @Override
+  public Doc run(String database, Doc command) {
+    CompletableFuture<Doc> answered = new CompletableFuture<>();
+    dispatch(database, command, answered::complete);
+    Doc reply = answered.join();
+    if (Numbers.toDouble(reply.get("ok")) != 1) {
+      ErrorCode code = ErrorCode.of(reply.get("code").int32());
+      throw new TapdbException(
+          code == null ? ErrorCode.OPERATION_FAILED : code, reply.get("errmsg").string());
+    }
+    return reply;
+  }
+
+  private void dispatch(String database, Doc command, ReplySink sink) {
+    Connection connection = new Connection(Connection.UNNUMBERED, "127.0.0.1:0");
+    node().dispatcher().dispatch(connection, database, command.toByteArray(), sink);
+  }
+
+  /** Calls to any address go to this node: to the command's {@code $db}, or else to admin. */
+  public Peers peers() {
+    return new Peers() {
+      @Override
+      public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+        dispatch(command.has("$db") ? null : "admin", command, listener::replied);
+      }
+
+      @Override
+      public PeerStream open(HostPort to, Doc opening, StreamListener listener) {
+        return Peers.NONE.open(to, opening, listener);
+      }
+
+      @Override
+      public void probe(HostPort to, long timeoutMillis, Consumer<Probe> result) {
+        result.accept(Probe.ACCEPTED);
+      }
+
+      @Override
+      public void onLost(Consumer<HostPort> listener) {
+        // there is no connection that could be lost
+      }
+
+      @Override
+      public void retain(Set<HostPort> members) {
+        // there is no connection to keep
+      }
+    };
+  }
+
+  /** Stops the node and deletes its directory. */
+  @Override
+  public void close() throws IOException {
+    try {
+      process.close();
+    } finally {
+      Staging.delete(directory);
+    }
+  }
+}

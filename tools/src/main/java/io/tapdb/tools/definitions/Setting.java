@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.definitions;
+
+import io.tapdb.document.AnyErrorCode;
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonOrder;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.identity.Author;
+import io.tapdb.replica.link.job.Job;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The definitions that belong to the set as a whole; each is one file. */
+enum Setting {
+  SET(Setting::readSet, (wanted, now, drops) -> SettingChanges.ofSet(wanted, now)),
+  PARAMETERS(
+      Setting::readParameters, (wanted, now, drops) -> SettingChanges.ofParameters(wanted, now)),
+  REPLICATION(
+      Setting::readReplication, (wanted, now, drops) -> SettingChanges.ofReplication(wanted, now)),
+  JOBS(Setting::readJobs, SettingChanges::ofJobs);
+
+  /**
+   * How a node says that it is in no set, takes no part in cluster replication, or is too old to.
+   */
+  private static final Set<AnyErrorCode> NOT_THERE =
+      Set.of(
+          ErrorCode.NO_REPLICATION_ENABLED,
+          ErrorCode.DEFAULT_CONCERNS_ALONE,
+          ErrorCode.ILLEGAL_OPERATION,
+          ErrorCode.COMMAND_NOT_FOUND);
+
+  private interface Comparison {
+    List<Change> changes(Doc wanted, Doc present, boolean drops);
+  }
+
+  @SuppressWarnings("ImmutableEnumChecker") // functions without state
+  private final Function<Endpoint, Doc> reader;
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Comparison comparison;
+
+  Setting(Function<Endpoint, Doc> reader, Comparison comparison) {
+    this.reader = reader;
+    this.comparison = comparison;
+  }
+
+  String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** The content of its file for a set as it is now. */
+  Doc read(Endpoint set) {
+    return reader.apply(set);
+  }
+
+  List<Change> changes(Doc wanted, Doc present, boolean drops) {
+    return comparison.changes(wanted, present, drops);
+  }
+
+  private static Doc ifThere(Endpoint set, DocWriter command) {
+    try {
+      return set.run("admin", command.build());
+    } catch (TapdbException refused) {
+      if (NOT_THERE.contains(refused.code())) {
+        return Doc.EMPTY;
+      }
+      throw refused;
+    }
+  }
+
+  /** Leaves out what changes with every election or reconfiguration. */
+  private static Doc readSet(Endpoint set) {
+    Doc config = Docs.part(ifThere(set, new DocWriter().put("replSetGetConfig", 1)), "config");
+    return config.isEmpty()
+        ? config
+        : new DocWriter()
+            .copyAll(Docs.without(config, "version", "term", "settings"))
+            .put("settings", Docs.without(Docs.part(config, "settings"), "replicaSetId"))
+            .build();
+  }
+
+  private static Doc readParameters(Endpoint set) {
+    DocWriter runtime =
+        new DocWriter().open("getParameter").put("allParameters", true).put("setAt", "runtime");
+    Doc all = set.run("admin", runtime.close().build());
+    DocWriter file = new DocWriter().open("members");
+    for (String name : Docs.names(Docs.without(all, "ok", "operationTime", "$clusterTime"))) {
+      file.put(name, name.endsWith("Password") ? Value.MISSING : all.get(name));
+    }
+    file.close().open("cluster");
+    Doc cluster = ifThere(set, new DocWriter().put("getClusterParameter", "*"));
+    Docs.byName(cluster, "clusterParameters", "_id")
+        .forEach((name, each) -> file.put(name, Docs.without(each, "_id", "clusterParameterTime")));
+    file.close().open("concerns");
+    Doc concerns = ifThere(set, new DocWriter().put("getDefaultRWConcern", 1));
+    for (String name : List.of("defaultReadConcern", "defaultWriteConcern")) {
+      boolean isChosen = concerns.get(name + "Source").sameBytes(Value.of("global"));
+      file.put(name, isChosen ? concerns.get(name) : Value.MISSING);
+    }
+    return file.close().build();
+  }
+
+  /** The databases that an origin offers; those of a replica are the origin's to decide. */
+  private static Doc readReplication(Endpoint set) {
+    Doc status =
+        ifThere(set, new DocWriter().put("clusterReplicationStatus", "origin").put("tasks", 0));
+    DocWriter file = new DocWriter().open("databases");
+    Docs.byName(status, "databases", "dbName")
+        .forEach(
+            (name, each) -> {
+              if (each.get("role").sameBytes(Value.of("carried"))) {
+                file.put(name, each.get("enabled"));
+              }
+            });
+    return file.close().build();
+  }
+
+  private static Doc readJobs(Endpoint set) {
+    List<Doc> jobs =
+        set.documentsOf(Job.STORED).stream()
+            .map(job -> Docs.without(job, "nextRun", "lastRun", Author.FIELD))
+            .sorted(Comparator.comparing(job -> job.get("_id"), BsonOrder.COMPARATOR))
+            .toList();
+    return new DocWriter().put("jobs", Docs.array(jobs)).build();
+  }
+}
