@@ -28,11 +28,11 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The session and the table of docs/links.md, typed into a real set of one member. */
+/** The session of links.md and the NATS table of migrating.md, typed into a real set of one. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(120)
 class LinksPageTest {
-  private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/links.md");
+  private static final Path DOCS = Path.of(System.getProperty("tapdb.root"), "docs");
   private static final Pattern TYPED =
       Pattern.compile("(?m)^(\\$|rs0 \\[primary] shop>) (.*)\\n((?:(?!\\$ |rs0 |```).*\\n)*+)");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+?) \\| `(.+?)` \\|.*\\|$");
@@ -97,10 +97,10 @@ class LinksPageTest {
     node.close();
   }
 
-  private static String section(String heading) throws IOException {
-    String page = Files.readString(PAGE);
+  private static String section(String file, String heading) throws IOException {
+    String page = Files.readString(DOCS.resolve(file));
     int begin = page.indexOf("\n## " + heading);
-    int end = page.indexOf("\n## ", begin + 1);
+    int end = page.indexOf("\n##", begin + 1);
     return page.substring(begin, end < 0 ? page.length() : end);
   }
 
@@ -137,7 +137,8 @@ class LinksPageTest {
   @Test
   @Order(1)
   void theSessionPrintsWhatThePageShows() throws IOException {
-    List<MatchResult> lines = TYPED.matcher(section("A first session")).results().toList();
+    List<MatchResult> lines =
+        TYPED.matcher(section("links.md", "A first session")).results().toList();
     assertThat(lines).hasSizeGreaterThan(7);
     for (MatchResult line : lines) {
       String typed = line.group(2);
@@ -157,7 +158,7 @@ class LinksPageTest {
     }
     List<String> drawn =
         ARROW
-            .matcher(section("The graph"))
+            .matcher(section("links.md", "The graph"))
             .results()
             .map(arrow -> "\"shop." + arrow.group(1) + "\" -> " + arrow.group(2))
             .toList();
@@ -192,7 +193,8 @@ class LinksPageTest {
   void eachRowOfTheTableForNatsDoesWhatItSays() throws IOException {
     Map<String, String> effects = new LinkedHashMap<>();
     EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
-    List<MatchResult> rows = ROW.matcher(section("Coming from NATS JetStream")).results().toList();
+    List<MatchResult> rows =
+        ROW.matcher(section("migrating.md", "Coming from NATS JetStream")).results().toList();
     assertThat(rows).extracting(row -> row.group(1)).containsExactlyElementsOf(effects.keySet());
     for (MatchResult row : rows) {
       engine.eval("var last = " + row.group(2).replace("127.0.0.1:27117", node.host()), "page");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example and the page on the replication between clusters, typed into two real nodes. */
+/** Types the example, cluster-replication.md and the DolphinDB table of migrating.md. */
 @Timeout(900)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterReplicationPageTest {
@@ -177,10 +177,8 @@ class ClusterReplicationPageTest {
   private static List<MatchResult> session(String heading) throws IOException {
     String page = Files.readString(ROOT.resolve("docs/cluster-replication.md"));
     int begin = page.indexOf("\n## " + heading);
-    return TYPED
-        .matcher(page.substring(begin, page.indexOf("\n## ", begin + 1)))
-        .results()
-        .toList();
+    int end = page.indexOf("\n## ", begin + 1);
+    return TYPED.matcher(page.substring(begin, end < 0 ? page.length() : end)).results().toList();
   }
 
   /** Without times, what follows from them, and the widths of columns. */
@@ -255,9 +253,9 @@ class ClusterReplicationPageTest {
   void eachRowOfTheTableDoesWhatItSays() throws IOException {
     Map<String, String> effects = new LinkedHashMap<>();
     EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
-    String page = Files.readString(ROOT.resolve("docs/cluster-replication.md"));
+    String page = Files.readString(ROOT.resolve("docs/migrating.md"));
     List<MatchResult> rows =
-        ROW.matcher(page.substring(page.indexOf("## Coming"))).results().toList();
+        ROW.matcher(page.substring(page.indexOf("## Coming from DolphinDB"))).results().toList();
     assertThat(rows).extracting(row -> row.group(1)).containsExactlyElementsOf(effects.keySet());
     for (MatchResult row : rows) {
       Side side = row.group(2).equals("origin") ? origin : replica;
