@@ -16,12 +16,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: an operator who has only docs/security.md gets a set with roles and TLS. Method: its blocks
- * are typed into one bash, on a machine of its own whose ports are free.
+ * Goal: an operator who follows docs/security.md gets a set with roles and TLS. Method: its blocks,
+ * and the one of docs/tls.md that it refers to, are typed into one bash, on a machine of its own
+ * whose ports are free.
  */
 class SecurityPageTest {
   private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/security.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
+  private static final String CERTIFICATES = "Run the commands under [Certificates](tls.md";
   private static final String PASSWORD = "pass@word:of/the page";
 
   /** Stops at the first failure, and leaves no node behind. */
@@ -33,24 +35,51 @@ class SecurityPageTest {
       """
           .formatted(PASSWORD);
 
+  /** The page's backup user can export data, users and roles, and they work on another node. */
+  private static final String EXPORT =
+      """
+      mkdir -m 700 dump
+      save() { ./tapdb export "tapdb://$hosts/admin?replicaSet=rs0" --tlsCAFile ca.pem \\
+        -u bak --type bson "$@"; }
+      save --db shop --collection stock --file dump/stock.bson
+      save --collection system.users --file dump/users.bson
+      save --collection system.roles --file dump/roles.bson
+      ./tapdb start --dbpath restored --port 27020 --logpath restored.log &
+      load() { ./tapdb import tapdb://127.0.0.1:27020/admin "$@"; }
+      load --db shop --collection stock --file dump/stock.bson
+      load --collection system.roles --file dump/roles.bson
+      load --collection system.users --file dump/users.bson
+      ./tapdb shell tapdb://127.0.0.1:27020/shop -u app \\
+        --eval 'print("restored: " + db.stock.findOne()._id)'
+      """;
+
   @TempDir private Path directory;
 
   @Test
   @Tag("soak")
   @Timeout(900)
   void everyBlockOfThePageDoesWhatItSays() throws IOException, InterruptedException {
-    assertThat(type(Files.readString(PAGE)))
+    assertThat(type(withCertificates(Files.readString(PAGE))))
         .contains("as app: Unauthorized", "as nobody: Unauthorized")
         .contains("\"authenticate\"", "\"authCheck\"")
         .contains("3 documents imported into admin.system.users", "restored: apple")
         .doesNotContain(PASSWORD);
   }
 
+  /** Puts the block that creates certificates where the page sends its reader to it. */
+  private static String withCertificates(String page) throws IOException {
+    String tls = Files.readString(PAGE.resolveSibling("tls.md"));
+    String section = tls.substring(tls.indexOf("### Certificates"));
+    String block = BLOCK.matcher(section).results().findFirst().orElseThrow().group();
+    assertThat(page).containsOnlyOnce(CERTIFICATES);
+    return page.replace(CERTIFICATES, block + "\n");
+  }
+
   private String type(String page) throws IOException, InterruptedException {
     Optional<Machines> started = Machines.start(1, directory);
     assumeTrue(started.isPresent(), "this user may not create network namespaces (unshare, ip)");
     try (Machines machines = started.get()) {
-      Path script = Files.writeString(directory.resolve("typed.sh"), script(page));
+      Path script = Files.writeString(directory.resolve("typed.sh"), script(page) + EXPORT);
       String said = machines.run("10.0.0.11", "bash " + script);
       assertThat(said).startsWith("0 ");
       return said;

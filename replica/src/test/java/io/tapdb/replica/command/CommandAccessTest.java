@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +72,16 @@ class CommandAccessTest {
     return Files.readAllLines(page).stream()
         .dropWhile(line -> !line.equals("## Commands"))
         .filter(line -> line.startsWith("| `"))
+        .flatMap(CommandAccessTest::rowForEachCommand)
         .toList();
+  }
+
+  /** Commands with the same needs share a row, in which NAME stands for each one's name. */
+  private static Stream<String> rowForEachCommand(String row) {
+    int end = row.indexOf("` | ");
+    String needs = row.substring(end);
+    return Stream.of(row.substring("| `".length(), end).split("`, `"))
+        .map(name -> "| `" + name + needs.replace("NAME", name));
   }
 
   /** The two columns of the table. */
