@@ -197,11 +197,12 @@ public final class Commands {
     commands.addAll(all.settings());
     commands.add(new ReplSetCheckpointCommand(checkpoints));
     commands.add(new MemoryDocumentsCommand(node.data()));
-    commands.add(new FeedCommand(node));
-    commands.add(new FeedHoldCommand(node.feeds().holds()));
+    commands.add(new FeedCommand(node, links.feeds()));
+    commands.add(new FeedHoldCommand(links.feeds().holds()));
     commands.add(new BackupCommand(new BackupSource(node)));
-    commands.addAll(ReaderCommand.all(node.feeds().readers(), all.acknowledgement));
-    commands.add(new CreateReaderCommand(node, all.acknowledgement));
+    commands.addAll(ReaderCommand.all(links.feeds().readers(), all.acknowledgement));
+    commands.add(
+        new CreateReaderCommand(node.data(), node.levels(), links.feeds(), all.acknowledgement));
     commands.addAll(SearchIndexCommand.all());
     commands.addAll(UserCommands.of(node, all.acknowledgement));
     ClusterControl cluster =
@@ -244,7 +245,7 @@ public final class Commands {
             replies,
             stages(),
             new WritingAggregation(writeParts(), node.requestHooks().flow()),
-            new ChangeStreamOpening(node, replies)),
+            new ChangeStreamOpening(node, links.feeds(), replies)),
         new CountCommand(reads, options),
         new DistinctCommand(data, options),
         new ExplainCommand(reads, options, node.process()),

@@ -146,7 +146,6 @@ final class NodeAssembly {
             operations,
             cursors,
             watching,
-            feeds(member, watching),
             new Sessions(ports.clock(), settings.limits().sessions()),
             new OpenTransactions(
                 new OpenTransactions.Parts(
@@ -166,12 +165,11 @@ final class NodeAssembly {
             ports.log(),
             ports.process(),
             ports.onFault());
-    return ReplicaNode.begin(ports, context, settings, rules);
-  }
-
-  private Feeds feeds(Membership member, Watching watching) {
-    return new Feeds(
-        new FeedParts(data, member, watching.tail(), watching.requests(), rules.feeds(), ports));
+    Feeds feeds =
+        new Feeds(
+            new FeedParts(
+                data, member, watching.tail(), watching.requests(), rules.feeds(), ports));
+    return ReplicaNode.begin(ports, context, feeds, settings, rules);
   }
 
   private RequestHooks traffic(Membership member) {

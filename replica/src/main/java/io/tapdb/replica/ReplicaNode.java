@@ -71,16 +71,16 @@ public final class ReplicaNode implements AutoCloseable {
   private volatile boolean closing;
 
   private ReplicaNode(
-      NodePorts ports, NodeContext context, NodeSettings settings, SafetyRules rules) {
+      NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules) {
     this.ports = ports;
     this.data = context.data();
     this.context = context;
     this.checkpoints =
         new Checkpoints(data, ports.clock(), ports.random(), ports.workers(), ports.log());
-    this.links = LinkServices.of(context, ports, rules.links(), settings.volatileStore());
-    this.clusters = new ClusterReplication(context, ports, links.links());
+    this.links = LinkServices.of(context, feeds, ports, rules.links(), settings.volatileStore());
+    this.clusters = new ClusterReplication(context, feeds, ports, links.links());
     this.commands = Commands.table(context, checkpoints, links, clusters, settings.volatileStore());
-    this.jobs = new Jobs(context, ClonePrivileges::checkView);
+    this.jobs = new Jobs(context, feeds, ClonePrivileges::checkView);
     CloneCommands.of(context, jobs).forEach(commands::add);
     links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);
@@ -116,9 +116,9 @@ public final class ReplicaNode implements AutoCloseable {
 
   /** Accepts requests from here on; called once everything is constructed. */
   static ReplicaNode begin(
-      NodePorts ports, NodeContext context, NodeSettings settings, SafetyRules rules)
+      NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules)
       throws IOException {
-    ReplicaNode node = new ReplicaNode(ports, context, settings, rules);
+    ReplicaNode node = new ReplicaNode(ports, context, feeds, settings, rules);
     node.start();
     return node;
   }
@@ -149,7 +149,7 @@ public final class ReplicaNode implements AutoCloseable {
     refill.check();
     repeat(CURSOR_SWEEP_MILLIS, this::sweepCursors);
     repeat(IMAGE_SWEEP_MILLIS, this::expireImages);
-    repeat(Feeds.TICK_MILLIS, context.feeds()::tick);
+    repeat(Feeds.TICK_MILLIS, links.feeds()::tick);
     clusters.start();
     links.links().start();
     sealLater();
@@ -301,7 +301,7 @@ public final class ReplicaNode implements AutoCloseable {
 
   /** The feeds that it serves and reads. */
   public Feeds feeds() {
-    return context.feeds();
+    return links.feeds();
   }
 
   /** The node's membership in its set. */

@@ -322,7 +322,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   public Feeds feeds() {
-    return node.context().feeds();
+    return node.feeds();
   }
 
   /** The memory that its open cursors hold. */

@@ -9,6 +9,8 @@ import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.Architectures;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
@@ -42,6 +44,13 @@ final class Layers {
           "org.rocksdb..", Set.of("engine"),
           "net.openhft..", Set.of("engine"),
           "io.micrometer..", Set.of("server"));
+
+  /** The top-level packages of replica, each with its subpackages, from the bottom up. */
+  static final List<String> REPLICA_PACKAGES =
+      List.of(
+          ("identity level peer port data parameter session sync slow member concern flow"
+                  + " mirroredread health changestream auth node link backup command")
+              .split(" "));
 
   private Layers() {}
 
@@ -86,6 +95,7 @@ final class Layers {
         rules.add(noCyclesIn(module));
       }
     }
+    rules.add(inOrder("replica", REPLICA_PACKAGES));
     for (String module : CORES) {
       rules.add(noThreadsIn(module));
       rules.add(noClockOrRandomnessIn(module));
@@ -142,6 +152,33 @@ final class Layers {
         .should()
         .beFreeOfCycles()
         .allowEmptyShould(true);
+  }
+
+  /**
+   * Each top-level package of a module is listed, and depends only on those before it. The classes
+   * of the module's own package put the others together, so they come last.
+   */
+  static ArchRule inOrder(String module, List<String> bottomUp) {
+    String root = ROOT + module;
+    LayeredArchitecture layers =
+        Architectures.layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer(module)
+            .definedBy(root)
+            .whereLayer(module)
+            .mayNotBeAccessedByAnyLayer();
+    List<String> above = new ArrayList<>(List.of(module));
+    for (String name : bottomUp.reversed()) {
+      layers =
+          layers
+              .layer(name)
+              .definedBy(root + "." + name + "..")
+              .whereLayer(name)
+              .mayOnlyBeAccessedByLayers(above.toArray(String[]::new));
+      above.add(name);
+    }
+    return layers.ensureAllClassesAreContainedInArchitectureIgnoring(
+        JavaClass.Predicates.resideOutsideOfPackage(packages(module)));
   }
 
   /** Makes each package below a root a slice. */

@@ -11,6 +11,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
 import io.tapdb.acceptance.rules.lower.CycleLower;
 import io.tapdb.acceptance.rules.upper.CycleUpper;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -69,6 +71,19 @@ class LayersTest {
     assertThatThrownBy(() -> Layers.noCyclesIn("acceptance").check(planted))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("Cycle detected");
+  }
+
+  @Test
+  void aPackageThatDependsOnALaterOneOrIsNotListedIsFound() {
+    List<String> swapped = new ArrayList<>(Layers.REPLICA_PACKAGES);
+    Collections.swap(swapped, swapped.indexOf("node"), swapped.indexOf("link"));
+    assertThatThrownBy(() -> Layers.inOrder("replica", swapped).check(classes))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("NodeContext");
+    List<String> withoutLast = Layers.REPLICA_PACKAGES.subList(0, swapped.size() - 1);
+    assertThatThrownBy(() -> Layers.inOrder("replica", withoutLast).check(classes))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("is not contained in architecture");
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.Exposure;
-import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
@@ -38,7 +37,6 @@ import java.util.random.RandomGenerator;
  * @param operations operations in progress
  * @param cursors open cursors of clients
  * @param watching requests that wait for data
- * @param feeds what links read
  * @param sessions logical sessions of clients
  * @param transactions transactions of these sessions
  * @param clusterClock the latest known cluster time
@@ -64,7 +62,6 @@ public record NodeContext(
     OperationRegistry operations,
     Cursors cursors,
     Watching watching,
-    Feeds feeds,
     Sessions sessions,
     OpenTransactions transactions,
     ClusterClock clusterClock,

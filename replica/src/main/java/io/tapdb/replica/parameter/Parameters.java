@@ -6,7 +6,6 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.mirrorreads.MirrorParameters;
-import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.identity.Mechanism;
 import io.tapdb.replica.port.LogLevels;
 import java.util.Collection;
@@ -20,6 +19,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** All parameters of a node. */
 public final class Parameters {
+  /** The most iterations of SCRAM that a node stores, and so the most that a client computes. */
+  public static final int MAX_SCRAM_ITERATIONS = 10_000_000;
+
   /** A year either way. */
   private static final long MAX_OFFSET = 366L * 24 * 3600 * 1000;
 
@@ -131,9 +133,9 @@ public final class Parameters {
   public final Parameter<Long> accessTokenLifetimeSecs =
       add(Parameter.number("accessTokenLifetimeSecs", 900, 1, 86_400));
   private final Parameter<Long> scramIterationCount =
-      add(Parameter.number("scramIterationCount", 10_000, 5000, Scram.MAX_ITERATIONS));
+      add(Parameter.number("scramIterationCount", 10_000, 5000, MAX_SCRAM_ITERATIONS));
   private final Parameter<Long> scramSha256IterationCount =
-      add(Parameter.number("scramSHA256IterationCount", 15_000, 5000, Scram.MAX_ITERATIONS));
+      add(Parameter.number("scramSHA256IterationCount", 15_000, 5000, MAX_SCRAM_ITERATIONS));
 
   /** The parameters of flow control, combined. */
   public final FlowSettings flow = new FlowSettings();

@@ -171,14 +171,6 @@ final class HeapMember implements DirectPeers.Party {
             new OperationRegistry(clock, 1 << 26),
             cursors,
             watching,
-            new Feeds(
-                new FeedParts(
-                    data,
-                    membership,
-                    watching.tail(),
-                    watching.requests(),
-                    FeedRules.SOUND,
-                    ports)),
             new Sessions(clock, 1000),
             new OpenTransactions(
                 new OpenTransactions.Parts(
@@ -203,7 +195,17 @@ final class HeapMember implements DirectPeers.Party {
     } catch (IOException refused) {
       throw new UncheckedIOException(refused);
     }
-    LinkServices links = LinkServices.of(context, ports, LinkRules.SOUND, false);
+    Watching watching = context.watching();
+    Feeds feeds =
+        new Feeds(
+            new FeedParts(
+                data,
+                context.member(),
+                watching.tail(),
+                watching.requests(),
+                FeedRules.SOUND,
+                ports));
+    LinkServices links = LinkServices.of(context, feeds, ports, LinkRules.SOUND, false);
     dispatcher =
         DispatcherAssembly.of(
             context,
@@ -211,7 +213,7 @@ final class HeapMember implements DirectPeers.Party {
                 context,
                 checkpoints,
                 links,
-                new ClusterReplication(context, ports, links.links()),
+                new ClusterReplication(context, feeds, ports, links.links()),
                 volatileStore));
     up = true;
   }

@@ -22,9 +22,6 @@ public enum Scram {
   /** The block index that PBKDF2 appends makes a salt as long as a key. */
   private static final int BLOCK_INDEX_BYTES = 4;
 
-  /** The most iterations that a node stores, and so the most that a client computes. */
-  public static final int MAX_ITERATIONS = 10_000_000;
-
   private final Mechanism mechanism;
   private final int keyBytes;
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.ongres.scram.common.ScramFunctions;
 import io.tapdb.document.TapdbException;
+import io.tapdb.replica.parameter.Parameters;
 import java.security.MessageDigest;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -57,7 +58,7 @@ public final class ScramProof {
     if (!both.startsWith(nonce)
         || salt.length == 0
         || iterations < FEWEST_ITERATIONS
-        || iterations > Scram.MAX_ITERATIONS) {
+        || iterations > Parameters.MAX_SCRAM_ITERATIONS) {
       throw ScramText.malformed("the nonce, the salt or the iteration count is not acceptable");
     }
     byte[] salted = salting.salted(iterations, salt);

@@ -14,6 +14,7 @@ import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.OpenCursor;
 import java.util.function.BiConsumer;
@@ -21,11 +22,13 @@ import java.util.function.BiConsumer;
 /** Opens change streams, once the oplog says what clients do. */
 public final class ChangeStreamOpening {
   private final NodeContext node;
+  private final Feeds feeds;
   private final ChangeStreams streams;
   private final CursorReplies replies;
 
-  public ChangeStreamOpening(NodeContext node, CursorReplies replies) {
+  public ChangeStreamOpening(NodeContext node, Feeds feeds, CursorReplies replies) {
     this.node = node;
+    this.feeds = feeds;
     this.streams = node.watching().streams();
     this.replies = replies;
   }
@@ -85,7 +88,7 @@ public final class ChangeStreamOpening {
         ChangeStream stream = streams.open(asked, request, invocation.operation());
         reply.accept(stream, stream);
       } else {
-        new NamedStreamOpening(node, invocation, request, asked, reply).begin();
+        new NamedStreamOpening(node, feeds, invocation, request, asked, reply).begin();
       }
     } catch (TapdbException failed) {
       throw StreamErrors.labelled(failed);

@@ -16,6 +16,7 @@ import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.feed.NamedReader;
 import io.tapdb.replica.link.feed.NamedReaders;
 import io.tapdb.replica.link.feed.NamedStream;
@@ -28,6 +29,7 @@ import java.util.function.BiConsumer;
  */
 final class NamedStreamOpening implements WriteListener<ResumeToken> {
   private final NodeContext node;
+  private final Feeds feeds;
   private final Invocation invocation;
   private final AggregateRequest request;
   private final NamedReader reader;
@@ -41,11 +43,13 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
    */
   NamedStreamOpening(
       NodeContext node,
+      Feeds feeds,
       Invocation invocation,
       AggregateRequest request,
       StreamRequest asked,
       BiConsumer<QueryCursor, Signal> opened) {
     this.node = node;
+    this.feeds = feeds;
     this.invocation = invocation;
     this.request = request;
     this.reader = ChangeStreamStage.reader(request);
@@ -64,7 +68,7 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
           new AccessCheck(invocation.identity(), invocation.database(), invocation.command());
       privileges.need(Action.UPDATE.onCollection());
     }
-    NamedReaders readers = node.feeds().readers();
+    NamedReaders readers = feeds.readers();
     readers.requirePrimary();
     ResumeToken start = namesPlace() ? asked.from() : null;
     node.levels()
@@ -108,7 +112,7 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
 
   private void openOnData(StreamRequest stream) {
     NamedStream cursor =
-        node.feeds()
+        feeds
             .readers()
             .open(reader, stream, request, node.watching().streams(), invocation.operation());
     opened.accept(cursor, cursor);

@@ -16,11 +16,13 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.feed.NamedReader;
-import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.node.FeatureLevels;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -43,12 +45,17 @@ public final class CreateReaderCommand extends Command {
   private static final String START = "startAtOperationTime";
   private static final Set<String> FIELDS = Set.of("name", "after", "startAtOperationTime");
 
-  private final NodeContext node;
+  private final NodeData data;
+  private final FeatureLevels levels;
+  private final Feeds feeds;
   private final Acknowledgement acknowledgement;
 
-  public CreateReaderCommand(NodeContext node, Acknowledgement acknowledgement) {
+  public CreateReaderCommand(
+      NodeData data, FeatureLevels levels, Feeds feeds, Acknowledgement acknowledgement) {
     super(SPEC);
-    this.node = node;
+    this.data = data;
+    this.levels = levels;
+    this.feeds = feeds;
     this.acknowledgement = acknowledgement;
   }
 
@@ -70,7 +77,7 @@ public final class CreateReaderCommand extends Command {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE, collection + " has no change streams, so it has no readers");
     }
-    node.engine().databases().catalog().refuseView(collection);
+    data.engine().databases().catalog().refuseView(collection);
     NamedReader reader = new NamedReader(collection, arguments.requiredString("name"));
     OptionalLong after =
         arguments.has("after")
@@ -85,16 +92,12 @@ public final class CreateReaderCommand extends Command {
             invocation,
             acknowledgement.concern(invocation),
             created -> new DocWriter().put("created", created.booleanValue()));
-    node.levels()
-        .run(
-            after.isPresent() ? FeatureLevel.RESTORED_ORIGINS : FeatureLevel.LINKS,
-            after.isPresent() ? "named readers that begin with documents" : "named change streams",
-            invocation.operation(),
-            () ->
-                node.feeds()
-                    .readers()
-                    .create(reader, start, after, user, invocation.operation(), reply),
-            invocation::fail);
+    levels.run(
+        after.isPresent() ? FeatureLevel.RESTORED_ORIGINS : FeatureLevel.LINKS,
+        after.isPresent() ? "named readers that begin with documents" : "named change streams",
+        invocation.operation(),
+        () -> feeds.readers().create(reader, start, after, user, invocation.operation(), reply),
+        invocation::fail);
   }
 
   /** Null for the next change. */

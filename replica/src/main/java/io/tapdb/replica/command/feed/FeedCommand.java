@@ -34,10 +34,10 @@ public final class FeedCommand extends Command {
   private final NodeContext node;
   private final Feeds feeds;
 
-  public FeedCommand(NodeContext node) {
+  public FeedCommand(NodeContext node, Feeds feeds) {
     super(SPEC);
     this.node = node;
-    this.feeds = node.feeds();
+    this.feeds = feeds;
   }
 
   private static void check(AccessCheck request) {

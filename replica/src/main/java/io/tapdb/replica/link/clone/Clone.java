@@ -28,6 +28,7 @@ import io.tapdb.replica.link.feed.FeedPosition;
 import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.link.feed.FeedSource;
 import io.tapdb.replica.link.feed.FeedSubject;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.feed.Lineage;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.Connection;
@@ -44,6 +45,7 @@ import java.util.function.Consumer;
  */
 final class Clone implements CopyRounds.Owner {
   private final NodeContext node;
+  private final Feeds feeds;
   private final BackgroundWrites writes;
   private final Executor serial;
   private final CloneRequest request;
@@ -65,18 +67,23 @@ final class Clone implements CopyRounds.Owner {
     boolean isAwaited();
   }
 
-  /** What a clone works with. */
-  record Parts(NodeContext node, Executor serial, FeedSource source, Listener listener) {}
-
-  Clone(Parts parts, CloneRequest request, RunTimes times) {
-    this.node = parts.node();
+  Clone(
+      NodeContext node,
+      Feeds feeds,
+      Executor serial,
+      FeedSource source,
+      Listener listener,
+      CloneRequest request,
+      RunTimes times) {
+    this.node = node;
+    this.feeds = feeds;
     this.writes = new BackgroundWrites(node);
-    this.serial = parts.serial();
-    this.listener = parts.listener();
+    this.serial = serial;
+    this.listener = listener;
     this.request = request;
     this.times = times.in(request.zone());
     String address = request.origin().address();
-    this.origin = new OriginReader(parts.source(), node.clock(), address);
+    this.origin = new OriginReader(source, node.clock(), address);
     this.rounds = new CopyRounds(this, request.target());
     this.progress = new CloneProgress(request.target(), address, 0, 0, 0);
     Connection own = new Connection(Connection.UNNUMBERED, "clone");
@@ -172,7 +179,7 @@ final class Clone implements CopyRounds.Owner {
 
   private void checkOrigin(FeedMessage first) {
     // only the answer shows whose address a URI is
-    if (first.origin().hasDataOf(node.feeds().origin())) {
+    if (first.origin().hasDataOf(feeds.origin())) {
       request.checkNotItself();
     }
     if (first.collection() == null) {
@@ -284,7 +291,7 @@ final class Clone implements CopyRounds.Owner {
     Lineage lineage =
         Lineage.in(last).copiedTo(record.collection(), row.counts().lastRecordId(), whole);
     this.<Boolean>write(
-        (engine, ended) -> node.feeds().lineages().store(lineage, ended),
+        (engine, ended) -> feeds.lineages().store(lineage, ended),
         (stored, at) -> buildIndexes(row, last.collection()));
   }
 

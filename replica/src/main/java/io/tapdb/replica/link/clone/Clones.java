@@ -12,6 +12,7 @@ import io.tapdb.engine.Links;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.link.feed.FeedSource;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.run.SerialExecutor;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
@@ -41,6 +42,7 @@ public final class Clones implements Cloner {
       Set.of(ErrorCode.RESOURCE_EXHAUSTED, ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS);
 
   private final NodeContext node;
+  private final Feeds feeds;
   private final CloneNeeds.OfView views;
   private final BackgroundWrites writes;
   private final Map<Namespace, Running> running = new LinkedHashMap<>();
@@ -50,9 +52,10 @@ public final class Clones implements Cloner {
 
   private volatile boolean stopped;
 
-  public Clones(NodeContext node, CloneNeeds.OfView views) {
+  public Clones(NodeContext node, Feeds feeds, CloneNeeds.OfView views) {
     this.views = views;
     this.node = node;
+    this.feeds = feeds;
     this.writes = new BackgroundWrites(node);
   }
 
@@ -126,8 +129,8 @@ public final class Clones implements Cloner {
 
   private FeedSource source(CloneRequest request) {
     return request.origin().isRemote()
-        ? node.feeds().connect(request.originSet())
-        : node.feeds().here(node.access().authors().readable(request.author()));
+        ? feeds.connect(request.originSet())
+        : feeds.here(node.access().authors().readable(request.author()));
   }
 
   /**
@@ -207,7 +210,7 @@ public final class Clones implements Cloner {
 
     Running(CloneRequest request, RunTimes times, FeedSource source) {
       Executor serial = new SerialExecutor(node.workers());
-      this.clone = new Clone(new Clone.Parts(node, serial, source, this), request, times);
+      this.clone = new Clone(node, feeds, serial, source, this, request, times);
     }
 
     void watchLater() {

@@ -56,7 +56,7 @@ final class CatalogRounds {
     this.node = node;
     this.builds = builds;
     this.displaced = displaced;
-    this.authors = new ForeignAuthors(node, this::startOver);
+    this.authors = new ForeignAuthors(node.access(), node.levels(), node.clock(), this::startOver);
   }
 
   ForeignAuthors authors() {

@@ -48,6 +48,7 @@ final class ClusterLink implements LinkDefinition {
   private static final long REFUSED_MILLIS = 1000;
 
   private final NodeContext node;
+  private final Feeds feeds;
   private final String address;
   private final RollbackFiles files;
   private final CatalogRounds catalogs;
@@ -55,8 +56,9 @@ final class ClusterLink implements LinkDefinition {
   private final LinkTarget target;
   private final OriginProgress progress = new OriginProgress();
 
-  ClusterLink(NodeContext node, String address, DisplacedDocuments displaced) {
+  ClusterLink(NodeContext node, Feeds feeds, String address, DisplacedDocuments displaced) {
     this.node = node;
+    this.feeds = feeds;
     this.address = address;
     this.files = displaced.files();
     OwnBuilds builds = new OwnBuilds(node);
@@ -88,7 +90,7 @@ final class ClusterLink implements LinkDefinition {
   }
 
   @Override
-  public FeedSource connect(Feeds feeds) {
+  public FeedSource connect() {
     return feeds.connect(OriginAddress.parse(address));
   }
 
@@ -127,7 +129,7 @@ final class ClusterLink implements LinkDefinition {
   @Override
   public Next beforeRound(LinkRow row, FeedMessage round) {
     String setId = round.origin().setId();
-    if (!setId.isEmpty() && setId.equals(node.feeds().origin().setId())) {
+    if (!setId.isEmpty() && setId.equals(feeds.origin().setId())) {
       return new Next.Wait(REFUSED_MILLIS, address + " is this set itself");
     }
     Value origin = Value.of(setId.isEmpty() ? address : setId);
@@ -193,7 +195,7 @@ final class ClusterLink implements LinkDefinition {
     if (status.lag() != null) {
       progress.originReached(status.lag().originCommitted());
     }
-    return ReplicaNote.of(status, node.feeds().origin().members());
+    return ReplicaNote.of(status, feeds.origin().members());
   }
 
   private Catalog catalog() {

@@ -10,6 +10,7 @@ import io.tapdb.engine.cluster.LinkSteps;
 import io.tapdb.engine.cluster.RoleSwitch;
 import io.tapdb.engine.cluster.RoleSwitch.Sides;
 import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.run.LinkDefinition;
 import io.tapdb.replica.link.run.LinkStatus;
 import io.tapdb.replica.link.run.Links;
@@ -32,6 +33,7 @@ public final class ClusterReplication {
   private static final int LOG_TAKEN_OVER = 60402;
 
   private final NodeContext node;
+  private final Feeds feeds;
   private final Links links;
   private final DisplacedDocuments displaced;
   private final AtomicBoolean raisesLevel = new AtomicBoolean();
@@ -41,15 +43,18 @@ public final class ClusterReplication {
   /** The link to the origin that was named last; null if none has been. */
   private ClusterLink link;
 
-  public ClusterReplication(NodeContext node, NodePorts ports, Links links) {
+  public ClusterReplication(NodeContext node, Feeds feeds, NodePorts ports, Links links) {
     this.node = node;
+    this.feeds = feeds;
     this.links = links;
     this.displaced = new DisplacedDocuments(node, ports.stores().rollbackFiles());
   }
 
   /** Serves replicas and follows the origin from now on, as the parameters say. */
   public void start() {
-    node.feeds().add(new ReplicaGate(node));
+    feeds.add(
+        new ReplicaGate(
+            node.data(), node.member(), node.parameters(), node.clock(), feeds.holds()));
     links.add(engine -> definitions());
     explainUnneeded();
     node.parameters().onChanged(this::explainUnneeded);
@@ -78,6 +83,10 @@ public final class ClusterReplication {
     return node.parameters().clusterReplication.sides();
   }
 
+  Feeds feeds() {
+    return feeds;
+  }
+
   NodeContext node() {
     return node;
   }
@@ -89,7 +98,7 @@ public final class ClusterReplication {
 
   private synchronized ClusterLink linkTo(String address) {
     if (link == null || !link.address().equals(address)) {
-      link = new ClusterLink(node, address, displaced);
+      link = new ClusterLink(node, feeds, address, displaced);
     }
     return link;
   }

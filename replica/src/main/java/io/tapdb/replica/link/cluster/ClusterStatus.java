@@ -145,7 +145,7 @@ public final class ClusterStatus {
 
   private void origin() {
     reply.put("originState", originState()).openArray("replicas");
-    for (FeedHolds.Row reader : node.feeds().holds().readers()) {
+    for (FeedHolds.Row reader : replication.feeds().holds().readers()) {
       if (ReplicaNote.isOfReplica(reader)) {
         ReplicaNote note = new ReplicaNote(reader.note());
         note.write(reply.addOpen().put("name", reader.name()).put("label", note.label(reader)));

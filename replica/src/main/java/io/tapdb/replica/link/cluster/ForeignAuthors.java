@@ -4,10 +4,12 @@ package io.tapdb.replica.link.cluster;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.link.run.Next;
-import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.function.Consumer;
 
@@ -19,24 +21,28 @@ import java.util.function.Consumer;
 final class ForeignAuthors {
   private static final long RETRY_MILLIS = 2000;
 
-  private final NodeContext node;
+  private final AccessControl access;
+  private final FeatureLevels levels;
+  private final NodeClock clock;
   private final Runnable wantCatalog;
   private volatile boolean isPostponed;
   private volatile long nextTryMillis;
 
-  ForeignAuthors(NodeContext node, Runnable wantCatalog) {
-    this.node = node;
+  ForeignAuthors(
+      AccessControl access, FeatureLevels levels, NodeClock clock, Runnable wantCatalog) {
+    this.access = access;
+    this.levels = levels;
+    this.clock = clock;
     this.wantCatalog = wantCatalog;
   }
 
   boolean canBeStored() {
-    return node.levels().isSettled(FeatureLevel.AUTHORS);
+    return levels.isSettled(FeatureLevel.AUTHORS);
   }
 
   /** What the link does before it stores a definition with authors. */
   Next prepare() {
-    boolean isWanted =
-        node.access().isEnforced() || node.levels().current() >= FeatureLevel.AUTHORS;
+    boolean isWanted = access.isEnforced() || levels.current() >= FeatureLevel.AUTHORS;
     if (canBeStored() || isPostponed || !isWanted) {
       return Next.PROCEED;
     }
@@ -54,7 +60,7 @@ final class ForeignAuthors {
 
   /** Tries again from time to time, if a member has lacked the level. */
   void catchUp() {
-    if (!isPostponed || node.clock().millis() < nextTryMillis) {
+    if (!isPostponed || clock.millis() < nextTryMillis) {
       return;
     }
     nextTryMillis = Long.MAX_VALUE;
@@ -63,12 +69,12 @@ final class ForeignAuthors {
           isPostponed = false;
           wantCatalog.run();
         },
-        why -> nextTryMillis = node.clock().millis() + RETRY_MILLIS);
+        why -> nextTryMillis = clock.millis() + RETRY_MILLIS);
   }
 
   private void raise(Runnable then, Consumer<RuntimeException> refused) {
     Connection own = new Connection(Connection.UNNUMBERED, "cluster replication");
-    RunningOperation operation = new RunningOperation(0, own, "admin", Doc.EMPTY, node.clock());
-    node.levels().require(FeatureLevel.AUTHORS, "authors of links", operation, then, refused);
+    RunningOperation operation = new RunningOperation(0, own, "admin", Doc.EMPTY, clock);
+    levels.require(FeatureLevel.AUTHORS, "authors of links", operation, then, refused);
   }
 }

@@ -9,7 +9,7 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.link.feed.FeedMessage;
 import io.tapdb.replica.link.run.LinkNotes;
-import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.sync.OpTimeField;
 import java.io.IOException;
 
@@ -36,10 +36,10 @@ final class FormerPosition {
   }
 
   /** The origin's answer, if the note of a replica asks for one. */
-  static void answer(Doc note, NodeContext node, DocWriter about) {
+  static void answer(Doc note, Membership member, Oplog oplog, DocWriter about) {
     OpTime former = OpTimeField.read(note.get(FIELD));
     if (former != null) {
-      about.put(KNOWN, isKnown(former, node.oplog(), node.member().isInSet()));
+      about.put(KNOWN, isKnown(former, oplog, member.isInSet()));
     }
   }
 

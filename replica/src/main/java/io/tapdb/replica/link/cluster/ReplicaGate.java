@@ -10,16 +10,21 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.cluster.OriginCatalog;
 import io.tapdb.engine.cluster.RoleSwitch.Sides;
+import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.link.feed.FeedGate;
 import io.tapdb.replica.link.feed.FeedHolds;
 import io.tapdb.replica.link.feed.FeedMessage;
 import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.link.feed.FeedSubject;
-import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.port.NodeClock;
 import java.util.List;
 
 /** The origin's side: decides which replicas are served, and describes its databases to them. */
-record ReplicaGate(NodeContext node) implements FeedGate {
+record ReplicaGate(
+    NodeData data, Membership member, Parameters parameters, NodeClock clock, FeedHolds holds)
+    implements FeedGate {
   private static final String CATALOG = "catalog";
   private static final String CATALOG_AT = "catalogAt";
 
@@ -35,14 +40,14 @@ record ReplicaGate(NodeContext node) implements FeedGate {
     if (!isOfReplica(request)) {
       return;
     }
-    long most = node.parameters().clusterReplication.replicas.get();
+    long most = parameters.clusterReplication.replicas.get();
     if (most == 0) {
       throw Sides.notEnabled(Sides.OF_ORIGIN + " on the origin");
     }
     checkPlace(request.reader().name(), most);
-    if (node.engine().databases().catalog().cluster().isPaused()) {
+    if (data.engine().databases().catalog().cluster().isPaused()) {
       // a replica that has to wait keeps its place, and the oplog that it needs
-      node.feeds().holds().note(request, null, user);
+      holds.note(request, null, user);
       throw new TapdbException(
           ErrorCode.NO_REPLICATION_ENABLED,
           "the replication is stopped at the origin; run startClusterReplication there");
@@ -51,9 +56,9 @@ record ReplicaGate(NodeContext node) implements FeedGate {
 
   /** If there are too many, because the number was lowered, those with the first names stay. */
   private void checkPlace(String replica, long most) {
-    long since = node.clock().millis() - PLACE_MILLIS;
+    long since = clock.millis() - PLACE_MILLIS;
     List<String> served =
-        node.feeds().holds().readers().stream()
+        holds.readers().stream()
             .filter(reader -> ReplicaNote.isOfReplica(reader) && reader.lastSeenMillis() > since)
             .map(FeedHolds.Row::name)
             .toList();
@@ -74,7 +79,7 @@ record ReplicaGate(NodeContext node) implements FeedGate {
     if (!isOfReplica(request)) {
       return;
     }
-    FormerPosition.answer(request.reader().note(), node, about);
+    FormerPosition.answer(request.reader().note(), member, data.oplog(), about);
     if (request.definitions()) {
       about
           .putTimestamp(CATALOG_AT, view.timestamp())

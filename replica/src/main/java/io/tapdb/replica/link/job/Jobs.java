@@ -14,6 +14,7 @@ import io.tapdb.replica.link.clone.Cloned;
 import io.tapdb.replica.link.clone.Cloner;
 import io.tapdb.replica.link.clone.Clones;
 import io.tapdb.replica.link.clone.RunTimes;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
 import java.time.Instant;
@@ -51,9 +52,9 @@ public final class Jobs {
 
   private volatile boolean stopped;
 
-  public Jobs(NodeContext node, CloneNeeds.OfView views) {
+  public Jobs(NodeContext node, Feeds feeds, CloneNeeds.OfView views) {
     this.node = node;
-    this.cloner = new Clones(node, views);
+    this.cloner = new Clones(node, feeds, views);
     this.writes = new BackgroundWrites(node);
   }
 

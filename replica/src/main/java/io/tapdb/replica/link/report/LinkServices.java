@@ -2,22 +2,26 @@
 package io.tapdb.replica.link.report;
 
 import io.tapdb.engine.follow.LinkRules;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.run.LinkControl;
 import io.tapdb.replica.link.run.Links;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodePorts;
 
-/** The links of a node and the reports about them, as its commands use them. */
-public record LinkServices(Links links, LinkControl control, Reports reports, LinkHealth health) {
+/** The feeds and links of a node and the reports about them, as its commands use them. */
+public record LinkServices(
+    Feeds feeds, Links links, LinkControl control, Reports reports, LinkHealth health) {
   /** Builds the parts; the links do not run until they are started. */
   public static LinkServices of(
-      NodeContext node, NodePorts ports, LinkRules rules, boolean inMemory) {
-    Links links = new Links(node, rules);
-    MemberReport own = new MemberReport(node, links, ports.stores().rollbackFiles(), inMemory);
+      NodeContext node, Feeds feeds, NodePorts ports, LinkRules rules, boolean inMemory) {
+    Links links = new Links(node, feeds, rules);
+    MemberReport own =
+        new MemberReport(node, feeds, links, ports.stores().rollbackFiles(), inMemory);
     return new LinkServices(
+        feeds,
         links,
         new LinkControl(node, links),
-        new Reports(node, own, ports.peers()),
+        new Reports(own, node.member(), node.workers(), node.clock(), ports.peers()),
         new LinkHealth(node, links, ports.peers()));
   }
 }

@@ -18,6 +18,7 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.replica.link.feed.FeedHolds;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.run.LinkStatus;
 import io.tapdb.replica.link.run.Links;
 import io.tapdb.replica.node.NodeContext;
@@ -39,13 +40,16 @@ final class MemberReport {
   static final String FOLLOWS = "follows";
 
   private final NodeContext node;
+  private final Feeds feeds;
   private final Links links;
   private final RollbackFiles rollbackFiles;
   private final boolean inMemory;
   private final List<Supplier<List<Doc>>> moreLinks = new CopyOnWriteArrayList<>();
 
-  MemberReport(NodeContext node, Links links, RollbackFiles rollbackFiles, boolean inMemory) {
+  MemberReport(
+      NodeContext node, Feeds feeds, Links links, RollbackFiles rollbackFiles, boolean inMemory) {
     this.node = node;
+    this.feeds = feeds;
     this.links = links;
     this.rollbackFiles = rollbackFiles;
     this.inMemory = inMemory;
@@ -151,7 +155,7 @@ final class MemberReport {
         .putCount("lastRecordId", totals.lastRecordId());
     long gaps = first == 0 ? 0 : totals.lastRecordId() - first + 1 - totals.records();
     CollectionLink mirror = isMirror ? LinkOptions.of(collection).getFirst() : null;
-    if (gaps > 0 && node.feeds().lineages().isPartial(collection.uuid())) {
+    if (gaps > 0 && feeds.lineages().isPartial(collection.uuid())) {
       // the gaps that the query of a copy has left look like those of deletes
       into.put("deleted", Value.NULL);
     } else if (gaps == 0 || mirror == null || mirror.filter().isEmpty()) {
@@ -174,7 +178,7 @@ final class MemberReport {
   /** The links of this set that read its collections, and those of other sets. */
   private List<Doc> readers(List<LinkStatus> statuses) {
     List<Doc> readers = new ArrayList<>();
-    node.feeds().holds().refresh();
+    feeds.holds().refresh();
     try (ReadView view = view(false)) {
       for (LinkStatus status : statuses) {
         if (!status.definition().isRemote()) {
@@ -185,7 +189,7 @@ final class MemberReport {
           readers.add(reader(name, status.label().target(), status.label().target()).build());
         }
       }
-      for (FeedHolds.Row row : node.feeds().holds().readers()) {
+      for (FeedHolds.Row row : feeds.holds().readers()) {
         for (String name : collectionsIn(row.namespaces(), view)) {
           readers.add(
               reader(name, row.target(), "").putDate("lastContact", row.lastSeenMillis()).build());

@@ -6,8 +6,10 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.Spares;
-import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.port.Workers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,13 +22,17 @@ import java.util.function.Supplier;
 public final class Reports {
   private static final long TIMEOUT_MILLIS = 2000;
 
-  private final NodeContext node;
+  private final Membership member;
+  private final Workers workers;
+  private final NodeClock clock;
   private final MemberReport own;
   private final Peers peers;
   private final LocalCollections localCollections = new LocalCollections();
 
-  Reports(NodeContext node, MemberReport own, Peers peers) {
-    this.node = node;
+  Reports(MemberReport own, Membership member, Workers workers, NodeClock clock, Peers peers) {
+    this.member = member;
+    this.workers = workers;
+    this.clock = clock;
     this.own = own;
     this.peers = peers;
   }
@@ -64,13 +70,12 @@ public final class Reports {
             .build();
     MemberPoll.ask(
         peers,
-        node.member().view(),
+        member.view(),
         command,
         TIMEOUT_MILLIS,
         answers ->
-            node.workers()
-                .execute(
-                    () -> done.accept(merged(mine, answers, only == null, withGraph).build())));
+            workers.execute(
+                () -> done.accept(merged(mine, answers, only == null, withGraph).build())));
   }
 
   private DocWriter merged(
@@ -95,14 +100,14 @@ public final class Reports {
     }
     reply.close().openArray("absent");
     if (isOfAll) {
-      localCollections.absentFrom(parts, silent, node.clock().millis()).forEach(reply::add);
+      localCollections.absentFrom(parts, silent, clock.millis()).forEach(reply::add);
     }
     reply.close();
     return withGraph ? reply.put("dot", LinkGraph.of(collections, set.links())) : reply;
   }
 
   private List<String> spares() {
-    return node.member().view().config().map(Spares::of).orElse(List.of()).stream()
+    return member.view().config().map(Spares::of).orElse(List.of()).stream()
         .map(spare -> spare.host().toString())
         .toList();
   }

@@ -26,7 +26,6 @@ import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.link.feed.FeedSource;
 import io.tapdb.replica.link.feed.FeedStart;
 import io.tapdb.replica.link.feed.FeedSubject;
-import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.feed.Lineage;
 import io.tapdb.replica.link.feed.OriginAddress;
 import io.tapdb.replica.node.NodeContext;
@@ -86,10 +85,10 @@ final class DeclaredLink implements LinkDefinition {
   }
 
   @Override
-  public FeedSource connect(Feeds feeds) {
+  public FeedSource connect() {
     return isRemote()
-        ? feeds.connect(OriginAddress.parse(link.from().toString()))
-        : feeds.here(host.node().access().authors().readable(author));
+        ? host.feeds().connect(OriginAddress.parse(link.from().toString()))
+        : host.feeds().here(host.node().access().authors().readable(author));
   }
 
   @Override

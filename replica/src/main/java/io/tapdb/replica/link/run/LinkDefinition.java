@@ -14,7 +14,6 @@ import io.tapdb.replica.link.feed.FeedMessage;
 import io.tapdb.replica.link.feed.FeedPosition;
 import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.link.feed.FeedSource;
-import io.tapdb.replica.link.feed.Feeds;
 
 /**
  * What one link reads and writes, and the decisions in which kinds of links differ.
@@ -29,7 +28,7 @@ public interface LinkDefinition {
   LinkLabel label();
 
   /** Opens the way to the origin; the link closes it, and may open it again. */
-  FeedSource connect(Feeds feeds);
+  FeedSource connect();
 
   /** Whether the origin is in another set, which then lists the link and keeps its oplog for it. */
   boolean isRemote();

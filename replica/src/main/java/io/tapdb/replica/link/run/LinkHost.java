@@ -10,6 +10,7 @@ import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.link.feed.FeedReader;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.SetView;
@@ -19,7 +20,7 @@ import io.tapdb.replica.port.SetView;
  *
  * @param rules what makes a link apply each change once
  */
-record LinkHost(NodeContext node, LinkRules rules) {
+record LinkHost(NodeContext node, Feeds feeds, LinkRules rules) {
   /** The value of {@link #tenure} while this member must not run a link. */
   static final long IDLE = -1;
 
@@ -69,7 +70,7 @@ record LinkHost(NodeContext node, LinkRules rules) {
   /** The entry after which an origin has to keep its oplog: a rollback can lead back to it. */
   OpTime held(LinkId id) {
     LinkRow committed = node.engine().links().row(id, ReadAt.majority(this::committed));
-    return node.feeds().rules().acknowledged(committed.position().at(), row(id).position().at());
+    return feeds.rules().acknowledged(committed.position().at(), row(id).position().at());
   }
 
   /** How a remote origin knows a link. */

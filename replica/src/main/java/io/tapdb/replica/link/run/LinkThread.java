@@ -4,7 +4,8 @@ package io.tapdb.replica.link.run;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.port.Workers;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -19,7 +20,8 @@ import java.util.function.Consumer;
 final class LinkThread {
   private static final long RETRY_MILLIS = 100;
 
-  private final NodeContext node;
+  private final NodeData data;
+  private final Workers workers;
   private final SerialExecutor turns;
   private final BooleanSupplier mayRun;
   private final Runnable beginning;
@@ -36,12 +38,14 @@ final class LinkThread {
    * @param onRefusal the step that follows one that threw, or a write that was refused
    */
   LinkThread(
-      NodeContext node,
+      NodeData data,
+      Workers workers,
       BooleanSupplier mayRun,
       Runnable beginning,
       Consumer<TapdbException> onRefusal) {
-    this.node = node;
-    this.turns = new SerialExecutor(node.workers());
+    this.data = data;
+    this.workers = workers;
+    this.turns = new SerialExecutor(workers);
     this.mayRun = mayRun;
     this.beginning = beginning;
     this.onRefusal = onRefusal;
@@ -81,7 +85,7 @@ final class LinkThread {
     if (millis == 0) {
       later.accept(step);
     } else {
-      node.workers().schedule(millis, () -> later.accept(step));
+      workers.schedule(millis, () -> later.accept(step));
     }
   }
 
@@ -134,7 +138,7 @@ final class LinkThread {
       return;
     }
     try {
-      if (!mayRun.getAsBoolean() || !node.data().use(step)) {
+      if (!mayRun.getAsBoolean() || !data.use(step)) {
         beginAfter(RETRY_MILLIS);
       }
     } catch (TapdbException refused) {

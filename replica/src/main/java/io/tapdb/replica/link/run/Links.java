@@ -6,6 +6,7 @@ import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.node.NodeContext;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,9 +31,9 @@ public final class Links {
   private volatile Map<LinkId, Link> running = Map.of();
   private volatile boolean stopped;
 
-  public Links(NodeContext node, LinkRules rules) {
+  public Links(NodeContext node, Feeds feeds, LinkRules rules) {
     this.node = node;
-    this.host = new LinkHost(node, rules);
+    this.host = new LinkHost(node, feeds, rules);
     this.turns = new SerialExecutor(node.workers());
     providers.add(engine -> DeclaredLink.all(host));
   }
@@ -43,8 +44,8 @@ public final class Links {
   }
 
   public void start() {
-    node.feeds().add(new Upstream(host));
-    node.feeds().holds().alsoHold(this::oldestHeld);
+    host.feeds().add(new Upstream(host));
+    host.feeds().holds().alsoHold(this::oldestHeld);
     if (node.member().isInSet()) {
       node.member().whenChanged(node.member().view().counter(), onChangeOfSet);
     }

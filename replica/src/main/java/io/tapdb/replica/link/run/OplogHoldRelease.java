@@ -53,7 +53,7 @@ final class OplogHoldRelease implements FeedSource.Listener {
     }
     FeedSource origin;
     try {
-      origin = definition.connect(host.node().feeds());
+      origin = definition.connect();
     } catch (TapdbException invalid) {
       // then the link has never reached it either
       return;

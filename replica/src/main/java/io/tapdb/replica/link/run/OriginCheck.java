@@ -64,7 +64,7 @@ public final class OriginCheck {
   }
 
   private void ask(Namespace target, OriginName from) {
-    FeedSource source = node.feeds().connect(OriginAddress.parse(from.toString()));
+    FeedSource source = host.feeds().connect(OriginAddress.parse(from.toString()));
     sources.add(source);
     source.ask(
         FeedRequest.of(
