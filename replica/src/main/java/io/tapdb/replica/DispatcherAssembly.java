@@ -46,17 +46,16 @@ public final class DispatcherAssembly {
         new ReplyTimes(node.clusterClock(), node.data(), node.member(), node.concerns().reads());
     RequestEnd end =
         new RequestEnd(
-            new RequestEnd.Parts(
-                commands,
-                node.operations(),
-                node.counters(),
-                node.requestHooks().slow(),
-                admission,
-                times,
-                node.requestHooks().audit(),
-                node.access().isEnforced(),
-                node.process()::zone,
-                node.log()));
+            commands,
+            node.operations(),
+            node.counters(),
+            node.requestHooks().slow(),
+            admission,
+            times,
+            node.requestHooks().audit(),
+            node.access().isEnforced(),
+            node.process()::zone,
+            node.log());
     Steps steps =
         new Steps(
             steps(node, commands, queue, admission),
@@ -89,12 +88,11 @@ public final class DispatcherAssembly {
       steps.add(new MirrorStep(node.requestHooks().mirror()));
       steps.add(
           new ClusterTimeWaitStep(
-              new ClusterTimeWaitStep.Parts(
-                  node.data(),
-                  node.member(),
-                  node.clusterClock(),
-                  node.concerns().reads(),
-                  node.watching())));
+              node.data(),
+              node.member(),
+              node.clusterClock(),
+              node.concerns().reads(),
+              node.watching()));
       steps.add(new TransactionStep(node.levels(), node.member()));
       steps.add(new TicketStep(node.requestHooks().flow()));
     }

@@ -57,9 +57,6 @@ public final class CommitLane implements Writer {
       Consumer<Throwable> onFault,
       Transactions.Settings transactions) {}
 
-  /** What a lane writes to. */
-  record Parts(VersionStore store, CatalogHistory catalogs, Journal journal) {}
-
   /** Creates a lane for a store with its catalogs and its journal; it accepts no writes yet. */
   public static CommitLane of(
       VersionStore store, CatalogHistory catalogs, Journal journal, Environment environment) {
@@ -78,7 +75,7 @@ public final class CommitLane implements Writer {
     this.planCommitter = new PlanCommitter(store, journal, opTimes, applier, rules);
     this.admission = new Admission(store, journal, leadership);
     this.queue = new LaneQueue(admission);
-    this.transactions = new Transactions(this, new Parts(store, catalogs, journal), environment);
+    this.transactions = new Transactions(this, store, catalogs, journal, environment);
     this.writeProcessor =
         new WriteProcessor(store, catalogs, planCommitter, admission, transactions);
     this.entryApplier = new EntryApplier(store, catalogs, applier, opTimes);

@@ -5,9 +5,11 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.store.Snapshot;
+import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -45,7 +47,8 @@ public final class Transactions {
   }
 
   private final CommitLane lane;
-  private final CommitLane.Parts parts;
+  private final VersionStore store;
+  private final CatalogHistory catalogs;
   private final Settings settings;
   private final TransactionLimits limits;
   private final Conflicts conflicts;
@@ -58,12 +61,18 @@ public final class Transactions {
 
   private final AtomicLong heldBytes = new AtomicLong();
 
-  Transactions(CommitLane lane, CommitLane.Parts parts, CommitLane.Environment environment) {
+  Transactions(
+      CommitLane lane,
+      VersionStore store,
+      CatalogHistory catalogs,
+      Journal journal,
+      CommitLane.Environment environment) {
     this.lane = lane;
-    this.parts = parts;
+    this.store = store;
+    this.catalogs = catalogs;
     this.settings = environment.transactions();
-    this.limits = new TransactionLimits(settings, parts.journal());
-    this.conflicts = new Conflicts(parts.store());
+    this.limits = new TransactionLimits(settings, journal);
+    this.conflicts = new Conflicts(store);
     this.clock = environment.clock();
     this.workers = environment.planners();
   }
@@ -76,8 +85,7 @@ public final class Transactions {
   public Transaction begin(Transaction.Start start) {
     WriteGate gate = lane.gate();
     gate.check();
-    Transaction begun =
-        new Transaction(parts.store(), parts.catalogs(), gate, start, clock.millis());
+    Transaction begun = new Transaction(store, catalogs, gate, start, clock.millis());
     open.add(begun);
     if (lane.gate() != gate) {
       // those that were open when the gate closed have been ended already
@@ -122,7 +130,7 @@ public final class Transactions {
       return;
     }
     if (transaction.operations() == 0) {
-      OpTime read = new OpTime(transaction.timestamp(), parts.store().published().term());
+      OpTime read = new OpTime(transaction.timestamp(), store.published().term());
       end(transaction, TransactionEnd.COMMITTED, true);
       listener.committed(0, read);
       return;
@@ -235,7 +243,7 @@ public final class Transactions {
    * @throws TapdbException {@link ErrorCode#TRANSACTION_TOO_OLD} when the session has a later write
    */
   public OpTime committedAt(SessionId session, long number, boolean memoryOnly) {
-    try (Snapshot snapshot = parts.store().open()) {
+    try (Snapshot snapshot = store.open()) {
       if (memoryOnly) {
         snapshot.memoryOnly();
       }
@@ -246,7 +254,7 @@ public final class Transactions {
   // ---- for statements ----
 
   NewestState newestState(boolean memoryOnly) {
-    return new NewestState(parts.store(), memoryOnly, settings.rules());
+    return new NewestState(store, memoryOnly, settings.rules());
   }
 
   /**
@@ -361,7 +369,7 @@ public final class Transactions {
   }
 
   private boolean hasChanged(WritePlan plan, long since) {
-    if (parts.store().published().timestamp() == since) {
+    if (store.published().timestamp() == since) {
       return false;
     }
     for (WritePlan.Step step : plan.steps()) {

@@ -38,18 +38,23 @@ public final class ClusterTimeWaitStep implements Step {
         }
       };
 
-  private final Parts parts;
+  private final NodeData data;
+  private final Membership member;
+  private final ClusterClock clock;
+  private final ReadConcern readConcern;
+  private final Watching watching;
 
-  /** The dependencies of the step. */
-  public record Parts(
+  public ClusterTimeWaitStep(
       NodeData data,
       Membership member,
       ClusterClock clock,
       ReadConcern readConcern,
-      Watching watching) {}
-
-  public ClusterTimeWaitStep(Parts parts) {
-    this.parts = parts;
+      Watching watching) {
+    this.data = data;
+    this.member = member;
+    this.clock = clock;
+    this.readConcern = readConcern;
+    this.watching = watching;
   }
 
   @Override
@@ -60,7 +65,7 @@ public final class ClusterTimeWaitStep implements Step {
       return true;
     }
     boolean exact = concern.doc().has("atClusterTime");
-    if (!parts.data().use(() -> pushTime(timestamp, exact))) {
+    if (!data.use(() -> pushTime(timestamp, exact))) {
       throw NodeData.dataUnavailable();
     }
     invocation.operation().checkForInterrupt();
@@ -87,13 +92,13 @@ public final class ClusterTimeWaitStep implements Step {
    * next write.
    */
   private void pushTime(long timestamp, boolean exact) {
-    if (!Admission.leads(parts.member().view())
-        || isReached(timestamp, parts.data().engine().published().timestamp())) {
+    if (!Admission.leads(member.view())
+        || isReached(timestamp, data.engine().published().timestamp())) {
       return;
     }
-    if (isReached(timestamp, parts.clock().known())) {
-      parts.data().engine().role().advanceClock(timestamp - 1);
-      parts.data().engine().role().writeNoop(MESSAGE, IGNORED);
+    if (isReached(timestamp, clock.known())) {
+      data.engine().role().advanceClock(timestamp - 1);
+      data.engine().role().writeNoop(MESSAGE, IGNORED);
     } else if (exact) {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS,
@@ -116,7 +121,7 @@ public final class ClusterTimeWaitStep implements Step {
       this.invocation = invocation;
       this.rest = rest;
       this.timestamp = timestamp;
-      this.majority = parts.readConcern().isSettled(invocation.command());
+      this.majority = readConcern.isSettled(invocation.command());
     }
 
     /** Returns false if the read waits; it then continues on a worker. */
@@ -124,10 +129,9 @@ public final class ClusterTimeWaitStep implements Step {
       if (hasCome()) {
         return true;
       }
-      TimeSignals times = parts.watching().times();
+      TimeSignals times = watching.times();
       WaitingRequests.Wait wait =
-          parts
-              .watching()
+          watching
               .requests()
               .begin(
                   invocation.operation(),
@@ -157,19 +161,13 @@ public final class ClusterTimeWaitStep implements Step {
     }
 
     boolean hasCome() {
-      if (majority
-          && !isReached(timestamp, parts.member().progress().committed().opTime().timestamp())) {
+      if (majority && !isReached(timestamp, member.progress().committed().opTime().timestamp())) {
         return false;
       }
       // an entry can be known as committed before it has been applied here
       boolean[] come = new boolean[1];
       boolean isOpen =
-          parts
-              .data()
-              .use(
-                  () ->
-                      come[0] =
-                          isReached(timestamp, parts.data().engine().published().timestamp()));
+          data.use(() -> come[0] = isReached(timestamp, data.engine().published().timestamp()));
       if (!isOpen) {
         throw NodeData.dataUnavailable();
       }

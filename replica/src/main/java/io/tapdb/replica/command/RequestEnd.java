@@ -19,10 +19,18 @@ import java.util.function.Supplier;
 
 /** Completes, counts and sends the replies to requests. */
 public final class RequestEnd implements Invocation.Consumer {
-  private final Parts parts;
+  private final CommandTable commands;
+  private final OperationRegistry operations;
+  private final OpCounters counters;
+  private final SlowOperations slow;
+  private final Admission admission;
+  private final ReplyTimes times;
+  private final Audit audit;
+  private final boolean enforcesAccess;
+  private final Supplier<ZoneId> zone;
+  private final NodeLog log;
 
-  /** The components that are notified when a request ends or that add fields to its reply. */
-  public record Parts(
+  public RequestEnd(
       CommandTable commands,
       OperationRegistry operations,
       OpCounters counters,
@@ -32,17 +40,24 @@ public final class RequestEnd implements Invocation.Consumer {
       Audit audit,
       boolean enforcesAccess,
       Supplier<ZoneId> zone,
-      NodeLog log) {}
-
-  public RequestEnd(Parts parts) {
-    this.parts = parts;
+      NodeLog log) {
+    this.commands = commands;
+    this.operations = operations;
+    this.counters = counters;
+    this.slow = slow;
+    this.admission = admission;
+    this.times = times;
+    this.audit = audit;
+    this.enforcesAccess = enforcesAccess;
+    this.zone = zone;
+    this.log = log;
   }
 
   /** A run that ends here. */
   Invocation begin(RunningOperation operation, ReplySink sink) {
     Invocation invocation = new Invocation(operation, sink, this);
-    invocation.serverZone(parts.zone());
-    if (parts.enforcesAccess()) {
+    invocation.serverZone(zone);
+    if (enforcesAccess) {
       invocation.clearance(Clearance.NONE);
     }
     return invocation;
@@ -50,35 +65,35 @@ public final class RequestEnd implements Invocation.Consumer {
 
   @Override
   public void complete(Invocation invocation, DocWriter reply) {
-    parts.times().write(invocation, reply);
+    times.write(invocation, reply);
   }
 
   @Override
   public void ended(Invocation ended, Doc reply, TapdbException failure) {
     endTransactionUse(ended, reply, failure);
-    CommandTable.Entry entry = parts.commands().find(ended.command());
+    CommandTable.Entry entry = commands.find(ended.command());
     boolean writes = entry != null && entry.command().spec().writes();
-    parts.operations().end(ended.operation());
+    operations.end(ended.operation());
     if (ended.clearance() != Clearance.NONE) {
       // otherwise any client could fill the profile and the statistics
-      parts.slow().ended(ended.operation(), writes, reply, failure);
+      slow.ended(ended.operation(), writes, reply, failure);
     }
     if (ended.found() != null) {
-      parts.audit().ended(ended.spec().name(), ended.operation(), reply, failure);
+      audit.ended(ended.spec().name(), ended.operation(), reply, failure);
     }
-    ValidationFields.log(ended, parts.log());
+    ValidationFields.log(ended, log);
     Doc sent = reply;
     if (ended.isRetryable()) {
-      RetriedStatements.count(reply, parts.counters());
+      RetriedStatements.count(reply, counters);
     }
     if (failure != null) {
-      parts.counters().userAsserts.increment();
+      counters.userAsserts.increment();
       if (entry != null) {
         entry.failed().increment();
       }
-      sent = parts.admission().withTopology(reply, failure.code());
+      sent = admission.withTopology(reply, failure.code());
     }
-    parts.counters().bytesOut.add(sent.length());
+    counters.bytesOut.add(sent.length());
     ended.sink().reply(sent);
   }
 

@@ -66,21 +66,12 @@ public final class FlowControl {
   private static final int LOG_HOLDS = 7310400;
   private static final int LOG_OPEN = 7310401;
 
-  /**
-   * The dependencies of flow control.
-   *
-   * @param capacity how many writes may wait
-   */
-  public record Parts(
-      Membership member,
-      Compatibility compatibility,
-      Parameters parameters,
-      NodeClock clock,
-      Workers workers,
-      NodeLog log,
-      int capacity) {}
-
-  private final Parts parts;
+  private final Membership member;
+  private final Compatibility compatibility;
+  private final Parameters parameters;
+  private final NodeClock clock;
+  private final Workers workers;
+  private final NodeLog log;
   private final SetReadings readings;
   private final long beganNanos;
   private final LongAdder passed = new LongAdder();
@@ -100,18 +91,34 @@ public final class FlowControl {
   private volatile boolean open = true;
   private volatile boolean closed;
 
-  public FlowControl(Parts parts) {
-    this.parts = parts;
-    this.readings = new SetReadings(parts.member());
-    this.beganNanos = parts.clock().nanos();
-    this.queue = new TicketQueue<>(parts.capacity(), new TicketPool(1, beganNanos));
+  /**
+   * Flow control for a member; it does nothing until it is started.
+   *
+   * @param capacity how many writes may wait
+   */
+  public FlowControl(
+      Membership member,
+      Compatibility compatibility,
+      Parameters parameters,
+      NodeClock clock,
+      Workers workers,
+      NodeLog log,
+      int capacity) {
+    this.member = member;
+    this.compatibility = compatibility;
+    this.parameters = parameters;
+    this.clock = clock;
+    this.workers = workers;
+    this.log = log;
+    this.readings = new SetReadings(member);
+    this.beganNanos = clock.nanos();
+    this.queue = new TicketQueue<>(capacity, new TicketPool(1, beganNanos));
   }
 
   /** Starts reading the set, if this node belongs to one. */
   public void start() {
-    if (parts.member().isInSet()) {
-      parts
-          .member()
+    if (member.isInSet()) {
+      member
           .progress()
           .onLeadershipEnded(() -> release(ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE));
       lookLater();
@@ -142,10 +149,10 @@ public final class FlowControl {
    * Admits a write now or later, or refuses it. An immediate answer comes on the calling thread.
    */
   public void admit(WaitingWrite write) {
-    long cost = parts.parameters().flow.get().strategy() == Strategy.CLASSIC ? 1 : write.cost();
+    long cost = parameters.flow.get().strategy() == Strategy.CLASSIC ? 1 : write.cost();
     TicketQueue.Admission admission;
     synchronized (lock) {
-      long now = parts.clock().nanos();
+      long now = clock.nanos();
       refill(now);
       admission = queue.admit(write, cost, now);
       if (admission == TicketQueue.Admission.WAITING) {
@@ -170,7 +177,7 @@ public final class FlowControl {
   private void refill(long nowNanos) {
     if (open) {
       queue.change(pool -> new TicketPool(Math.max(pool.tickets(), 1), nowNanos));
-    } else if (parts.parameters().flow.get().strategy() == Strategy.SMOOTH) {
+    } else if (parameters.flow.get().strategy() == Strategy.SMOOTH) {
       double limit = state.limit();
       queue.change(pool -> pool.refilled(limit, nowNanos));
     }
@@ -178,70 +185,62 @@ public final class FlowControl {
 
   private void lookLater() {
     long pause = leadTerm < 0 ? IDLE_MILLIS : LOOK_MILLIS;
-    parts
-        .workers()
-        .schedule(
-            pause,
-            () -> {
-              if (!closed) {
-                look();
-                lookLater();
-              }
-            });
+    workers.schedule(
+        pause,
+        () -> {
+          if (!closed) {
+            look();
+            lookLater();
+          }
+        });
   }
 
   private void look() {
     boolean warn;
     boolean wasOpen = open;
     synchronized (lock) {
-      warn = decide(parts.clock().nanos());
+      warn = decide(clock.nanos());
     }
     if (open != wasOpen) {
       tellOpen();
     }
     if (warn) {
-      parts
-          .log()
-          .warn(
-              NodeLog.Component.REPL,
-              LOG_STUCK,
-              "Flow control is engaged and the sustainer point is not moving. Please check the"
-                  + " health of all secondaries.",
-              new DocWriter().put("lagMillis", lagMillis));
+      log.warn(
+          NodeLog.Component.REPL,
+          LOG_STUCK,
+          "Flow control is engaged and the sustainer point is not moving. Please check the"
+              + " health of all secondaries.",
+          new DocWriter().put("lagMillis", lagMillis));
     }
     pump();
   }
 
   private void tellOpen() {
-    parts
-        .log()
-        .debug(
-            NodeLog.Component.REPL,
-            open ? LOG_OPEN : LOG_HOLDS,
-            open
-                ? "Flow control stopped throttling writes"
-                : "Flow control started throttling writes",
-            () -> {
-              FlowStatus now = status();
-              return new DocWriter()
-                  .put("ticketsPerSecond", (long) now.limit())
-                  .put("lagMillis", now.lagMillis())
-                  .put("waiting", now.waiting());
-            });
+    log.debug(
+        NodeLog.Component.REPL,
+        open ? LOG_OPEN : LOG_HOLDS,
+        open ? "Flow control stopped throttling writes" : "Flow control started throttling writes",
+        () -> {
+          FlowStatus now = status();
+          return new DocWriter()
+              .put("ticketsPerSecond", (long) now.limit())
+              .put("lagMillis", now.lagMillis())
+              .put("waiting", now.waiting());
+        });
   }
 
   /** Reads the set and sets the limit; returns whether to warn that the commit point is stuck. */
   private boolean decide(long nowNanos) {
     long now = FIRST_MILLIS + (nowNanos - beganNanos) / NANOS_PER_MILLI;
-    FlowParameters parameters = parts.parameters().flow.get();
+    FlowParameters parameters = this.parameters.flow.get();
     boolean leads = leads();
     boolean effective = leads && isAllowed();
-    long term = effective ? parts.member().progress().leadTerm() : -1;
+    long term = effective ? member.progress().leadTerm() : -1;
     if (term != leadTerm) {
       leadTerm = term;
       samples = new OpSamples();
       state = new FlowState(FlowState.UNLIMITED, FlowState.INITIAL.sustainer(), state.tally(), now);
-      workSeen = parts.member().replicationMetrics().workWritten.sum();
+      workSeen = member.replicationMetrics().workWritten.sum();
       takenSeen = taken();
       credit = 0;
     }
@@ -269,14 +268,13 @@ public final class FlowControl {
 
   private boolean leads() {
     // a primary that is stepping down may still end up staying primary
-    LeaderPhase phase = parts.member().view().core().role().phase();
+    LeaderPhase phase = member.view().core().role().phase();
     return (phase == LeaderPhase.WRITABLE || phase == LeaderPhase.STEPPING_DOWN)
-        && parts.member().progress().leadTerm() >= 0;
+        && member.progress().leadTerm() >= 0;
   }
 
   private boolean isAllowed() {
-    return parts.parameters().enableMajorityReadConcern.get()
-        && parts.compatibility().allowsFlowControl();
+    return parameters.enableMajorityReadConcern.get() && compatibility.allowsFlowControl();
   }
 
   /** Records how much has been written, and charges what no ticket was taken for. */
@@ -287,7 +285,7 @@ public final class FlowControl {
     long taken = taken();
     long took = taken - takenSeen;
     takenSeen = taken;
-    long work = parts.member().replicationMetrics().workWritten.sum();
+    long work = member.replicationMetrics().workWritten.sum();
     long added = work - workSeen;
     workSeen = work;
     charged += took;
@@ -306,7 +304,7 @@ public final class FlowControl {
       FlowParameters.Sampling asked = parameters.sampling();
       FlowParameters.Sampling sampling =
           smooth ? new FlowParameters.Sampling(Math.min(asked.most(), FINE_SAMPLES), 1) : asked;
-      long timestamp = parts.member().progress().own().applied().opTime().timestamp();
+      long timestamp = member.progress().own().applied().opTime().timestamp();
       int ops = (int) Math.min(added, Integer.MAX_VALUE);
       samples.add(timestamp, ops, charged, sampling);
     }
@@ -318,14 +316,12 @@ public final class FlowControl {
 
   private void pumpLater() {
     if (pumping.compareAndSet(false, true)) {
-      parts
-          .workers()
-          .schedule(
-              PUMP_MILLIS,
-              () -> {
-                pumping.set(false);
-                pump();
-              });
+      workers.schedule(
+          PUMP_MILLIS,
+          () -> {
+            pumping.set(false);
+            pump();
+          });
     }
   }
 
@@ -341,7 +337,7 @@ public final class FlowControl {
       if (queue.size() == 0) {
         return;
       }
-      long now = parts.clock().nanos();
+      long now = clock.nanos();
       unwanted = queue.removeIf(write -> write.operation().mustEnd());
       if (open) {
         admitted = queue.refill(pool -> pool.set(PLENTY, now), now);
@@ -374,7 +370,7 @@ public final class FlowControl {
   private void release(ErrorCode code) {
     List<WaitingWrite> all;
     synchronized (lock) {
-      long now = parts.clock().nanos();
+      long now = clock.nanos();
       all = queue.removeIf(write -> true);
       all.forEach(write -> write.operation().flow().gaveUp(now));
     }
@@ -387,9 +383,9 @@ public final class FlowControl {
   /** The current state, for {@code serverStatus}. */
   public FlowStatus status() {
     synchronized (lock) {
-      long now = parts.clock().nanos();
+      long now = clock.nanos();
       return new FlowStatus(
-          parts.parameters().flow.get().enabled(),
+          parameters.flow.get().enabled(),
           state.limit(),
           (queue.counts().waitedNanos() + queue.waitingNanos(now)) / NANOS_PER_MICRO,
           samples.ticketsPerOp().orElse(0),

@@ -56,24 +56,14 @@ public final class ReadMirror {
 
   private static final String LOCAL = "local";
 
-  /**
-   * The dependencies of the mirror.
-   *
-   * @param random source of randomness; thread-safe
-   */
-  public record Parts(
-      Membership member,
-      Peers peers,
-      Parameters parameters,
-      NodeClock clock,
-      Workers workers,
-      RandomGenerator random) {}
-
   private record Copy(String database, Doc command, List<HostPort> to) {}
 
   private record Targets(Optional<SetConfig> config, int self, List<HostPort> hosts) {}
 
-  private final Parts parts;
+  private final Membership member;
+  private final Parameters parameters;
+  private final NodeClock clock;
+  private final Workers workers;
   private final MirrorSampler sampler;
   private final MirroredReadSender sender;
   private final Object lock = new Object();
@@ -85,26 +75,40 @@ public final class ReadMirror {
   private volatile int gatherMillis = GATHER_MILLIS;
   private volatile Targets targets = new Targets(Optional.empty(), -1, List.of());
 
-  public ReadMirror(Parts parts) {
-    this.parts = parts;
-    this.sampler = new MirrorSampler(parts.random());
-    int connections = parts.parameters().mirrorReadsMaxConnPoolSize.get().intValue();
+  /**
+   * The mirror of a member.
+   *
+   * @param random source of randomness; thread-safe
+   */
+  public ReadMirror(
+      Membership member,
+      Peers peers,
+      Parameters parameters,
+      NodeClock clock,
+      Workers workers,
+      RandomGenerator random) {
+    this.member = member;
+    this.parameters = parameters;
+    this.clock = clock;
+    this.workers = workers;
+    this.sampler = new MirrorSampler(random);
+    int connections = parameters.mirrorReadsMaxConnPoolSize.get().intValue();
     int inFlight = connections * PER_CONNECTION;
     this.batch = Math.min(BATCH, inFlight);
-    this.sender = new MirroredReadSender(parts.peers(), inFlight);
+    this.sender = new MirroredReadSender(peers, inFlight);
   }
 
   /** Offers a read, or a write that begins with one. Never blocks and never fails. */
   public void offer(String database, Doc command) {
-    if (!parts.member().isInSet()) {
+    if (!member.isInSet()) {
       return;
     }
-    SetView view = parts.member().view();
+    SetView view = member.view();
     if (!view.isWritable() || database.equals(LOCAL) || !MirroredReadBuilder.reads(command)) {
       return;
     }
     offer.increment();
-    double rate = parts.parameters().mirrorReads.get().samplingRate();
+    double rate = parameters.mirrorReads.get().samplingRate();
     List<HostPort> picked = sampler.pick(rate, targets(view));
     if (picked.isEmpty() || command.length() > MAX_BYTES) {
       return;
@@ -112,13 +116,13 @@ public final class ReadMirror {
     Copy copy = new Copy(database, command, picked);
     boolean full;
     synchronized (lock) {
-      boolean taken = queue.offer(copy, parts.clock().instant().plusMillis(STALE_MILLIS));
+      boolean taken = queue.offer(copy, clock.instant().plusMillis(STALE_MILLIS));
       full = taken && queue.size() == batch;
     }
     if (full) {
-      parts.workers().execute(this::drain);
+      workers.execute(this::drain);
     } else if (timed.compareAndSet(false, true)) {
-      parts.workers().schedule(gatherMillis, this::drainInTime);
+      workers.schedule(gatherMillis, this::drainInTime);
     }
   }
 
@@ -170,12 +174,12 @@ public final class ReadMirror {
 
   private Optional<Copy> poll() {
     synchronized (lock) {
-      return queue.poll(parts.clock().instant());
+      return queue.poll(clock.instant());
     }
   }
 
   private void send(HostPort host, List<Doc> copies) {
-    sender.send(host, copies, parts.parameters().mirrorReads.get().maxTimeMs());
+    sender.send(host, copies, parameters.mirrorReads.get().maxTimeMs());
   }
 
   /** Counts a mirrored read that was run here for a primary. */

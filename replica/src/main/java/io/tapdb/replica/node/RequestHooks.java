@@ -37,20 +37,17 @@ public record RequestHooks(
     Compatibility compatibility = new Compatibility(data, parameters.featureCompatibilityVersion);
     return new RequestHooks(
         new FlowControl(
-            new FlowControl.Parts(
-                member,
-                compatibility,
-                parameters,
-                ports.clock(),
-                ports.workers(),
-                ports.log(),
-                waitingWrites)),
+            member,
+            compatibility,
+            parameters,
+            ports.clock(),
+            ports.workers(),
+            ports.log(),
+            waitingWrites),
         new ReadMirror(
-            new ReadMirror.Parts(
-                member, ports.peers(), parameters, ports.clock(), ports.workers(), ports.random())),
+            member, ports.peers(), parameters, ports.clock(), ports.workers(), ports.random()),
         new SlowOperations(
-            new SlowOperations.Parts(
-                data, parameters, ports.clock(), ports.workers(), ports.log(), ports.random())),
+            data, parameters, ports.clock(), ports.workers(), ports.log(), ports.random()),
         compatibility,
         new Audit(ports, parameters));
   }

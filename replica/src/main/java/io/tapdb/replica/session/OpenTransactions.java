@@ -21,25 +21,33 @@ import java.util.function.Predicate;
 public final class OpenTransactions {
   private static final int LOG_SLOW = 51_802;
 
-  final Parts parts;
+  final NodeData data;
+  final Parameters parameters;
+  final NodeClock clock;
+  final Workers workers;
+  final NodeLog log;
+  final ObjLongConsumer<SessionId> closeCursors;
   private final Map<SessionId, SessionTransaction> sessions = new ConcurrentHashMap<>();
   private final TransactionCounters counters = new TransactionCounters();
 
   /**
-   * The parts of the node that transactions use.
+   * Begins without transactions.
    *
    * @param closeCursors closes the cursors of a session's transactions up to that number
    */
-  public record Parts(
+  public OpenTransactions(
       NodeData data,
       Parameters parameters,
       NodeClock clock,
       Workers workers,
       NodeLog log,
-      ObjLongConsumer<SessionId> closeCursors) {}
-
-  public OpenTransactions(Parts parts) {
-    this.parts = parts;
+      ObjLongConsumer<SessionId> closeCursors) {
+    this.data = data;
+    this.parameters = parameters;
+    this.clock = clock;
+    this.workers = workers;
+    this.log = log;
+    this.closeCursors = closeCursors;
   }
 
   /** How one request uses its transaction. */
@@ -84,7 +92,7 @@ public final class OpenTransactions {
 
   void end(Transaction open, TransactionEnd how) {
     // while the data are closed, all have been ended already
-    parts.data().use(() -> parts.data().engine().transactions().end(open, how));
+    data.use(() -> data.engine().transactions().end(open, how));
   }
 
   /** The newest transaction of a session, or null. */
@@ -111,38 +119,36 @@ public final class OpenTransactions {
     of.ended(number);
     if (of.hasCursors()) {
       // by then the next transaction of the session may have cursors too
-      parts.workers().execute(() -> parts.closeCursors().accept(of.session(), number));
+      workers.execute(() -> closeCursors.accept(of.session(), number));
     }
   }
 
   private void logIfSlow(SessionTransaction of, TransactionEnd how) {
     Transaction ended = of.open();
     SessionTransaction.Account account = of.account();
-    long now = parts.clock().nanos();
+    long now = clock.nanos();
     long openMillis = (now - account.begunNanos()) / 1_000_000;
-    if (ended == null || openMillis < parts.parameters().slowOpThresholdMs.get()) {
+    if (ended == null || openMillis < parameters.slowOpThresholdMs.get()) {
       return;
     }
     long activeNanos =
         account.activeNanos() + (account.enteredNanos() == 0 ? 0 : now - account.enteredNanos());
-    parts
-        .log()
-        .info(
-            NodeLog.Component.TXN,
-            LOG_SLOW,
-            "transaction",
-            new DocWriter(256)
-                .open("parameters")
-                .put("lsid", ended.session().lsid())
-                .put("txnNumber", ended.number())
-                .put("autocommit", false)
-                .close()
-                .putTimestamp("readTimestamp", ended.timestamp())
-                .put("terminationCause", how == TransactionEnd.COMMITTED ? "committed" : "aborted")
-                .put("reason", how.shown())
-                .put("operations", ended.operations())
-                .put("oplogBytes", ended.bytes())
-                .put("timeActiveMicros", activeNanos / 1000)
-                .put("durationMillis", openMillis));
+    log.info(
+        NodeLog.Component.TXN,
+        LOG_SLOW,
+        "transaction",
+        new DocWriter(256)
+            .open("parameters")
+            .put("lsid", ended.session().lsid())
+            .put("txnNumber", ended.number())
+            .put("autocommit", false)
+            .close()
+            .putTimestamp("readTimestamp", ended.timestamp())
+            .put("terminationCause", how == TransactionEnd.COMMITTED ? "committed" : "aborted")
+            .put("reason", how.shown())
+            .put("operations", ended.operations())
+            .put("oplogBytes", ended.bytes())
+            .put("timeActiveMicros", activeNanos / 1000)
+            .put("durationMillis", openMillis));
   }
 }

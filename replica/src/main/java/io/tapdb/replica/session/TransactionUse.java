@@ -44,7 +44,7 @@ public final class TransactionUse {
     Runnable next =
         () -> {
           begin();
-          all.parts.workers().execute(later);
+          all.workers.execute(later);
         };
     boolean[] free = new boolean[1];
     all.withSession(
@@ -60,14 +60,14 @@ public final class TransactionUse {
   }
 
   private void begin() {
-    of.entered(all.parts.clock().nanos());
+    of.entered(all.clock.nanos());
     entered.set(true);
   }
 
   /** Ends the use; may be called again. */
   public void leave() {
     if (entered.compareAndSet(true, false)) {
-      of.left(all.parts.clock().nanos());
+      of.left(all.clock.nanos());
       of.leave();
     }
   }
@@ -96,7 +96,7 @@ public final class TransactionUse {
       throw SessionState.tooOld(
           new RetryableWrite(fields.session(), fields.number(), 0), of.number());
     }
-    Transactions engine = all.parts.data().engine().transactions();
+    Transactions engine = all.data.engine().transactions();
     if (of.number() == fields.number()
         || engine.committedAt(fields.session(), fields.number(), memoryOnly) != null) {
       throw new TapdbException(
@@ -104,7 +104,7 @@ public final class TransactionUse {
           "Transaction " + fields.number() + " has been started already on this session");
     }
     all.supersede(fields.session(), fields.number());
-    long lifetime = all.parts.parameters().transactionLifetimeSecs.get() * 1000;
+    long lifetime = all.parameters.transactionLifetimeSecs.get() * 1000;
     Transaction begun =
         engine.begin(
             new Transaction.Start(
@@ -112,12 +112,9 @@ public final class TransactionUse {
                 fields.number(),
                 fields.timestamp(),
                 lifetime,
-                stop ->
-                    all.parts
-                        .workers()
-                        .schedule(all.parts.parameters().transactionWaitMillis.get(), stop),
+                stop -> all.workers.schedule(all.parameters.transactionWaitMillis.get(), stop),
                 how -> all.ended(of, fields.number(), how)));
-    of.begun(begun, all.parts.clock().millis(), all.parts.clock().nanos());
+    of.begun(begun, all.clock.millis(), all.clock.nanos());
     all.counters().started();
     return begun;
   }
@@ -151,7 +148,7 @@ public final class TransactionUse {
    * this node does not know that it was committed.
    */
   private OpTime committedAt(boolean memoryOnly) {
-    Engine engine = all.parts.data().engine();
+    Engine engine = all.data.engine();
     OpTime read = of.number() == fields.number() ? of.committedAt() : null;
     // since another term has begun, what it had read may have been rolled back
     return read != null && read.term() == engine.published().term()
@@ -185,7 +182,7 @@ public final class TransactionUse {
     if (open == null || open.number() != fields.number()) {
       if (committedAt(memoryOnly) != null) {
         // the entry may be of an earlier term, in which nothing can be acknowledged any more
-        outcome.committed(all.parts.data().engine().published());
+        outcome.committed(all.data.engine().published());
       } else {
         // a commit that was rolled back here may return with a member that still has it
         outcome.unknown(none(), of.isAborted(fields.number()));
@@ -193,8 +190,7 @@ public final class TransactionUse {
       return;
     }
     long bytes = open.bytes();
-    all.parts
-        .data()
+    all.data
         .engine()
         .transactions()
         .commit(

@@ -28,28 +28,32 @@ public final class SlowOperations {
   private static final Set<String> WRITES =
       Set.of("insert", "update", "delete", "findAndModify", "findandmodify", "bulkWrite");
 
-  /**
-   * What the statistics and the slow operation log depend on.
-   *
-   * @param random source of randomness for sampling; thread-safe
-   */
-  public record Parts(
-      NodeData data,
-      Parameters parameters,
-      NodeClock clock,
-      Workers workers,
-      NodeLog log,
-      RandomGenerator random) {}
-
-  private final Parts parts;
+  private final Parameters parameters;
+  private final NodeClock clock;
+  private final NodeLog log;
+  private final RandomGenerator random;
   private final Profiles profiles = new Profiles();
   private final Latencies latencies = new Latencies();
   private final CollectionUsages uses = new CollectionUsages();
   private final ProfileWriter writer;
 
-  public SlowOperations(Parts parts) {
-    this.parts = parts;
-    this.writer = new ProfileWriter(parts.data(), profiles, parts.workers());
+  /**
+   * The statistics and the slow operation log of a node.
+   *
+   * @param random source of randomness for sampling; thread-safe
+   */
+  public SlowOperations(
+      NodeData data,
+      Parameters parameters,
+      NodeClock clock,
+      Workers workers,
+      NodeLog log,
+      RandomGenerator random) {
+    this.parameters = parameters;
+    this.clock = clock;
+    this.log = log;
+    this.random = random;
+    this.writer = new ProfileWriter(data, profiles, workers);
   }
 
   /** The profiling levels by database. */
@@ -81,8 +85,8 @@ public final class SlowOperations {
     String name = operation.command().firstName();
     latencies.add(name, writes, nanos);
     uses.add(operation, writes, nanos);
-    boolean slow = nanos >= parts.parameters().slowOpThresholdMs.get() * NANOS_PER_MILLI;
-    boolean verbose = parts.log().verbosity(component(name)) > 0;
+    boolean slow = nanos >= parameters.slowOpThresholdMs.get() * NANOS_PER_MILLI;
+    boolean verbose = log.verbosity(component(name)) > 0;
     if (slow || verbose || profiles.any()) {
       look(new OperationRecord(operation, reply, failure, nanos), operation, slow, verbose);
     }
@@ -97,21 +101,21 @@ public final class SlowOperations {
     Profiles.Filter filter = profiles.filter();
     boolean wanted =
         filter == null
-            ? slow && parts.random().nextDouble() < parts.parameters().slowOpSampleRate.get()
+            ? slow && random.nextDouble() < parameters.slowOpSampleRate.get()
             : selects(filter, record, slow);
     if ((wanted || verbose) && record.hasResult()) {
-      parts.log().info(component(name), LOG_SLOW, "Slow query", record.line());
+      log.info(component(name), LOG_SLOW, "Slow query", record.line());
     }
     int level = profiles.level(operation.database());
     boolean own = OperationRecord.namespace(operation).endsWith(".system.profile");
     if (!own && (level == Profiles.ALL || (level == Profiles.SLOW && wanted))) {
-      writer.write(operation.database(), record.document(parts.clock().millis()));
+      writer.write(operation.database(), record.document(clock.millis()));
     }
   }
 
   private boolean selects(Profiles.Filter filter, OperationRecord record, boolean slow) {
     try {
-      return filter.test().test(record.document(parts.clock().millis()));
+      return filter.test().test(record.document(clock.millis()));
     } catch (TapdbException undecided) {
       // an expression of the filter does not fit this operation, whose reply has yet to be sent
       return slow;

@@ -47,7 +47,6 @@ final class OplogFetcher implements OplogReceiver.Owner {
   }
 
   private final PlaneContext context;
-  private final OplogReceiver.Parts followerParts;
   private final Owner owner;
   private final SyncSourceReports log;
   private final PrimaryObservations news;
@@ -74,14 +73,6 @@ final class OplogFetcher implements OplogReceiver.Owner {
     this.log = new SyncSourceReports(context.nodeLog(), context.metrics());
     this.news = new PrimaryObservations(context.parts().events(), context.clock());
     this.nearer = new SourceReevaluation(context.clock());
-    this.followerParts =
-        new OplogReceiver.Parts(
-            context.oplog(),
-            context.progress(),
-            context.replicationExecutor(),
-            this,
-            context.metrics(),
-            context::canAcceptMore);
   }
 
   private long now() {
@@ -299,7 +290,7 @@ final class OplogFetcher implements OplogReceiver.Owner {
             context.oplog().last(),
             context.progress().term(),
             context.data().levels().supported());
-    OplogReceiver opened = new OplogReceiver(followerParts, source, now());
+    OplogReceiver opened = new OplogReceiver(context, this, source, now());
     follower = opened;
     context.metrics().readersCreated.increment();
     opened.stream(context.peers().open(source.host(), opening.toDoc(), opened));

@@ -9,8 +9,6 @@ import io.tapdb.replica.peer.StreamListener;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 
 /**
  * A stream from the sync source: receives batches that continue the local oplog, appends them, and
@@ -47,20 +45,8 @@ final class OplogReceiver implements StreamListener {
     void tooLarge(RawEntry entry);
   }
 
-  /**
-   * The dependencies of a follower.
-   *
-   * @param mayGoOn false while too many received entries have not been applied
-   */
-  record Parts(
-      LocalOplog log,
-      Progress progress,
-      Executor home,
-      Owner owner,
-      DataMetrics metrics,
-      BooleanSupplier mayGoOn) {}
-
-  private final Parts parts;
+  private final PlaneContext context;
+  private final Owner owner;
   private final Member source;
   private final Deque<SourceMessage.Batch> inbox = new ArrayDeque<>();
   private PeerStream stream;
@@ -74,8 +60,9 @@ final class OplogReceiver implements StreamListener {
   private long reportedAtNanos;
   private boolean ended;
 
-  OplogReceiver(Parts parts, Member source, long nowNanos) {
-    this.parts = parts;
+  OplogReceiver(PlaneContext context, Owner owner, Member source, long nowNanos) {
+    this.context = context;
+    this.owner = owner;
     this.source = source;
     this.receivedAtNanos = nowNanos;
     this.reportedAtNanos = nowNanos;
@@ -131,18 +118,18 @@ final class OplogReceiver implements StreamListener {
 
   @Override
   public void message(byte[] bytes) {
-    parts.home().execute(() -> take(bytes));
+    context.replicationExecutor().execute(() -> take(bytes));
   }
 
   @Override
   public void ended(String reason) {
-    parts.home().execute(() -> fail(reason, false));
+    context.replicationExecutor().execute(() -> fail(reason, false));
   }
 
   private void fail(String reason, boolean nonsense) {
     if (!ended) {
       end();
-      parts.owner().ended(this, reason, nonsense);
+      owner.ended(this, reason, nonsense);
     }
   }
 
@@ -156,7 +143,7 @@ final class OplogReceiver implements StreamListener {
         case SourceMessage.Mismatch mismatch -> {
           hear(mismatch.facts(), false);
           end();
-          parts.owner().mismatched(this, mismatch);
+          owner.mismatched(this, mismatch);
         }
         case SourceMessage.Refusal refusal -> fail(refusal.reason(), false);
       }
@@ -168,12 +155,12 @@ final class OplogReceiver implements StreamListener {
   private void hear(SourceFacts said, boolean withEntries) {
     facts = said;
     // update the term before its entries: a report about them must not carry an older term
-    parts.progress().enterTerm(said.term());
-    parts.owner().received(this, said, withEntries);
+    context.progress().enterTerm(said.term());
+    owner.received(this, said, withEntries);
   }
 
   private void take(SourceMessage.Batch batch, int bytes) throws WireReader.WireFault {
-    OpTime before = inbox.isEmpty() ? parts.log().last() : inbox.getLast().last();
+    OpTime before = inbox.isEmpty() ? context.oplog().last() : inbox.getLast().last();
     if (!batch.previous().equals(before)) {
       throw new WireReader.WireFault(
           "the source continues after "
@@ -190,12 +177,12 @@ final class OplogReceiver implements StreamListener {
     }
     if (!matched) {
       matched = true;
-      parts.owner().matched(this);
+      owner.matched(this);
     }
     inbox.add(batch);
     for (RawEntry entry : batch.entries()) {
-      parts.metrics().entriesWaiting.increment();
-      parts.metrics().bytesWaiting.add(entry.bytes().length);
+      context.metrics().entriesWaiting.increment();
+      context.metrics().bytesWaiting.add(entry.bytes().length);
     }
     work();
     if (wantsMore) {
@@ -215,12 +202,12 @@ final class OplogReceiver implements StreamListener {
   }
 
   private void taken(RawEntry entry) {
-    parts.metrics().entriesWaiting.decrement();
-    parts.metrics().bytesWaiting.add(-entry.bytes().length);
+    context.metrics().entriesWaiting.decrement();
+    context.metrics().bytesWaiting.add(-entry.bytes().length);
   }
 
   private void count(SourceMessage.Batch batch, int bytes) {
-    DataMetrics metrics = parts.metrics();
+    DataMetrics metrics = context.metrics();
     metrics.batchesReceived.increment();
     metrics.bytesReceived.add(bytes);
     metrics.entriesReceived.add(batch.entries().size());
@@ -238,7 +225,7 @@ final class OplogReceiver implements StreamListener {
   /** Appends the entries for which there is room. */
   void work() {
     if (!ended) {
-      boolean open = parts.log().data().use(this::append);
+      boolean open = context.oplog().data().use(this::append);
       if (!open) {
         fail("the data of this member are closed at present", false);
       }
@@ -253,44 +240,43 @@ final class OplogReceiver implements StreamListener {
       if (nextOfBatch == entries.size()) {
         inbox.remove();
         nextOfBatch = 0;
-      } else if (parts.mayGoOn().getAsBoolean()
-          && parts.log().hasRoomFor(entries.get(nextOfBatch))) {
+      } else if (context.canAcceptMore() && context.oplog().hasRoomFor(entries.get(nextOfBatch))) {
         RawEntry entry = entries.get(nextOfBatch++);
-        parts.log().append(entry);
+        context.oplog().append(entry);
         taken(entry);
-        parts.metrics().entriesUnapplied.increment();
-        parts.metrics().bytesUnapplied.add(entry.bytes().length);
+        context.metrics().entriesUnapplied.increment();
+        context.metrics().bytesUnapplied.add(entry.bytes().length);
         any = true;
-      } else if (parts.log().isTooLarge(entries.get(nextOfBatch))) {
-        parts.owner().tooLarge(entries.get(nextOfBatch));
+      } else if (context.oplog().isTooLarge(entries.get(nextOfBatch))) {
+        owner.tooLarge(entries.get(nextOfBatch));
         end();
       } else {
         starved = true;
       }
     }
     if (any) {
-      parts.log().appended();
+      context.oplog().appended();
     }
     if (!ended) {
       learnCommitted();
       if (any) {
-        parts.owner().appended(this);
+        owner.appended(this);
       }
       if (starved) {
-        parts.owner().waitingForRoom(this);
+        owner.waitingForRoom(this);
       }
     }
   }
 
   private void learnCommitted() {
-    Position received = parts.log().positions().written();
-    parts.progress().learnFromSource(facts.committed(), received);
+    Position received = context.oplog().positions().written();
+    context.progress().learnFromSource(facts.committed(), received);
   }
 
   /** Reports the progress of this member and its followers to the source, if it has changed. */
   void reportNews(long nowNanos) {
-    OpTime durable = parts.log().positions().durable().opTime();
-    FollowerReport report = new FollowerReport(parts.log().last(), parts.progress().rows());
+    OpTime durable = context.oplog().positions().durable().opTime();
+    FollowerReport report = new FollowerReport(context.oplog().last(), context.progress().rows());
     // an fsync in progress leads to another report
     boolean canWait = onlyDurable && report.received().isAfter(durable);
     if (report.hasNews(reported, !canWait)) {
@@ -300,7 +286,7 @@ final class OplogReceiver implements StreamListener {
 
   /** Reports the progress to the source, which also serves as a keepalive. */
   void report(long nowNanos) {
-    send(new FollowerReport(parts.log().last(), parts.progress().rows()), nowNanos);
+    send(new FollowerReport(context.oplog().last(), context.progress().rows()), nowNanos);
   }
 
   private void send(FollowerReport report, long nowNanos) {
@@ -308,7 +294,7 @@ final class OplogReceiver implements StreamListener {
       reported = report;
       reportedAtNanos = nowNanos;
       stream.send(report.encode());
-      parts.metrics().reportsSent.increment();
+      context.metrics().reportsSent.increment();
     }
   }
 }

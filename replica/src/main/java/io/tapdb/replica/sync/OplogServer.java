@@ -2,6 +2,7 @@
 package io.tapdb.replica.sync;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.election.core.Event;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamAcceptor;
@@ -11,7 +12,6 @@ import io.tapdb.replica.port.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -22,26 +22,12 @@ import java.util.function.Supplier;
  * follower is limited, and a worker reads the disk for one that is far behind.
  */
 final class OplogServer implements StreamAcceptor {
-  /**
-   * The dependencies of the server.
-   *
-   * @param facts supplies the current state of this member
-   * @param termSeen called with a term higher than this member's
-   * @param old decides which members are too old to get the oplog
-   */
-  record Parts(
-      String setName,
-      LocalOplog log,
-      Progress progress,
-      Supplier<SourceFacts> facts,
-      LongConsumer termSeen,
-      TooOldMembers old,
-      DataMetrics metrics) {}
-
   /** The number of keepalive timeouts after which a follower's stream is closed. */
   static final int SILENT_SIGNS = 3;
 
-  private final Parts parts;
+  private final PlaneContext context;
+  private final Supplier<SourceFacts> facts;
+  private final TooOldMembers tooOld;
   private final NodeClock clock;
   private final Executor home;
   private final Workers workers;
@@ -49,11 +35,14 @@ final class OplogServer implements StreamAcceptor {
   private volatile boolean hungry = true;
   private String closedBecause = "this member does not serve its oplog yet";
 
-  OplogServer(Parts parts, NodeClock clock, Executor home, Workers workers) {
-    this.parts = parts;
-    this.clock = clock;
-    this.home = home;
-    this.workers = workers;
+  /** A server that asks {@code facts} for the current state of this member. */
+  OplogServer(PlaneContext context, Supplier<SourceFacts> facts) {
+    this.context = context;
+    this.facts = facts;
+    this.tooOld = new TooOldMembers(context.data().levels(), context.nodeLog());
+    this.clock = context.clock();
+    this.home = context.replicationExecutor();
+    this.workers = context.workers();
   }
 
   @Override
@@ -71,8 +60,8 @@ final class OplogServer implements StreamAcceptor {
 
   private void accept(FollowerStream follower, FollowerStreamRequest pull) {
     seen(pull.term());
-    if (!pull.setName().equals(parts.setName())) {
-      follower.end("this member is of the set '" + parts.setName() + "'");
+    if (!pull.setName().equals(context.parts().setName())) {
+      follower.end("this member is of the set '" + context.parts().setName() + "'");
     } else if (closedBecause != null) {
       follower.end(closedBecause);
     } else if (isTooOld(pull)) {
@@ -91,12 +80,12 @@ final class OplogServer implements StreamAcceptor {
 
   /** Whether a follower's version cannot read everything that the oplog contains by now. */
   boolean isTooOld(FollowerStreamRequest pull) {
-    return parts.old().isTooOld(pull.knows());
+    return tooOld.isTooOld(pull.knows());
   }
 
   /** The error for a follower that is too old. */
   String refusal(FollowerStreamRequest pull) {
-    return parts.old().refuse(pull.from(), pull.knows());
+    return tooOld.refuse(pull.from(), pull.knows());
   }
 
   /** Accepts followers from now on. On the executor, like everything below. */
@@ -156,29 +145,29 @@ final class OplogServer implements StreamAcceptor {
    * for it.
    */
   void reported(List<Progress.Row> rows) {
-    seen(parts.progress().report(rows));
+    seen(context.progress().report(rows));
   }
 
   private void seen(long term) {
-    if (term > parts.progress().term()) {
-      parts.termSeen().accept(term);
+    if (term > context.progress().term()) {
+      context.report(new Event.TermSeen(term));
     }
   }
 
   OplogReader readerAt(OpTime last) {
-    return new OplogReader(parts.log(), last, workers, home);
+    return new OplogReader(context.oplog(), last, workers, home);
   }
 
   LocalOplog log() {
-    return parts.log();
+    return context.oplog();
   }
 
   SourceFacts facts() {
-    return parts.facts().get();
+    return facts.get();
   }
 
   DataMetrics metrics() {
-    return parts.metrics();
+    return context.metrics();
   }
 
   Executor home() {
@@ -196,7 +185,7 @@ final class OplogServer implements StreamAcceptor {
 
   /** Whether writers wait only for what followers have on disk, not for what they have applied. */
   boolean needsOnlyDurable() {
-    return parts.progress().needsOnlyDurable(clock.nanos());
+    return context.progress().needsOnlyDurable(clock.nanos());
   }
 
   long nowNanos() {

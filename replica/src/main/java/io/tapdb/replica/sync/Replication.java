@@ -54,19 +54,7 @@ public final class Replication implements DataPlane {
     this.context = new PlaneContext(parts);
     this.orders = new DataPlaneQueue(context.replicationExecutor());
     this.following = new SecondarySide(context, orders);
-    this.source =
-        new OplogServer(
-            new OplogServer.Parts(
-                parts.setName(),
-                context.oplog(),
-                parts.progress(),
-                this::facts,
-                term -> context.report(new Event.TermSeen(term)),
-                new TooOldMembers(context.data().levels(), context.nodeLog()),
-                context.metrics()),
-            context.clock(),
-            context.replicationExecutor(),
-            context.workers());
+    this.source = new OplogServer(context, this::facts);
     following.source(source);
     this.leading = new PrimarySide(context);
     this.moved = new ProgressEvents(parts.progress(), parts.events());

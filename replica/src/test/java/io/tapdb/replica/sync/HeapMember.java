@@ -173,8 +173,7 @@ final class HeapMember implements DirectPeers.Party {
             watching,
             new Sessions(clock, 1000),
             new OpenTransactions(
-                new OpenTransactions.Parts(
-                    data, parameters, clock, threads, process, cursors::killInTransactionsOf)),
+                data, parameters, clock, threads, process, cursors::killInTransactionsOf),
             new ClusterClock(clock),
             new FailPoints(new Random(1)),
             RequestHooks.of(ports, data, membership, parameters, 100),

@@ -47,22 +47,32 @@ public final class HelloCommand extends Command {
   private static final int MAX_WIRE_VERSION = 25;
   private static final long LONGEST_WAIT_MILLIS = 60_000;
 
-  private final Parts parts;
+  private final Membership member;
+  private final ShutdownState shutdownState;
+  private final Limits limits;
+  private final Parameters parameters;
+  private final NodeClock clock;
+  private final Workers workers;
+  private final AccessControl access;
   private final SetFacts facts;
 
-  /** What the reply shows, and what ends the wait for a change. */
-  public record Parts(
+  public HelloCommand(
       Membership member,
-      ShutdownState departure,
+      ShutdownState shutdownState,
       Limits limits,
       Parameters parameters,
       NodeClock clock,
       Workers workers,
-      AccessControl access) {}
-
-  public HelloCommand(Parts parts, SetFacts facts) {
+      AccessControl access,
+      SetFacts facts) {
     super(SPEC);
-    this.parts = parts;
+    this.member = member;
+    this.shutdownState = shutdownState;
+    this.limits = limits;
+    this.parameters = parameters;
+    this.clock = clock;
+    this.workers = workers;
+    this.access = access;
     this.facts = facts;
   }
 
@@ -70,7 +80,7 @@ public final class HelloCommand extends Command {
   public void run(Invocation invocation) {
     Doc command = invocation.command();
     if (Logins.isAskedIn(command)) {
-      LoginCommand.awaitUsers(parts.access(), invocation);
+      LoginCommand.awaitUsers(access, invocation);
     }
     Value client = command.get("client");
     if (client.isDocument()) {
@@ -89,7 +99,7 @@ public final class HelloCommand extends Command {
               ? "A request with a 'topologyVersion' must include 'maxAwaitTimeMS'"
               : "A request with 'maxAwaitTimeMS' must include a 'topologyVersion'");
     }
-    SetView view = parts.member().view();
+    SetView view = member.view();
     if (!await.isNumber() || !knows(command, view)) {
       answer(invocation);
       return;
@@ -119,23 +129,23 @@ public final class HelloCommand extends Command {
     }
 
     void begin(long counter, long millis) {
-      parts.workers().schedule(millis, this);
-      parts.departure().whenBegun(this);
-      parts.member().whenChanged(counter, this);
+      workers.schedule(millis, this);
+      shutdownState.whenBegun(this);
+      member.whenChanged(counter, this);
     }
 
     @Override
     public void run() {
       if (over.compareAndSet(false, true)) {
-        parts.member().forget(this);
-        parts.departure().forget(this);
+        member.forget(this);
+        shutdownState.forget(this);
         answer(invocation);
       }
     }
   }
 
   private void answer(Invocation invocation) {
-    if (parts.departure().hasBegun() && parts.member().isInSet()) {
+    if (shutdownState.hasBegun() && member.isInSet()) {
       invocation.fail(leaving());
       return;
     }
@@ -152,7 +162,7 @@ public final class HelloCommand extends Command {
    * ignores it.
    */
   private TapdbException leaving() {
-    SetView view = parts.member().view();
+    SetView view = member.view();
     Doc version =
         new DocWriter(64)
             .open("topologyVersion")
@@ -185,24 +195,22 @@ public final class HelloCommand extends Command {
   }
 
   private DocWriter reply(Invocation invocation, boolean old) {
-    SetView view = parts.member().view();
+    SetView view = member.view();
     DocWriter reply = new DocWriter(1024).put("helloOk", true);
     Admission.topology(view, reply);
-    if (parts.member().isInSet()) {
+    if (member.isInSet()) {
       facts.write(view, old, reply);
     } else {
       reply.put(old ? "ismaster" : "isWritablePrimary", true);
     }
     compression(invocation, reply);
-    parts.access().logins().greet(invocation.connection(), invocation.command(), reply);
+    access.logins().greet(invocation.connection(), invocation.command(), reply);
     return reply
-        .put("maxBsonObjectSize", parts.limits().documentBytes())
-        .put("maxMessageSizeBytes", parts.limits().messageBytes())
-        .put("maxWriteBatchSize", parts.limits().batchStatements())
-        .putDate("localTime", parts.clock().millis())
-        .put(
-            "logicalSessionTimeoutMinutes",
-            parts.parameters().sessionTimeoutMinutes.get().intValue())
+        .put("maxBsonObjectSize", limits.documentBytes())
+        .put("maxMessageSizeBytes", limits.messageBytes())
+        .put("maxWriteBatchSize", limits.batchStatements())
+        .putDate("localTime", clock.millis())
+        .put("logicalSessionTimeoutMinutes", parameters.sessionTimeoutMinutes.get().intValue())
         .put("connectionId", (int) invocation.connection().id())
         .put("minWireVersion", 0)
         .put("maxWireVersion", MAX_WIRE_VERSION)

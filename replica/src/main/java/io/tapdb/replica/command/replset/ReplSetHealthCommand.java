@@ -34,41 +34,54 @@ public final class ReplSetHealthCommand extends SetCommand {
   private static final Set<String> FIELDS = Set.of();
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  private final Parts parts;
+  private final NodeData data;
+  private final FeatureLevels levels;
+  private final ConcernWaiters waiters;
+  private final WriteLock writeLock;
+  private final FlowControl flowControl;
+  private final NodeClock clock;
+  private final Optional<Exposure> exposure;
+  private final LinkHealth links;
 
   /**
-   * What the diagnosis needs in addition to the membership.
+   * The command of a member.
    *
    * @param waiters writes that wait for their write concern
    */
-  public record Parts(
+  public ReplSetHealthCommand(
+      Membership member,
       NodeData data,
       FeatureLevels levels,
       ConcernWaiters waiters,
       WriteLock writeLock,
-      FlowControl flow,
+      FlowControl flowControl,
       NodeClock clock,
       Optional<Exposure> exposure,
-      LinkHealth links) {}
-
-  public ReplSetHealthCommand(Membership member, Parts parts) {
+      LinkHealth links) {
     super(
         CommandSpec.of("replSetHealth", "lists the problems of the set in plain words")
             .needs(Action.REPL_SET_GET_STATUS.onCluster()),
         FIELDS,
         member);
-    this.parts = parts;
+    this.data = data;
+    this.levels = levels;
+    this.waiters = waiters;
+    this.writeLock = writeLock;
+    this.flowControl = flowControl;
+    this.clock = clock;
+    this.exposure = exposure;
+    this.links = links;
   }
 
   @Override
   void run(Invocation invocation, Arguments arguments) {
-    parts.links().find(ofLinks -> reply(invocation, ofLinks));
+    links.find(ofLinks -> reply(invocation, ofLinks));
   }
 
   private void reply(Invocation invocation, List<Finding> ofLinks) {
     SetView view = member().view();
     Progress progress = member().progress();
-    FlowStatus flow = parts.flow().status();
+    FlowStatus flow = flowControl.status();
     Symptoms seen =
         new Symptoms(
             view,
@@ -76,14 +89,13 @@ public final class ReplSetHealthCommand extends SetCommand {
             progress.own().applied(),
             progress.committed(),
             flow,
-            new Symptoms.Waiting(
-                parts.waiters().size(), parts.writeLock().count(), isShortOfRoom()),
-            new Symptoms.Levels(parts.levels().current(), member().reportedLevels()),
-            parts.clock().nanos() / NANOS_PER_MILLI);
+            new Symptoms.Waiting(waiters.size(), writeLock.count(), isShortOfRoom()),
+            new Symptoms.Levels(levels.current(), member().reportedLevels()),
+            clock.nanos() / NANOS_PER_MILLI);
     List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
     findings.addAll(ofLinks);
     if (view.state().isReadable()) {
-      var unused = parts.data().use(() -> checkAccounts(findings));
+      var unused = data.use(() -> checkAccounts(findings));
     }
     DocWriter reply =
         new DocWriter(1024)
@@ -94,13 +106,12 @@ public final class ReplSetHealthCommand extends SetCommand {
     reply.openArray("problems");
     findings.forEach(each -> each.write(reply));
     reply.close().openArray("warnings");
-    parts.exposure().ifPresent(each -> each.finding().write(reply));
+    exposure.ifPresent(each -> each.finding().write(reply));
     invocation.reply(reply.close());
   }
 
   private void checkAccounts(List<Finding> into) {
-    List<Namespace> damaged =
-        parts.data().engine().system().read(Operation.UNSTOPPABLE, AccountDamage::in);
+    List<Namespace> damaged = data.engine().system().read(Operation.UNSTOPPABLE, AccountDamage::in);
     if (!damaged.isEmpty()) {
       DocWriter names = new DocWriter().openArray("collections");
       damaged.forEach(each -> names.add(each.toString()));
@@ -110,6 +121,6 @@ public final class ReplSetHealthCommand extends SetCommand {
 
   private boolean isShortOfRoom() {
     boolean[] isShort = new boolean[1];
-    return parts.data().use(() -> isShort[0] = parts.data().engine().isShortOfRoom()) && isShort[0];
+    return data.use(() -> isShort[0] = data.engine().isShortOfRoom()) && isShort[0];
   }
 }
