@@ -184,8 +184,7 @@ class DocsTest {
       }
     }
     assertThat(options).contains("--eval", "--collection");
-    assertThat(Docs.firstColumn(source("docs/configuration.md"), "## Options of the tools"))
-        .containsAll(options);
+    assertThat(Docs.firstColumn(source(SHELL_PAGE))).containsAll(options);
   }
 
   @Test
