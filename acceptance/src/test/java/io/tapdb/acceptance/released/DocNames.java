@@ -37,7 +37,9 @@ final class DocNames {
       }
       Matcher found = row.matcher(line);
       if (found.matches()) {
-        today.add(page + section + ": " + found.group(1));
+        for (String name : found.group(1).split("`, `", -1)) {
+          today.add(page + section + ": " + name);
+        }
       }
     }
   }

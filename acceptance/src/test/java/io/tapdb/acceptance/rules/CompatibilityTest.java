@@ -3,10 +3,6 @@ package io.tapdb.acceptance.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.mongodb.MongoCommandException;
-import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
-import io.tapdb.perf.node.NodeUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +17,6 @@ import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonValue;
-import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,34 +24,30 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Goal: {@code docs/compatibility.md} is correct. Method: runs the sample of each table row on a
- * node through the official driver. The results are written to {@code target/compatibility.md}: if
- * the test fails because the behavior was changed on purpose, copy that file over the page.
+ * {@link SampleNode} through the official driver. The results are written to {@code
+ * target/compatibility.md}: if the test fails because the behavior was changed on purpose, copy
+ * that file over the page.
  */
 class CompatibilityTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
   private static final Path PAGE = ROOT.resolve("docs/compatibility.md");
   private static final Pattern ROW = Pattern.compile("\\| `(.+?)` \\| (.+?) \\| `(.+)` \\|");
 
+  /** Named without a sample: one ends the node, and a link takes a minute to stop at a task. */
+  private static final Set<String> NOT_TRIED = Set.of("shutdown", "skipReplicationTask");
+
   @TempDir private static Path directory;
 
-  private static NodeUnderTest node;
-  private static MongoClient client;
+  private static SampleNode node;
 
   @BeforeAll
   static void startNode() throws IOException {
-    node = NodeUnderTest.start(directory.resolve("data"), "--oplogSize", "64");
-    client = MongoClients.create("mongodb://127.0.0.1:" + node.port());
-    run("{insert: 'c', documents: [{_id: 1, n: 1, s: 'a', a: [1, 2], o: {}}, {_id: 2, n: 2}]}");
-    run(
-        "{createIndexes: 'c', indexes: [{key: {s: 'text'}, name: 's'}, {key: {g: '2d'}, name: 'g'}]}");
-    run("{insert: 'd', documents: [{_id: 1, n: 1, l: [1]}]}");
-    run("{insert: 'r', documents: [{_id: 1}]}");
-    run("{insert: 'i', documents: [{_id: 1, n: 1, a: [1, 2]}]}");
+    node = new SampleNode(directory);
+    node.fill();
   }
 
   @AfterAll
   static void stopNode() {
-    client.close();
     node.close();
   }
 
@@ -69,14 +60,13 @@ class CompatibilityTest {
       section = line.startsWith("## ") ? line.substring(3) : section;
       Matcher row = ROW.matcher(line);
       if (row.matches()) {
-        String state = state(command(section, row.group(3)));
+        String state = state(section, names(row), row.group(3));
         now.add("| `" + row.group(1) + "` | " + state + " | `" + row.group(3) + "` |");
-        tried++;
+        tried += names(row).size();
       } else {
         now.add(line);
       }
     }
-    Files.write(directory.resolve("compatibility.md"), now);
     Files.createDirectories(ROOT.resolve("target"));
     Files.write(ROOT.resolve("target/compatibility.md"), now);
     assertThat(tried).isGreaterThan(300);
@@ -84,56 +74,40 @@ class CompatibilityTest {
   }
 
   @Test
-  void everyCommandForClientsIsListed() {
-    Set<String> described = new TreeSet<>();
-    Matcher rows;
-    for (String line : read()) {
-      rows = ROW.matcher(line);
-      if (rows.matches()) {
-        described.add(rows.group(1));
+  void everyCommandForClientsIsListed() throws IOException {
+    assertThat(Files.readString(PAGE)).contains(NOT_TRIED);
+    Set<String> described = new TreeSet<>(NOT_TRIED);
+    for (String line : Files.readAllLines(PAGE)) {
+      Matcher row = ROW.matcher(line);
+      if (row.matches()) {
+        described.addAll(names(row));
       }
     }
     Set<String> here =
-        new TreeSet<>(run("{listCommands: 1}").get("commands", Document.class).keySet());
-    // except commands of the set, and those that would stop or change this node
+        new TreeSet<>(node.run("{listCommands: 1}").getDocument("commands").keySet());
+    // except commands of the set, internal ones, and the one for tests
     here.removeIf(
         name ->
             name.startsWith("replSet")
                 || name.startsWith("_")
-                || Set.of(
-                        "shutdown",
-                        "fsync",
-                        "configureFailPoint",
-                        "appendOplogNote",
-                        "setDefaultRWConcern")
-                    .contains(name));
+                || name.equals("configureFailPoint"));
     assertThat(described).containsAll(here);
   }
 
-  private static List<String> read() {
-    try {
-      return Files.readAllLines(PAGE);
-    } catch (IOException gone) {
-      throw new AssertionError(gone);
-    }
+  private static List<String> names(Matcher row) {
+    return List.of(row.group(1).split("`, `", -1));
   }
 
-  private static Document run(String json) {
-    return client.getDatabase("test").runCommand(BsonDocument.parse(json));
-  }
-
-  private static String state(BsonDocument command) {
-    BsonValue database = command.remove("$db");
-    try {
-      Document reply =
-          client
-              .getDatabase(database == null ? "test" : database.asString().getValue())
-              .runCommand(command);
-      List<Document> errors = reply.getList("writeErrors", Document.class, List.of());
-      return errors.isEmpty() ? "yes" : "error " + errors.getFirst().getInteger("code");
-    } catch (MongoCommandException refused) {
-      return "error " + refused.getErrorCode();
+  /** Tries the sample with each name in place of the first. Names that disagree show each state. */
+  private static String state(String section, List<String> names, String sample) {
+    if (names.size() > 1) {
+      assertThat(sample).contains(names.getFirst());
     }
+    List<String> states = new ArrayList<>();
+    for (String name : names) {
+      states.add(node.state(command(section, sample.replace(names.getFirst(), name))));
+    }
+    return Set.copyOf(states).size() == 1 ? states.getFirst() : String.join(", ", states);
   }
 
   private static BsonDocument command(String section, String sample) {
@@ -168,7 +142,7 @@ class CompatibilityTest {
           new BsonDocument("createIndexes", new BsonString("i"))
               .append("indexes", new BsonArray(List.of(value)));
       case "Options of create" -> {
-        run("{drop: 'k'}");
+        node.run("{drop: 'k'}");
         yield with(new BsonDocument("create", new BsonString("k")), value.asDocument());
       }
       case "Parameters" ->
@@ -194,8 +168,8 @@ class CompatibilityTest {
   }
 
   private static BsonDocument update(BsonValue change) {
-    run("{delete: 'u', deletes: [{q: {}, limit: 0}]}");
-    run("{insert: 'u', documents: [{_id: 1, n: 1, b: 1, l: [1]}]}");
+    node.run("{delete: 'u', deletes: [{q: {}, limit: 0}]}");
+    node.run("{insert: 'u', documents: [{_id: 1, n: 1, b: 1, l: [1]}]}");
     return new BsonDocument("update", new BsonString("u"))
         .append(
             "updates",
