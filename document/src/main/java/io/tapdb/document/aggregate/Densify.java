@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -38,13 +39,13 @@ record Densify(
   record PartitionField(FieldPath path, Expression value) {}
 
   static List<Stage> parse(Value specification, PipelineContext context) {
-    StageFields fields =
-        new StageFields("$densify", specification, "field", "partitionByFields", "range");
+    Fields fields =
+        StageSpecification.fields("$densify", specification, "field", "partitionByFields", "range");
     FieldPath field = ExpressionPaths.parse(fields.required("field", BsonTypes.STRING).string());
     DensifyRange range = DensifyRange.parse(fields.required("range", BsonTypes.DOCUMENT));
     List<PartitionField> partitionBy = new ArrayList<>();
     DocWriter writer = new DocWriter();
-    for (FieldPath path : fields.paths("partitionByFields")) {
+    for (FieldPath path : StageSpecification.paths(fields, "partitionByFields")) {
       if (path.overlaps(field)) {
         throw new TapdbException(
             path.size() < field.size()

@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
@@ -23,10 +24,10 @@ import io.tapdb.document.expression.ValueMath;
  */
 record DensifyRange(Value step, UtcUnit unit, boolean full, Value lower, Value upper) {
   static DensifyRange parse(Value range) {
-    StageFields fields = new StageFields("$densify.range", range, "step", "unit", "bounds");
+    Fields fields = StageSpecification.fields("$densify.range", range, "step", "unit", "bounds");
     Value step = fields.required("step");
     Value bounds = fields.required("bounds");
-    Value name = fields.optional("unit", BsonTypes.STRING);
+    Value name = fields.get("unit", BsonTypes.STRING);
     require(step.isNumber(), ErrorCode.TYPE_MISMATCH, "a number as 'step'");
     require(
         Numbers.compare(step, Value.of(0)) > 0, QueryErrorCode.DENSIFY_STEP, "a positive 'step'");

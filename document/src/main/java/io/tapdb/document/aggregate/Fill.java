@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -20,8 +21,8 @@ final class Fill {
   private Fill() {}
 
   static List<Stage> parse(Value specification, PipelineContext context) {
-    StageFields fields =
-        new StageFields(
+    Fields fields =
+        StageSpecification.fields(
             "$fill", specification, "partitionBy", "partitionByFields", "sortBy", "output");
     Doc output = fields.required("output", BsonTypes.DOCUMENT).doc();
     if (output.isEmpty()) {
@@ -35,7 +36,7 @@ final class Fill {
       add(field.name(), field.value(), methods, values);
     }
     Value key = partitionKey(fields);
-    Value order = fields.optional("sortBy", BsonTypes.DOCUMENT);
+    Value order = fields.get("sortBy", BsonTypes.DOCUMENT);
     List<Stage> stages = new ArrayList<>();
     Doc byMethod = methods.build();
     if (!byMethod.isEmpty()) {
@@ -53,9 +54,9 @@ final class Fill {
       throw new TapdbException(
           QueryErrorCode.FILL_RULE_NOT_OBJECT, "'" + path + "' in $fill must be an object");
     }
-    StageFields fields = new StageFields("$fill", rule, "method", "value");
-    Value method = fields.optional("method", BsonTypes.STRING);
-    Value value = fields.optional("value");
+    Fields fields = StageSpecification.fields("$fill", rule, "method", "value");
+    Value method = fields.get("method", BsonTypes.STRING);
+    Value value = fields.get("value");
     if (!method.isMissing() && !value.isMissing()) {
       throw new TapdbException(
           QueryErrorCode.FILL_METHOD_AND_VALUE,
@@ -78,10 +79,10 @@ final class Fill {
     };
   }
 
-  private static Value partitionKey(StageFields fields) {
-    Value given = fields.optional("partitionBy");
-    Value key = given.isString() ? given : fields.optional("partitionBy", BsonTypes.DOCUMENT);
-    if (fields.optional("partitionByFields").isNullish()) {
+  private static Value partitionKey(Fields fields) {
+    Value given = fields.get("partitionBy");
+    Value key = given.isString() ? given : fields.get("partitionBy", BsonTypes.DOCUMENT);
+    if (fields.get("partitionByFields").isNullish()) {
       return key;
     }
     if (!key.isMissing()) {
@@ -90,7 +91,7 @@ final class Fill {
           "$fill must not have both 'partitionBy' and 'partitionByFields'");
     }
     DocWriter object = new DocWriter();
-    List<FieldPath> paths = fields.paths("partitionByFields");
+    List<FieldPath> paths = StageSpecification.paths(fields, "partitionByFields");
     for (int i = 0; i < paths.size(); i++) {
       object.put("field" + i, "$" + paths.get(i).text());
     }

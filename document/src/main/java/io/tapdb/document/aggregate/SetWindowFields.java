@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -70,11 +71,12 @@ final class SetWindowFields implements Stage {
   }
 
   static List<Stage> parse(Value specification, PipelineContext context) {
-    StageFields fields =
-        new StageFields("$setWindowFields", specification, "partitionBy", "sortBy", "output");
+    Fields fields =
+        StageSpecification.fields(
+            "$setWindowFields", specification, "partitionBy", "sortBy", "output");
     return stages(
-        fields.optional("partitionBy"),
-        fields.optional("sortBy", BsonTypes.DOCUMENT),
+        fields.get("partitionBy"),
+        fields.get("sortBy", BsonTypes.DOCUMENT),
         fields.required("output", BsonTypes.DOCUMENT),
         context);
   }

@@ -2,6 +2,7 @@
 package io.tapdb.engine.catalog;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -160,7 +161,7 @@ public final class CatalogUpdate {
     List<Row> rows = new ArrayList<>();
     List<Integer> dropped = List.of();
     if (!target.isMissing()) {
-      UUID targetUuid = CollectionEntry.uuidOf(target);
+      UUID targetUuid = Uuids.of(target);
       CollectionEntry gone = before.find(targetUuid);
       catalog = catalog.without(gone, timestamp);
       rows.add(new Row(Catalog.key(targetUuid), null));

@@ -2,6 +2,7 @@
 package io.tapdb.engine.catalog;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -171,12 +172,6 @@ public record CollectionEntry(
             .array());
   }
 
-  /** The UUID in a binary value of subtype 4. */
-  public static UUID uuidOf(Value value) {
-    ByteBuffer bytes = ByteBuffer.wrap(value.binaryData());
-    return new UUID(bytes.getLong(), bytes.getLong());
-  }
-
   public Value uuidValue() {
     return valueOf(uuid);
   }
@@ -203,7 +198,7 @@ public record CollectionEntry(
     }
     return new CollectionEntry(
         new Namespace(row.get("db").string(), row.get("name").string()),
-        uuidOf(row.get("uuid")),
+        Uuids.of(row.get("uuid")),
         row.get("table").int32(),
         row.get("options").doc(),
         List.copyOf(indexes),

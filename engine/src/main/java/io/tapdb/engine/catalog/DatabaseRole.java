@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.catalog;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -86,7 +87,7 @@ public record DatabaseRole(
     return new DatabaseRole(
         role.get("db").string(),
         Kind.valueOf(role.get("role").string().toUpperCase(Locale.ROOT)),
-        role.has("lineage") ? CollectionEntry.uuidOf(role.get("lineage")) : null,
+        role.has("lineage") ? Uuids.of(role.get("lineage")) : null,
         role.get("generation").int64(),
         role.get("diverged").bool(),
         Handover.decode(role.get("handover")));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.catalog;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -114,8 +115,8 @@ public final class RoleChange {
     RoleChange change = new RoleChange();
     read(command.get("roles"), role -> change.set(DatabaseRole.decode(role.doc())));
     read(command.get("forgotten"), name -> change.forget(name.string()));
-    read(command.get("incomplete"), uuid -> change.toCopy(CollectionEntry.uuidOf(uuid)));
-    read(command.get("complete"), uuid -> change.copied(CollectionEntry.uuidOf(uuid)));
+    read(command.get("incomplete"), uuid -> change.toCopy(Uuids.of(uuid)));
+    read(command.get("complete"), uuid -> change.copied(Uuids.of(uuid)));
     return command.has("paused") ? change.pause(command.get("paused").bool()) : change;
   }
 

@@ -208,7 +208,7 @@ public final class CarriedDefinitions {
       case Modify modify -> modify(plan, present, modify, complete);
       case DropIndexes drop -> DefinitionSteps.dropIndexes(plan, present, drop.names());
       case Empty empty -> {
-        OriginFields.require(present.isInMemory(), "collMod");
+        OriginChecks.require(present.isInMemory(), "collMod");
         DefinitionSteps.empty(plan, present);
       }
       case AddIndex add -> {

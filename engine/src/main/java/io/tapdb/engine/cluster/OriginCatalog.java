@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.cluster;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -69,14 +70,14 @@ public record OriginCatalog(
       return fields.close().build();
     }
 
-    private static Defined decode(OriginFields fields, StoredDefinitions stored) {
+    private static Defined decode(Fields fields, StoredDefinitions stored) {
       stored.checkCollection(fields.doc("options"));
       return new Defined(
           nameIn(fields),
           fields.uuid("uuid"),
           LinkOptions.received(fields.doc("options"), fields.document()),
-          fields.indexes(stored),
-          fields.texts("building"),
+          OriginChecks.indexes(fields, stored),
+          fields.strings("building"),
           fields.count("documents"));
     }
   }
@@ -123,15 +124,15 @@ public record OriginCatalog(
    * @throws TapdbException if it is malformed, or has something that this version does not know
    */
   public static OriginCatalog decode(Doc catalog, StoredDefinitions stored) {
-    OriginFields fields = new OriginFields(catalog);
+    Fields fields = OriginChecks.fields(catalog);
     OriginCatalog read =
         new OriginCatalog(
             fields.each("databases", OriginCatalog::offer),
             fields.each("collections", collection -> Defined.decode(collection, stored)),
             fields.each("views", view -> view(view, stored)));
-    OriginFields.requireDistinct(read.databases.stream().map(DatabaseRole::database), "db");
-    OriginFields.requireDistinct(read.collections.stream().map(Defined::uuid), "uuid");
-    OriginFields.requireDistinct(
+    OriginChecks.requireDistinct(read.databases.stream().map(DatabaseRole::database), "db");
+    OriginChecks.requireDistinct(read.collections.stream().map(Defined::uuid), "uuid");
+    OriginChecks.requireDistinct(
         Stream.concat(
             read.collections.stream().map(Defined::namespace),
             read.views.stream().map(ViewEntry::namespace)),
@@ -139,15 +140,15 @@ public record OriginCatalog(
     return read;
   }
 
-  private static DatabaseRole offer(OriginFields fields) {
-    DatabaseRole role = fields.role();
-    OriginFields.require(!INTERNAL.contains(role.database()), "db");
-    OriginFields.require(role.kind() == DatabaseRole.Kind.CARRIED, "role");
-    OriginFields.require(role.lineage() != null, "lineage");
+  private static DatabaseRole offer(Fields fields) {
+    DatabaseRole role = OriginChecks.role(fields);
+    OriginChecks.require(!INTERNAL.contains(role.database()), "db");
+    OriginChecks.require(role.kind() == DatabaseRole.Kind.CARRIED, "role");
+    OriginChecks.require(role.lineage() != null, "lineage");
     return role;
   }
 
-  private static ViewEntry view(OriginFields fields, StoredDefinitions stored) {
+  private static ViewEntry view(Fields fields, StoredDefinitions stored) {
     stored.checkView(nameIn(fields), fields.doc("options"));
     return new ViewEntry(nameIn(fields), fields.doc("options"), 0);
   }
@@ -159,7 +160,7 @@ public record OriginCatalog(
         .put("options", options);
   }
 
-  private static Namespace nameIn(OriginFields fields) {
-    return fields.name(fields.text("db"), "name");
+  private static Namespace nameIn(Fields fields) {
+    return OriginChecks.name(fields, fields.string("db"), "name");
   }
 }

@@ -2,6 +2,7 @@
 package io.tapdb.engine.cluster;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -59,14 +60,14 @@ sealed interface OriginCommand {
    * @throws TapdbException if it is malformed, or has something that this version does not know
    */
   static OriginCommand read(Doc operation, StoredDefinitions stored) {
-    OriginFields entry = new OriginFields(operation);
-    OriginFields command = new OriginFields(entry.doc("o"));
-    OriginFields.require(!command.document().isEmpty(), "o");
+    Fields entry = OriginChecks.fields(operation);
+    Fields command = entry.in("o");
+    OriginChecks.require(!command.document().isEmpty(), "o");
     String name = command.document().firstName();
-    String database = entry.text("ns").split("\\.", 2)[0];
+    String database = entry.string("ns").split("\\.", 2)[0];
     if (name.equals(RoleChange.COMMAND)) {
       return new SetRoles(
-          command.has("roles") ? command.each("roles", OriginFields::role) : List.of());
+          command.has("roles") ? command.each("roles", OriginChecks::role) : List.of());
     }
     if (!entry.has("ui")) {
       return withoutCollection(database, command, stored);
@@ -76,7 +77,9 @@ sealed interface OriginCommand {
       case "create" -> {
         stored.checkCollection(options(command));
         yield new Create(
-            command.name(database, name), uuid, LinkOptions.received(options(command), operation));
+            OriginChecks.name(command, database, name),
+            uuid,
+            LinkOptions.received(options(command), operation));
       }
       case "renameCollection" -> rename(uuid, command);
       case "drop" -> new Drop(uuid);
@@ -86,25 +89,24 @@ sealed interface OriginCommand {
         stored.checkIndex(options(command));
         yield new AddIndex(uuid, options(command));
       }
-      case "startIndexBuild" -> new BeginBuild(uuid, command.indexes(stored));
-      case "commitIndexBuild" ->
-          new EndBuild(uuid, new OriginFields(entry.doc("o2")).indexes(stored));
+      case "startIndexBuild" -> new BeginBuild(uuid, OriginChecks.indexes(command, stored));
+      case "commitIndexBuild" -> new EndBuild(uuid, OriginChecks.indexes(entry.in("o2"), stored));
       case "dropIndexes", "abortIndexBuild" -> {
-        OriginFields.require(!command.texts("names").contains(IndexEntry.ID_NAME), "names");
-        yield new DropIndexes(uuid, command.texts("names"));
+        OriginChecks.require(!command.strings("names").contains(IndexEntry.ID_NAME), "names");
+        yield new DropIndexes(uuid, command.strings("names"));
       }
       default -> throw unknown(command);
     };
   }
 
   private static OriginCommand withoutCollection(
-      String database, OriginFields command, StoredDefinitions stored) {
+      String database, Fields command, StoredDefinitions stored) {
     String name = command.document().firstName();
     return switch (name) {
       case "dropDatabase" -> new DropDatabase(database);
-      case "drop" -> new DropView(command.name(database, name));
+      case "drop" -> new DropView(OriginChecks.name(command, database, name));
       case "create", "collMod" -> {
-        Namespace view = command.name(database, name);
+        Namespace view = OriginChecks.name(command, database, name);
         stored.checkView(view, options(command));
         yield new DefineView(view, options(command));
       }
@@ -112,15 +114,15 @@ sealed interface OriginCommand {
     };
   }
 
-  private static Rename rename(UUID uuid, OriginFields command) {
+  private static Rename rename(UUID uuid, Fields command) {
     UUID replaced = command.has("dropTarget") ? command.uuid("dropTarget") : null;
-    OriginFields.require(!uuid.equals(replaced), "dropTarget");
+    OriginChecks.require(!uuid.equals(replaced), "dropTarget");
     return new Rename(
-        uuid, OriginFields.replicable(Namespace.parse(command.text("to")), "to"), replaced);
+        uuid, OriginChecks.replicable(Namespace.parse(command.string("to")), "to"), replaced);
   }
 
-  private static Modify modify(UUID uuid, OriginFields entry, StoredDefinitions stored) {
-    OriginFields command = new OriginFields(entry.doc("o"));
+  private static Modify modify(UUID uuid, Fields entry, StoredDefinitions stored) {
+    Fields command = entry.in("o");
     Doc options = command.has("options") ? command.doc("options") : null;
     Doc index = command.has("index") ? command.doc("index") : null;
     if (options != null) {
@@ -133,11 +135,11 @@ sealed interface OriginCommand {
     return new Modify(uuid, options, index);
   }
 
-  private static Doc options(OriginFields command) {
+  private static Doc options(Fields command) {
     return WantedIndexes.without(command.document(), Set.of(command.document().firstName()));
   }
 
-  private static TapdbException unknown(OriginFields command) {
+  private static TapdbException unknown(Fields command) {
     return new TapdbException(
         ErrorCode.NOT_IMPLEMENTED,
         "this version cannot repeat the origin's command "

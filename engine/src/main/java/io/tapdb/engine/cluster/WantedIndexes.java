@@ -90,7 +90,7 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
     CollectionEntry present = present(plan);
     for (String name : names()) {
       // a clustered collection can give the index on _id any name
-      OriginFields.require(present.index(name) == null || !present.index(name).isId(), "indexes");
+      OriginChecks.require(present.index(name) == null || !present.index(name).isId(), "indexes");
     }
     List<String> different =
         specs.stream()

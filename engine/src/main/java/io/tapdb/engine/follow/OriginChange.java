@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.follow;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.store.Birth;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.oplog.OpTime;
@@ -54,7 +54,7 @@ public record OriginChange(Op op, UUID collection, long recordId, Value id, Doc 
    */
   public static OriginChange parse(OpTime at, Doc operation) {
     Value uuid = operation.get("ui");
-    UUID collection = uuid.isMissing() ? null : CollectionEntry.uuidOf(uuid);
+    UUID collection = uuid.isMissing() ? null : Uuids.of(uuid);
     String kind = operation.get("op").string();
     if (kind.equals("c")) {
       return new OriginChange(Op.DEFINE, collection, 0, Value.MISSING, operation, 0);

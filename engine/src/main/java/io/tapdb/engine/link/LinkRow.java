@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.link;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -181,7 +182,7 @@ public record LinkRow(
     Value copiedTo = row.get("copiedTo");
     return new LinkRow(
         new LinkId(row.get("_id").string(), local),
-        origin.isNullish() ? null : CollectionEntry.uuidOf(origin),
+        origin.isNullish() ? null : Uuids.of(origin),
         new LinkPosition(
             new OpTime(row.get("ts").int64(), row.get("t").int64()),
             copiedTo.isNullish() ? LinkPosition.ALL : copiedTo.int64()),

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.link;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.store.Birth;
 import java.util.UUID;
 
@@ -28,6 +28,6 @@ public final class SourceNotes {
   /** The collection after which the source is numbered; null if it has not begun. */
   public static UUID firstOrigin(LinkRow row) {
     Value first = row.notes().get(FIRST_ORIGIN);
-    return first.isMissing() ? row.origin() : CollectionEntry.uuidOf(first);
+    return first.isMissing() ? row.origin() : Uuids.of(first);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
@@ -189,7 +190,7 @@ final class Applier {
       LinkRows.removeReplaced(store, before, catalogs.newest().cluster(), opTime);
     }
     Value replaced = command.get("dropTarget");
-    UUID changed = replaced.isMissing() ? uuid : CollectionEntry.uuidOf(replaced);
+    UUID changed = replaced.isMissing() ? uuid : Uuids.of(replaced);
     if (changed != null) {
       CollectionEntry old = before.find(changed);
       CollectionEntry now = catalogs.newest().find(changed);

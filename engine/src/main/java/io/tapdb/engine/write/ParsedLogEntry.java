@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.StatementMark;
@@ -48,8 +48,7 @@ public final class ParsedLogEntry {
       } else if (field.nameIs("op")) {
         op = field.value().string().charAt(0);
       } else if (field.nameIs("ui")) {
-        collection =
-            field.type() == BsonTypes.BINARY ? CollectionEntry.uuidOf(field.value()) : null;
+        collection = field.type() == BsonTypes.BINARY ? Uuids.of(field.value()) : null;
         break;
       } else if (field.nameIs(LinkMark.FIELD)) {
         linked = true;

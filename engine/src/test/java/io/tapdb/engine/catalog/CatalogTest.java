@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Json;
 import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.HeapStableStore;
@@ -236,7 +237,7 @@ class CatalogTest {
   @Test
   void identitiesAreBinariesOfSubtypeFour() {
     UUID uuid = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
-    assertThat(CollectionEntry.uuidOf(CollectionEntry.valueOf(uuid))).isEqualTo(uuid);
+    assertThat(Uuids.of(CollectionEntry.valueOf(uuid))).isEqualTo(uuid);
     assertThat(CollectionEntry.valueOf(uuid))
         .hasToString(
             "{\"$binary\": {\"base64\": \"ABEiM0RVZneImaq7zN3u/w==\", \"subType\": \"04\"}}");

@@ -8,11 +8,11 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.TestEngine;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkId;
@@ -301,7 +301,7 @@ class MirrorTargetTest {
         new FollowHooks() {
           @Override
           public void define(PlanBuilder plan, ReadView view, Doc entry) {
-            plan.define("test", CollectionEntry.uuidOf(entry.get("ui")), entry.get("o").doc());
+            plan.define("test", Uuids.of(entry.get("ui")), entry.get("o").doc());
           }
         };
     TestLink link =

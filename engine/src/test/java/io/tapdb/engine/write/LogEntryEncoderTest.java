@@ -4,6 +4,7 @@ package io.tapdb.engine.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
@@ -52,7 +53,7 @@ class LogEntryEncoderTest {
     checkStamp(entry);
     assertThat(entry.get("op").string()).isEqualTo("i");
     assertThat(entry.get("ns").string()).isEqualTo("test.c");
-    assertThat(CollectionEntry.uuidOf(entry.get("ui"))).isEqualTo(LaneScene.ID);
+    assertThat(Uuids.of(entry.get("ui"))).isEqualTo(LaneScene.ID);
     assertThat(entry.get("o2").doc()).hasToString("{\"_id\": {\"x\": 7}}");
     assertThat(LogEntryEncoder.object(entry).sameBytes(DOCUMENT)).isTrue();
     assertThat(LogEntryEncoder.database(entry)).isEqualTo("test");

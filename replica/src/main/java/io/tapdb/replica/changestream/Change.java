@@ -2,11 +2,11 @@
 package io.tapdb.replica.changestream;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.catalog.CollectionEntry;
 import java.lang.ref.WeakReference;
 import java.util.Set;
 import java.util.UUID;
@@ -132,7 +132,7 @@ final class Change {
 
   /** The identity of the collection of the changed document. */
   UUID collection() {
-    return CollectionEntry.uuidOf(operation.get("ui"));
+    return Uuids.of(operation.get("ui"));
   }
 
   /** The changed document as it is at a timestamp; streams that ask for the same one share it. */

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.invariant;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.update.DocDiff;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.write.ParsedLogEntry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -145,7 +145,7 @@ public final class RecordHistory {
   }
 
   private Records collectionOf(Doc operation) {
-    UUID uuid = CollectionEntry.uuidOf(operation.get("ui"));
+    UUID uuid = Uuids.of(operation.get("ui"));
     return collections.computeIfAbsent(uuid, any -> new Records());
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.clone;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -17,7 +18,6 @@ import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Privilege;
 import io.tapdb.replica.link.clone.CloneNeeds;
 import io.tapdb.replica.link.clone.CloneRequest;
-import io.tapdb.replica.link.clone.Fields;
 import io.tapdb.replica.link.clone.Relay;
 import io.tapdb.replica.link.clone.Relays;
 import io.tapdb.replica.link.clone.RunTimes;
@@ -51,7 +51,7 @@ final class CloneRelayCommand extends Command {
   }
 
   private static CloneRequest parse(Doc command) {
-    Fields fields = new Fields(command.firstName(), command);
+    Fields fields = Fields.of(command.firstName(), command);
     String relay = fields.string("relay");
     if (relay.isEmpty() || relay.length() > MAX_NAME_CHARS) {
       throw fields.bad("relay", "must have 1 to " + MAX_NAME_CHARS + " characters");
@@ -65,7 +65,7 @@ final class CloneRelayCommand extends Command {
     Arguments arguments = Arguments.lenient(invocation.command());
     WriteConcern concern = acknowledgement.concern(invocation);
     long begun =
-        new Fields(name(), invocation.command())
+        Fields.of(name(), invocation.command())
             .optional("begun", BsonTypes.DATE)
             .map(Value::int64)
             .orElse(node.clock().millis());

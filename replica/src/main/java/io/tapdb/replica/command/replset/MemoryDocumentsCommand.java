@@ -3,9 +3,9 @@ package io.tapdb.replica.command.replset;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -46,8 +46,7 @@ public final class MemoryDocumentsCommand extends Command {
     if (!data.use(
         () ->
             invocation.reply(
-                MemoryMessages.reply(
-                    data.engine().memory().read(CollectionEntry.uuidOf(uuid), after))))) {
+                MemoryMessages.reply(data.engine().memory().read(Uuids.of(uuid), after))))) {
       throw NodeData.dataUnavailable();
     }
   }

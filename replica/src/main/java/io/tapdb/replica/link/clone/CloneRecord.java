@@ -2,6 +2,7 @@
 package io.tapdb.replica.link.clone;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -40,7 +41,7 @@ record CloneRecord(
             CloneRequest.decode(notes.get("request").doc())
                 .by(Author.decode(notes.get(Author.FIELD))),
             new RunTimes(notes.get("begun").int64(), ZoneId.of(notes.get("zone").string())),
-            CollectionEntry.uuidOf(notes.get("collection")),
+            Uuids.of(notes.get("collection")),
             notes.get("staged").bool(),
             notes.get("finished").bool()));
   }

@@ -2,6 +2,7 @@
 package io.tapdb.replica.link.clone;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -112,16 +113,16 @@ public record CloneRequest(
       String relay) {
     String name = command.firstName();
     Fields given =
-        new Fields(name, command)
+        Fields.of(name, command)
             .only(field -> field.equals(name) || FIELDS.contains(field) || isOther.test(field));
     Namespace target = target(given.string(name), name.equals(DATABASE));
     return new CloneRequest(
         target,
         origin.apply(given.string("from"), target),
         given.optional("query", BsonTypes.DOCUMENT).map(Value::doc).orElse(Doc.EMPTY).detached(),
-        given.elements("fields", BsonTypes.STRING).stream().map(Value::string).toList(),
+        List.copyOf(given.elements("fields", BsonTypes.STRING, Value::string)),
         mode(given),
-        given.zone(),
+        RunTimes.zone(given),
         given.flag("expiry", true),
         relay,
         Author.NONE);
@@ -174,7 +175,7 @@ public record CloneRequest(
   }
 
   private CloneRequest checked(Doc command) {
-    Fields given = new Fields(command.firstName(), command);
+    Fields given = Fields.of(command.firstName(), command);
     if (origin.isRemote()) {
       var unused = originSet();
     }

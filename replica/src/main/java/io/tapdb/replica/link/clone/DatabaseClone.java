@@ -2,6 +2,7 @@
 package io.tapdb.replica.link.clone;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -107,7 +108,7 @@ final class DatabaseClone {
   }
 
   private void addView(Doc view) {
-    String name = Namespace.parse(new Fields("view", view).string("_id")).collection();
+    String name = Namespace.parse(Fields.of("view", view).string("_id")).collection();
     DocWriter options = new DocWriter();
     Stream.of("viewOn", "pipeline", "collation").forEach(each -> options.put(each, view.get(each)));
     views.add(Map.entry(Namespace.of(request.target().database(), name), options.build()));

@@ -2,7 +2,9 @@
 package io.tapdb.replica.link.clone;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -30,11 +32,15 @@ public record RunTimes(long nowMillis, ZoneId zone) {
   }
 
   /**
-   * The zone of that name.
+   * The zone that the field {@code timezone} names, if it is given.
    *
-   * @throws TapdbException if there is none
+   * @throws TapdbException if there is no such zone
    */
-  public static ZoneId zoneOf(String name) {
+  public static Optional<ZoneId> zone(Fields fields) {
+    return fields.optional("timezone", BsonTypes.STRING).map(name -> zoneOf(name.string()));
+  }
+
+  private static ZoneId zoneOf(String name) {
     try {
       return ZoneId.of(name);
     } catch (DateTimeException unknown) {

@@ -3,6 +3,7 @@ package io.tapdb.replica.link.cluster;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -160,7 +161,7 @@ final class UnsentWrites {
       CollectionEntry collection =
           "iud".indexOf(operation.kind()) < 0 || uuid.type() != BsonTypes.BINARY
               ? null
-              : view.catalog().find(CollectionEntry.uuidOf(uuid));
+              : view.catalog().find(Uuids.of(uuid));
       if (collection != null
           && databases.contains(collection.namespace().database())
           && !collection.namespace().isUnfinishedClone()) {

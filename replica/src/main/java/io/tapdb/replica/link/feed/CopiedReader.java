@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.feed;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import java.util.List;
@@ -17,19 +18,19 @@ public record CopiedReader(String name, OptionalLong after) {
 
   /** Those that a round names; only the last ones of a clone do. */
   public static List<CopiedReader> in(Doc reply) {
-    Fields about = new Fields(reply).in("about");
+    Fields about = FeedFormat.fields(reply).in("about");
     return about.has(FIELD) ? about.each(FIELD, CopiedReader::read) : List.of();
   }
 
   private static CopiedReader read(Fields reader) {
     return new CopiedReader(
-        reader.text("name"),
+        reader.string("name"),
         reader.has("after") ? OptionalLong.of(reader.count("after")) : OptionalLong.empty());
   }
 
   static void write(List<CopiedReader> readers, DocWriter about) {
     if (!readers.isEmpty()) {
-      Fields.putDocs(about, FIELD, readers.stream().map(CopiedReader::toDoc).toList());
+      FeedFormat.putDocs(about, FIELD, readers.stream().map(CopiedReader::toDoc).toList());
     }
   }
 

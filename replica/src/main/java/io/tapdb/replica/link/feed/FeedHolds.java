@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.feed;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -87,7 +88,7 @@ public final class FeedHolds {
 
     Doc toDoc() {
       DocWriter row = new DocWriter().put("_id", name).put("target", target);
-      Fields.put(Fields.putTexts(row, "namespaces", namespaces), "held", held);
+      FeedFormat.put(FeedFormat.putTexts(row, "namespaces", namespaces), "held", held);
       row.putDate("lastSeen", lastSeenMillis).put("note", note);
       return (user.isEmpty() ? row : row.put("user", user)).build();
     }
@@ -98,15 +99,15 @@ public final class FeedHolds {
      * @throws TapdbException if it is malformed
      */
     public static Row parse(Doc row) {
-      Fields fields = new Fields(row);
+      Fields fields = FeedFormat.fields(row);
       return new Row(
-          fields.text("_id"),
-          fields.text("target"),
-          fields.texts("namespaces"),
-          fields.in("held").opTime(),
+          fields.string("_id"),
+          fields.string("target"),
+          fields.strings("namespaces"),
+          FeedFormat.opTime(fields.in("held")),
           fields.typed("lastSeen", BsonTypes.DATE).int64(),
           fields.doc("note").detached(),
-          fields.has("user") ? fields.text("user") : "");
+          fields.has("user") ? fields.string("user") : "");
     }
 
     /** Whether it is worth a write in place of the stored one, which may be null. */

@@ -61,7 +61,7 @@ public record FeedMessage(
    */
   public OptionalLong floorByTime() {
     return about.has(FLOOR_BY_TIME)
-        ? OptionalLong.of(new Fields(about).count(FLOOR_BY_TIME))
+        ? OptionalLong.of(FeedFormat.fields(about).count(FLOOR_BY_TIME))
         : OptionalLong.empty();
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.feed;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -40,18 +41,11 @@ public record Lineage(UUID collection, List<Ancestor> ancestors) {
   private static Lineage read(UUID collection, Doc holder) {
     return new Lineage(
         collection,
-        holder.has(FIELD) ? new Fields(holder).each(FIELD, Lineage::ancestor) : List.of());
+        holder.has(FIELD) ? FeedFormat.fields(holder).each(FIELD, Lineage::ancestor) : List.of());
   }
 
   private static Ancestor ancestor(Fields fields) {
-    return new Ancestor(uuidIn(fields), fields.count("upTo"), fields.flag("whole"));
-  }
-
-  private static UUID uuidIn(Fields fields) {
-    if (!fields.has("uuid")) {
-      throw Fields.malformed("uuid");
-    }
-    return fields.uuid("uuid");
+    return new Ancestor(fields.uuid("uuid"), fields.count("upTo"), fields.flag("whole"));
   }
 
   /**
@@ -99,6 +93,6 @@ public record Lineage(UUID collection, List<Ancestor> ancestors) {
    * @throws TapdbException if it is malformed
    */
   public static Lineage decode(Doc stored) {
-    return read(uuidIn(new Fields(stored)), stored);
+    return read(FeedFormat.fields(stored).uuid("uuid"), stored);
   }
 }

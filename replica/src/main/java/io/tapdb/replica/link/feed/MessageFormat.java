@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.feed;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -26,7 +27,7 @@ final class MessageFormat {
     for (FeedEntry entry : message.entries()) {
       reply.addOpen().putTimestamp("ts", entry.opTime().timestamp());
       reply.put("t", entry.opTime().term()).putDate("wall", entry.wallMillis());
-      Fields.putDocs(reply, "ops", entry.operations()).close();
+      FeedFormat.putDocs(reply, "ops", entry.operations()).close();
     }
     reply.close();
     if (message.range() != null) {
@@ -35,7 +36,7 @@ final class MessageFormat {
     reply.put("passed", message.passed()).putTimestamp("exactFrom", message.exactFrom());
     reply.openArray("collections");
     message.definitions().collections().forEach(each -> write(each, reply.addOpen()).close());
-    return Fields.putDocs(reply.close(), "views", message.definitions().views())
+    return FeedFormat.putDocs(reply.close(), "views", message.definitions().views())
         .put("dropped", message.definitions().dropped())
         .put("about", message.about());
   }
@@ -56,8 +57,8 @@ final class MessageFormat {
   private static DocWriter write(FeedOrigin origin, DocWriter into) {
     into.put("setName", origin.setName()).put("setId", origin.setId());
     into.put("process", origin.process()).put("me", origin.me()).put("primary", origin.primary());
-    Fields.putTexts(into, "members", origin.members());
-    return Fields.put(into, "committed", origin.committed());
+    FeedFormat.putTexts(into, "members", origin.members());
+    return FeedFormat.put(into, "committed", origin.committed());
   }
 
   private static DocWriter write(FeedRange range, DocWriter into) {
@@ -74,7 +75,7 @@ final class MessageFormat {
     into.put("uuid", CollectionEntry.valueOf(collection.uuid()));
     into.put("db", collection.namespace().database());
     into.put("name", collection.namespace().collection()).put("options", collection.options());
-    return Fields.putDocs(into, "indexes", collection.indexes())
+    return FeedFormat.putDocs(into, "indexes", collection.indexes())
         .put("documents", collection.documents())
         .put("bytes", collection.bytes())
         .put("lastRecordId", collection.lastRecordId())
@@ -82,8 +83,8 @@ final class MessageFormat {
   }
 
   static FeedMessage read(Doc reply) {
-    Fields.requireVersion(reply.get(VERSION));
-    Fields fields = new Fields(reply);
+    FeedFormat.requireVersion(reply.get(VERSION));
+    Fields fields = FeedFormat.fields(reply);
     return new FeedMessage(
         origin(fields.in("origin")),
         RequestFormat.position(fields),
@@ -100,41 +101,41 @@ final class MessageFormat {
 
   private static FeedOrigin origin(Fields origin) {
     return new FeedOrigin(
-        origin.text("setName"),
-        origin.text("setId"),
-        origin.text("process"),
-        origin.text("me"),
-        origin.text("primary"),
-        origin.texts("members"),
-        origin.in("committed").opTime());
+        origin.string("setName"),
+        origin.string("setId"),
+        origin.string("process"),
+        origin.string("me"),
+        origin.string("primary"),
+        origin.strings("members"),
+        FeedFormat.opTime(origin.in("committed")));
   }
 
   private static FeedEntry entry(Fields entry) {
     return new FeedEntry(
-        entry.opTime(),
+        FeedFormat.opTime(entry),
         entry.typed("wall", BsonTypes.DATE).int64(),
         entry.each("ops", MessageFormat::operation));
   }
 
   /** Checks what the target reads without asking. */
   private static Doc operation(Fields operation) {
-    UUID collection = operation.uuid("ui");
+    UUID collection = operation.has("ui") ? operation.uuid("ui") : null;
     Doc object = operation.doc("o");
     boolean sound =
-        switch (operation.text("op")) {
-          case "c" -> operation.text("ns").contains(".") && !object.isEmpty();
+        switch (operation.string("op")) {
+          case "c" -> operation.string("ns").contains(".") && !object.isEmpty();
           case "i", "u", "d" ->
               collection != null && operation.count("rid") > 0 && namesDocument(operation, object);
           default -> false;
         };
     if (!sound) {
-      throw Fields.malformed("ops");
+      throw FeedFormat.malformed("ops");
     }
     return operation.document();
   }
 
   private static boolean namesDocument(Fields operation, Doc object) {
-    boolean isDifference = "$v".equals(object.firstName()) && operation.text("op").equals("u");
+    boolean isDifference = "$v".equals(object.firstName()) && operation.string("op").equals("u");
     return isDifference
         ? object.get("diff").isDocument() && operation.doc("o2").has("_id")
         : object.has("_id");
@@ -152,19 +153,15 @@ final class MessageFormat {
   private static FeedRange.Row row(Fields row) {
     Doc document = row.doc("o");
     if (!document.has("_id")) {
-      throw Fields.malformed("rows");
+      throw FeedFormat.malformed("rows");
     }
     return new FeedRange.Row(row.count("rid"), row.count("born"), document);
   }
 
   private static FeedCollection collection(Fields collection) {
-    UUID uuid = collection.uuid("uuid");
-    if (uuid == null) {
-      throw Fields.malformed("uuid");
-    }
     return new FeedCollection(
-        uuid,
-        new Namespace(collection.text("db"), collection.text("name")),
+        collection.uuid("uuid"),
+        new Namespace(collection.string("db"), collection.string("name")),
         collection.doc("options").detached(),
         collection.each("indexes", index -> index.document().detached()),
         collection.count("documents"),

@@ -2,6 +2,7 @@
 package io.tapdb.replica.link.feed;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -49,7 +50,7 @@ public record NamedReader(Namespace collection, String name) {
   /** The documents that it gets first; null if there are none, or it has acknowledged them. */
   Pending pendingIn(StoredDocuments stored) {
     Doc row = stored.find(FeedHolds.ROWS, id());
-    Fields note = new Fields(row == null ? Doc.EMPTY : FeedHolds.Row.parse(row).note());
+    Fields note = FeedFormat.fields(row == null ? Doc.EMPTY : FeedHolds.Row.parse(row).note());
     return note.has(PENDING)
         ? new Pending(note.in(PENDING).count("after"), note.in(PENDING).count("upTo"))
         : null;

@@ -2,6 +2,7 @@
 package io.tapdb.replica.link.feed;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -24,14 +25,14 @@ final class RequestFormat {
     switch (request.subject()) {
       case FeedSubject.OneCollection one -> write(one, command.open("collection")).close();
       case FeedSubject.Databases databases ->
-          Fields.putTexts(command, "databases", databases.names())
+          FeedFormat.putTexts(command, "databases", databases.names())
               .put("ofReplica", databases.ofReplica() ? Value.of(true) : Value.MISSING);
     }
     write(request.position(), command);
     FeedReader reader = request.reader();
     if (!reader.name().isEmpty()) {
       command.open("reader").put("name", reader.name()).put("target", reader.target());
-      Fields.put(command, "held", reader.held()).put("note", reader.note()).close();
+      FeedFormat.put(command, "held", reader.held()).put("note", reader.note()).close();
     }
     return command
         .put("copy", request.copy().name())
@@ -43,7 +44,7 @@ final class RequestFormat {
 
   private static DocWriter write(FeedSubject.OneCollection one, DocWriter into) {
     into.put("ns", one.namespace().toString()).put("filter", one.filter());
-    return Fields.putTexts(into, "fields", one.fields())
+    return FeedFormat.putTexts(into, "fields", one.fields())
         .put("start", one.start().kind().name())
         .put("startAt", one.start().value())
         .put("deletes", one.deletes().name())
@@ -51,7 +52,7 @@ final class RequestFormat {
   }
 
   static void write(FeedPosition position, DocWriter into) {
-    Fields.put(into.open("position"), "after", position.after())
+    FeedFormat.put(into.open("position"), "after", position.after())
         .put("collection", CollectionEntry.valueOf(position.collection()))
         .put("floor", position.floor())
         .put("copied", position.copied())
@@ -59,8 +60,8 @@ final class RequestFormat {
   }
 
   static FeedRequest read(Doc command) {
-    Fields.requireVersion(command.get(FeedRequest.COMMAND));
-    Fields fields = new Fields(command);
+    FeedFormat.requireVersion(command.get(FeedRequest.COMMAND));
+    Fields fields = FeedFormat.fields(command);
     return new FeedRequest(
         fields.has("databases") ? databases(fields) : collection(fields.in("collection")),
         position(fields),
@@ -77,15 +78,15 @@ final class RequestFormat {
           ErrorCode.BAD_VALUE, "a feed carries at most " + MAX_DATABASES + " databases");
     }
     // an answer would describe a database as often as it is named
-    List<String> names = fields.texts("databases").stream().distinct().toList();
+    List<String> names = fields.strings("databases").stream().distinct().toList();
     return new FeedSubject.Databases(names, fields.has("ofReplica") && fields.flag("ofReplica"));
   }
 
   private static FeedSubject collection(Fields one) {
     return new FeedSubject.OneCollection(
-        Namespace.parse(one.text("ns")),
+        Namespace.parse(one.string("ns")),
         one.doc("filter"),
-        one.texts("fields"),
+        one.strings("fields"),
         new FeedStart(
             one.choice("start", FeedStart.Kind.values()),
             one.typed("startAt", BsonTypes.INT64).int64()),
@@ -96,8 +97,8 @@ final class RequestFormat {
   static FeedPosition position(Fields outer) {
     Fields position = outer.in("position");
     return new FeedPosition(
-        position.in("after").opTime(),
-        position.uuid("collection"),
+        FeedFormat.opTime(position.in("after")),
+        position.has("collection") ? position.uuid("collection") : null,
         position.count("floor"),
         position.count("copied"));
   }
@@ -105,13 +106,13 @@ final class RequestFormat {
   private static FeedReader reader(Fields fields) {
     FeedReader reader =
         new FeedReader(
-            fields.text("name"),
-            fields.text("target"),
-            fields.in("held").opTime(),
+            fields.string("name"),
+            fields.string("target"),
+            FeedFormat.opTime(fields.in("held")),
             fields.doc("note").detached());
     if (reader.name().length() + reader.target().length() > MAX_NAME_CHARS
         || reader.note().length() > MAX_NOTE_BYTES) {
-      throw Fields.malformed("reader");
+      throw FeedFormat.malformed("reader");
     }
     return reader;
   }

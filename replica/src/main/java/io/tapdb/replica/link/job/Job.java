@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.job;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -9,7 +10,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.link.clone.CloneRequest;
-import io.tapdb.replica.link.clone.Fields;
+import io.tapdb.replica.link.clone.RunTimes;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -53,7 +54,7 @@ public final class Job {
    * @throws TapdbException naming the field that is wrong
    */
   public Job(Doc document, ZoneId serverZone) {
-    fields = new Fields("job", document).only(FIELDS::contains);
+    fields = Fields.of("job", document).only(FIELDS::contains);
     name = fields.string("_id");
     if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
       throw fields.bad("_id", "must be a name of 1 to " + MAX_NAME_CHARS + " characters");
@@ -68,7 +69,7 @@ public final class Job {
     if (fields.optional("description", BsonTypes.STRING).map(Value::length).orElse(0) > MAX_BYTES) {
       throw fields.bad("description", "may have at most 1 MiB");
     }
-    schedule = readSchedule(fields.zone().orElse(serverZone));
+    schedule = readSchedule(RunTimes.zone(fields).orElse(serverZone));
     steps = readSteps();
   }
 
@@ -96,7 +97,7 @@ public final class Job {
    * @param before the stored job, whose dates keep their meaning; null for a new one
    */
   public static Doc withDays(Doc written, Doc before, ZoneId serverZone) {
-    ZoneId zone = new Fields("job", written).zone().orElse(serverZone);
+    ZoneId zone = RunTimes.zone(Fields.of("job", written)).orElse(serverZone);
     Doc job = written;
     for (String field : List.of("from", "until")) {
       Value given = job.get(field);
@@ -126,12 +127,14 @@ public final class Job {
 
   private List<CloneRequest> readSteps() {
     Value run = fields.required("run");
-    List<Value> commands =
-        run.isDocument() ? List.of(run) : fields.elements("run", BsonTypes.DOCUMENT);
+    List<Doc> commands =
+        run.isDocument()
+            ? List.of(run.doc())
+            : fields.elements("run", BsonTypes.DOCUMENT, Value::doc);
     if (commands.isEmpty() || commands.size() > MAX_STEPS || run.length() > MAX_BYTES) {
       throw fields.bad("run", "must have 1 to " + MAX_STEPS + " commands, in at most 1 MiB");
     }
-    return commands.stream().map(command -> readStep(command.doc())).toList();
+    return commands.stream().map(this::readStep).toList();
   }
 
   private CloneRequest readStep(Doc command) {
@@ -186,7 +189,7 @@ public final class Job {
   }
 
   private Fields lastRun() {
-    return new Fields(
+    return Fields.of(
         "job.lastRun",
         fields.optional("lastRun", BsonTypes.DOCUMENT).map(Value::doc).orElse(Doc.EMPTY));
   }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.run;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.follow.OriginBatch;
 import io.tapdb.engine.follow.OriginChange;
 import io.tapdb.engine.follow.OriginEntry;
@@ -67,7 +67,7 @@ public final class Batches {
   private static OriginChange put(Doc operation) {
     return OriginChange.of(
         OriginChange.Op.PUT,
-        CollectionEntry.uuidOf(operation.get("ui")),
+        Uuids.of(operation.get("ui")),
         operation.get("rid").int64(),
         operation.get("o").doc(),
         operation.get("born").int64());

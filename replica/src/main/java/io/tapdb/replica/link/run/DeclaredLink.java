@@ -4,6 +4,7 @@ package io.tapdb.replica.link.run;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
@@ -246,7 +247,7 @@ final class DeclaredLink implements LinkDefinition {
             LinkNotes.with(row, SUCCESSOR, Value.MISSING), ABOUT_SUCCESSOR, Value.MISSING);
     // a member of version 0.6.0 notes the UUID alone
     return about.isMissing() || !about.doc().get("uuid").sameBytes(successor)
-        ? plain.following(CollectionEntry.uuidOf(successor))
+        ? plain.following(Uuids.of(successor))
         : new Succession(link)
             .following(plain, Lineage.decode(about.doc()), about.doc().get("floor").int64());
   }
