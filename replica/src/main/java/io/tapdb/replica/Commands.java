@@ -6,7 +6,6 @@ import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.CursorReplies;
-import io.tapdb.replica.command.JobGate;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.WriteParts;
@@ -222,13 +221,7 @@ public final class Commands {
   }
 
   private WriteParts writeParts() {
-    return new WriteParts(
-        data,
-        options,
-        acknowledgement,
-        node.counters(),
-        node.workers(),
-        new JobGate(data, node.levels()));
+    return new WriteParts(data, options, acknowledgement, node.counters(), node.workers());
   }
 
   private List<Command> documents() {

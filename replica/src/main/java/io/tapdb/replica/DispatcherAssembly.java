@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Admission;
 import io.tapdb.replica.command.AdmissionStep;
 import io.tapdb.replica.command.AuthorizationStep;
@@ -17,6 +18,7 @@ import io.tapdb.replica.command.LocalhostException;
 import io.tapdb.replica.command.LookupStep;
 import io.tapdb.replica.command.MirrorStep;
 import io.tapdb.replica.command.PlacementStep;
+import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.ReplyTimes;
 import io.tapdb.replica.command.RequestEnd;
 import io.tapdb.replica.command.RequestQueue;
@@ -26,6 +28,7 @@ import io.tapdb.replica.command.Step;
 import io.tapdb.replica.command.Steps;
 import io.tapdb.replica.command.TicketStep;
 import io.tapdb.replica.command.TransactionStep;
+import io.tapdb.replica.command.document.JobStep;
 import io.tapdb.replica.node.NodeContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +101,12 @@ public final class DispatcherAssembly {
     }
     steps.add(new PlacementStep(queue));
     steps.add(new AdmissionStep(admission));
+    steps.add(
+        new JobStep(
+            node.data(),
+            node.levels(),
+            new QueryOptions(node.limits(), node.parameters(), node.concerns().reads()),
+            new Acknowledgement(node.member(), node.concerns(), node.data().waiters())));
     steps.add(new RunStep(node.data()));
     return steps;
   }

@@ -62,7 +62,7 @@ public final class ClonePrivileges {
   }
 
   /** Checks a document that a client writes to {@code config}, and returns the one to store. */
-  static Doc checkConfigWrite(Invocation invocation, Namespace namespace, Doc document) {
+  public static Doc checkConfigWrite(Invocation invocation, Namespace namespace, Doc document) {
     if (!namespace.equals(Job.STORED)) {
       return document;
     }

@@ -107,7 +107,7 @@ public final class Invocation {
     found = command;
   }
 
-  Command found() {
+  public Command found() {
     return found;
   }
 

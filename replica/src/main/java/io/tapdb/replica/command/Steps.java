@@ -22,7 +22,7 @@ public final class Steps {
   }
 
   /** The steps after one of them. */
-  final class Rest {
+  public final class Rest {
     private final int first;
 
     private Rest(int first) {
@@ -30,7 +30,7 @@ public final class Steps {
     }
 
     /** Continues a delayed request on the calling thread. */
-    void resume(Invocation invocation) {
+    public void resume(Invocation invocation) {
       run(invocation, first);
     }
   }

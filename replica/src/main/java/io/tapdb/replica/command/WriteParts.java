@@ -15,5 +15,4 @@ public record WriteParts(
     QueryOptions options,
     Acknowledgement acknowledgement,
     OpCounters counters,
-    Workers workers,
-    JobGate jobs) {}
+    Workers workers) {}

@@ -41,7 +41,7 @@ public final class BulkWriteCommand extends Command {
           .weight(request -> Arguments.lenient(request).size("ops"))
           .build();
 
-  private static final Set<String> FIELDS =
+  static final Set<String> FIELDS =
       Set.of("ops", "nsInfo", "ordered", "errorsOnly", "let", "bypassDocumentValidation", "cursor");
 
   private static final Namespace RESULTS = new Namespace("admin", "$cmd.bulkWrite");
@@ -63,16 +63,7 @@ public final class BulkWriteCommand extends Command {
       steps.forEach(step -> TransactionParser.checkDatabase(step.namespace().database()));
     }
     WriteConcern concern = parts.acknowledgement().concern(invocation);
-    boolean isDelayed = steps.stream().anyMatch(step -> waitsForLevel(invocation, step));
-    parts.jobs().pass(invocation, isDelayed, new Run(invocation, steps, arguments, concern)::start);
-  }
-
-  private boolean waitsForLevel(Invocation invocation, BulkStep step) {
-    if (step instanceof BulkStep.Insert insert) {
-      return parts.jobs().delays(invocation, insert.namespace(), insert.documents());
-    }
-    return step instanceof BulkStep.Update update
-        && parts.jobs().delays(invocation, update.statement());
+    new Run(invocation, steps, arguments, concern).start();
   }
 
   /** The steps of one request. */

@@ -19,7 +19,6 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.command.JobGate;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteParts;
@@ -67,14 +66,12 @@ public final class FindAndModifyCommand extends Command {
   private final NodeData data;
   private final QueryOptions options;
   private final Acknowledgement acknowledgement;
-  private final JobGate jobs;
 
   public FindAndModifyCommand(WriteParts parts) {
     super(SPEC);
     this.data = parts.data();
     this.options = parts.options();
     this.acknowledgement = parts.acknowledgement();
-    this.jobs = parts.jobs();
   }
 
   @Override
@@ -83,12 +80,6 @@ public final class FindAndModifyCommand extends Command {
     Namespace namespace = Targets.writable(invocation, arguments);
     FindAndModifyRequest request = request(options, namespace, arguments);
     WriteConcern concern = acknowledgement.concern(invocation);
-    boolean isDelayed = !request.removes() && jobs.delays(invocation, request.statement());
-    jobs.pass(invocation, isDelayed, () -> write(invocation, request, concern));
-  }
-
-  private void write(Invocation invocation, FindAndModifyRequest request, WriteConcern concern) {
-    Namespace namespace = request.statement().target().namespace();
     Writes writes = data.engine().writes();
     writes.findAndModify(
         request,

@@ -11,7 +11,6 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.command.JobGate;
 import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
@@ -38,7 +37,7 @@ public final class InsertCommand extends Command {
           .weight(request -> Arguments.lenient(request).size("documents"))
           .build();
 
-  private static final Set<String> FIELDS =
+  static final Set<String> FIELDS =
       Set.of("documents", "ordered", "bypassDocumentValidation", "bypassEmptyTsReplacement");
 
   private final WriteParts parts;
@@ -56,19 +55,6 @@ public final class InsertCommand extends Command {
     parts.options().checkBatch(documents.size());
     WriteConcern concern = parts.acknowledgement().concern(invocation);
     boolean ordered = arguments.flag("ordered", true);
-    JobGate jobs = parts.jobs();
-    jobs.pass(
-        invocation,
-        jobs.delays(invocation, namespace, documents),
-        () -> insert(invocation, namespace, documents, ordered, concern));
-  }
-
-  private void insert(
-      Invocation invocation,
-      Namespace namespace,
-      List<Doc> documents,
-      boolean ordered,
-      WriteConcern concern) {
     parts
         .data()
         .engine()

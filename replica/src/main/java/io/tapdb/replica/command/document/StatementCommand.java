@@ -54,11 +54,6 @@ abstract class StatementCommand<S> extends Command {
   /** Parses a statement; one for many documents is refused in a retryable write. */
   abstract S read(Invocation invocation, Namespace namespace, Doc statement, Doc let);
 
-  /** Whether a statement may store what needs a higher feature level. */
-  boolean waitsForLevel(Invocation invocation, S statement) {
-    return false;
-  }
-
   /** Makes what runs the statements of a request. */
   abstract StatementChain<S, ?> chain(StatementChain.Request<S> request);
 
@@ -83,13 +78,10 @@ abstract class StatementCommand<S> extends Command {
     WriteConcern concern = parts.acknowledgement().concern(invocation);
     Doc let = arguments.document("let", Doc.EMPTY);
     List<S> read = new ArrayList<>();
-    boolean isDelayed = false;
     for (Doc statement : statements) {
       read.add(read(invocation, namespace, statement, let));
-      isDelayed |= waitsForLevel(invocation, read.getLast());
     }
     boolean ordered = arguments.flag("ordered", true);
-    var request = new StatementChain.Request<>(invocation, namespace, read, ordered, concern);
-    parts.jobs().pass(invocation, isDelayed, () -> chain(request).start());
+    chain(new StatementChain.Request<>(invocation, namespace, read, ordered, concern)).start();
   }
 }

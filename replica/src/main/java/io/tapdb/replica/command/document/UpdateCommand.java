@@ -65,11 +65,6 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
     return read;
   }
 
-  @Override
-  boolean waitsForLevel(Invocation invocation, UpdateStatement statement) {
-    return parts.jobs().delays(invocation, statement);
-  }
-
   /** The names of the statement fields that are called differently in a bulk write. */
   record Names(String filter, String update, String constants) {}
 
