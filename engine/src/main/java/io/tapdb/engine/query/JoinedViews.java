@@ -33,7 +33,7 @@ final class JoinedViews {
   private final Supplier<ParseContext> parsing;
   private final Map<String, Source> known = new HashMap<>();
 
-  /** That of the first join. Definitions from different moments could form a cycle. */
+  /** The catalog as of the first join. Definitions from different moments could form a cycle. */
   private Catalog catalog;
 
   JoinedViews(String database, PipelineViews views, Supplier<ParseContext> parsing) {

@@ -13,8 +13,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * One change in an oplog entry, with the event that it is to clients. The event is made when the
- * first stream asks for it.
+ * One change in an oplog entry, and the event that change streams show for it. The event is made
+ * when the first stream asks for it.
  */
 final class Change {
   /** Types that only streams with {@code showExpandedEvents} show. */
@@ -178,7 +178,9 @@ final class Change {
     return event;
   }
 
-  /** The same, made once for all streams; null if its paths make it much larger than the change. */
+  /**
+   * The event, made once for all streams; null if its paths make it much larger than the change.
+   */
   synchronized Doc sharedEvent(boolean expanded) {
     int kind = expanded ? 1 : 0;
     if (events[kind] == null && !isInflated) {

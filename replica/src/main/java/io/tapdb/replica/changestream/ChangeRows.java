@@ -12,7 +12,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The events of one stream, before the stages of its client: finds them in the oplog in order. */
+/**
+ * The events of one change stream, before its client's stages: finds them in the oplog, in order.
+ */
 final class ChangeRows implements Rows {
   /** After so many entries a request replies with the place that it has reached. */
   private static final int MAX_ENTRIES = 20_000;

@@ -14,7 +14,7 @@ import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
 import java.util.function.LongSupplier;
 
-/** Opens change streams. */
+/** Makes the {@link ChangeStream} for a request, with the stages of its client. */
 public final class ChangeStreams {
   /** What {@link #since} returns while the data do not have the feature level. */
   private static final long NOT_YET = -1;

@@ -13,7 +13,10 @@ import io.tapdb.engine.request.ReadAt;
 import io.tapdb.replica.data.NodeData;
 import java.util.function.LongSupplier;
 
-/** Adds to events the documents that the oplog does not have. */
+/**
+ * Adds to change events the documents that the oplog does not have: the current one, or those
+ * before and after the change.
+ */
 final class DocumentLookup {
   private static final int MAX_BYTES = 1 << 16;
 

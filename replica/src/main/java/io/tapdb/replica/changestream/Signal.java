@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.changestream;
 
-/** Something that a request can wait for. */
+/** Something that a request can wait for in {@link WaitingRequests}, such as a new oplog entry. */
 public interface Signal {
   /** Never comes. */
   Signal NONE = callback -> () -> {};

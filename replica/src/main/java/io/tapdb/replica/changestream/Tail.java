@@ -186,7 +186,7 @@ public final class Tail {
     return stable.get().timestamp();
   }
 
-  /** The same with its term. */
+  /** The optime of the newest entry that can never be rolled back. */
   public OpTime stableEntry() {
     return stable.get();
   }

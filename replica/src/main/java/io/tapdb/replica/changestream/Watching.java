@@ -8,7 +8,7 @@ import io.tapdb.replica.port.Workers;
 import io.tapdb.replica.sync.Progress;
 
 /**
- * What a node has for requests that wait for data.
+ * A node's change streams, and the signals for its requests that wait for data.
  *
  * @param requests those that wait
  * @param times signals that data of a certain time have come

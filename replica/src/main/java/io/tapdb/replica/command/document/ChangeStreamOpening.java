@@ -19,7 +19,10 @@ import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.OpenCursor;
 import java.util.function.BiConsumer;
 
-/** Opens change streams, once the oplog says what clients do. */
+/**
+ * Opens a change stream, first raising the feature level at which the oplog tells updates from
+ * replacements.
+ */
 public final class ChangeStreamOpening {
   private final NodeContext node;
   private final Feeds feeds;

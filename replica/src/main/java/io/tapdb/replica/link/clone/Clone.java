@@ -42,6 +42,28 @@ import java.util.function.Consumer;
  * The clone of one collection on this primary: begins it or takes it up from its row, copies,
  * builds the indexes and gives it its name. Not thread-safe: everything runs on one serial
  * executor, and nothing runs after the end.
+ *
+ * <pre>
+ *   from        to          when
+ *   taking up   checking    no row, or the finished row of another request: {@link #takeUp}
+ *   taking up   copying     the row of this request, left by an earlier primary: {@link #resume}
+ *   taking up   done        the finished row of this request: {@link #deliver}
+ *   taking up   taking up   the unfinished row of another restore, which is discarded
+ *   checking    beginning   the first round shows the origin's collection: {@link #checkOrigin}
+ *   beginning   copying     the feature level is raised, and the row is written: {@link #begin}
+ *   copying     copying     the next round ({@link CopyRounds}); or the origin's oplog no longer
+ *                           reaches back, and the copy begins again: {@link #restart}
+ *   copying     indexing    the hidden collection is the origin's as of one entry: {@link #copied}
+ *   copying     finishing   likewise, for a clone into a collection that exists
+ *   indexing    finishing   the indexes are built: {@link #buildIndexes}
+ *   finishing   done        one entry ends the row and names the collection: {@link #finish}
+ *   any         failed      an error, a silent origin, or {@link #cancel}: {@link #failed} removes
+ *                           the row and the hidden collection, unless this member has stepped down
+ * </pre>
+ *
+ * <p>A clone shares the feed, the tasks and the row with links, but not their loop: a link retries,
+ * waits for its origin for ever and has nobody to answer, while a clone ends at its first error and
+ * gives it to a waiting client.
  */
 final class Clone implements CopyRounds.Owner {
   private final NodeContext node;

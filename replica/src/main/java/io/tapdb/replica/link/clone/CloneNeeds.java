@@ -9,7 +9,10 @@ import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.identity.UserPrivileges;
 import java.util.List;
 
-/** The privileges that a clone needs: of the sender of its request, and then of its author. */
+/**
+ * The privileges that a clone needs. They are checked for the sender of its request, and later for
+ * its author.
+ */
 public final class CloneNeeds {
   /** What every clone needs on its target. */
   public static final List<Action> OF_TARGET =

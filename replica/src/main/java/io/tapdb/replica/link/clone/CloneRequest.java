@@ -82,7 +82,7 @@ public record CloneRequest(
     return read(command, isOther, CloneRequest::origin, "").checked(command);
   }
 
-  /** The same for a command of a job, whose {@code from} is spelled as a stored origin. */
+  /** Parses a command of a job, whose {@code from} is spelled as a stored origin. */
   public static CloneRequest parseStored(Doc command) {
     return read(command, field -> false, (from, target) -> origin(encode(from), target), "")
         .checked(command);
@@ -95,7 +95,7 @@ public record CloneRequest(
         : storedFrom;
   }
 
-  /** The same for a restore, whose {@code from} is a collection of the tool's source. */
+  /** Parses the command of a restore, whose {@code from} is a collection of the tool's source. */
   public static CloneRequest parseRelayed(Doc command, Predicate<String> isOther, String relay) {
     return read(command, isOther, (from, target) -> exactly(List.of(), from, ""), relay)
         .checked(command);

@@ -5,7 +5,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.oplog.OpTime;
 
 /**
- * What has been cloned.
+ * The result of a clone of a collection or a database.
  *
  * @param collections the number of collections and views
  * @param indexes the number of indexes of these collections

@@ -5,7 +5,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import java.util.function.Consumer;
 
-/** Carries out requests to clone. */
+/** Runs a {@link CloneRequest} and reports its result or its error. */
 public interface Cloner {
   /** Receives the end of a request: one call, on a worker. */
   interface Outcome {

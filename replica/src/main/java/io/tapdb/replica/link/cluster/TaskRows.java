@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Tasks as the status shows them on both sides. */
+/**
+ * The tasks of a replica as rows of {@code clusterReplicationStatus}, on the replica and on its
+ * origin.
+ */
 final class TaskRows {
   private static final Pattern WORD_START = Pattern.compile("(?<=[a-z])(?=[A-Z])");
 

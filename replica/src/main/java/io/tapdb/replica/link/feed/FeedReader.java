@@ -5,7 +5,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.oplog.OpTime;
 
 /**
- * Who reads a feed. The origin lists its readers, and keeps its oplog for them.
+ * The link that reads a feed, as its origin knows it. The origin lists its readers, and keeps its
+ * oplog for them.
  *
  * @param name unique among all readers of the origin, and the same on every member of the target;
  *     empty for a reader that is neither listed nor waited for

@@ -2,7 +2,7 @@
 package io.tapdb.replica.link.feed;
 
 /**
- * With which documents of a collection a feed begins.
+ * The documents of a collection with which a feed begins; earlier ones are left out.
  *
  * @param value a record id, or milliseconds since the epoch
  */

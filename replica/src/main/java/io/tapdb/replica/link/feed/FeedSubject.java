@@ -5,7 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import java.util.List;
 
-/** What a feed carries. */
+/** What a feed carries: one collection, or whole databases. */
 public sealed interface FeedSubject {
   /** Which deletes are sent. */
   enum Deletes {

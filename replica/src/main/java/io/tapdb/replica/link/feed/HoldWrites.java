@@ -12,7 +12,10 @@ import io.tapdb.replica.peer.Peers;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Takes the rows of readers to {@code config.feeds}: on the primary, or by way of it. */
+/**
+ * Writes the rows of {@link FeedHolds} to {@code config.feeds}: directly on the primary, and
+ * through the primary on other members.
+ */
 final class HoldWrites {
   private static final long CALL_MILLIS = 10_000;
 

@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The collections that one is a copy of. Clones and restores keep record ids, so a link whose
- * origin is replaced by a copy can tell which of its documents it has seen before.
+ * The collections of which a collection is a copy. Clones and restores keep record ids, so a link
+ * whose origin is replaced by a copy can tell which of its documents it has seen before.
  *
  * @param ancestors the one that it was copied from first, then those of that one
  */
@@ -32,7 +32,7 @@ public record Lineage(UUID collection, List<Ancestor> ancestors) {
     ancestors = ancestors.stream().limit(MOST).toList();
   }
 
-  /** That of the collection that a round describes; there must be one. */
+  /** The lineage of the collection that a round describes; there must be one. */
   public static Lineage in(FeedMessage round) {
     return read(round.collection().uuid(), round.about());
   }

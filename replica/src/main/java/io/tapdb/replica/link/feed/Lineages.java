@@ -29,7 +29,7 @@ public final class Lineages {
     this.sweepAtNanos = parts.ports().clock().nanos();
   }
 
-  /** That of a collection; it has no ancestors unless it is a copy. */
+  /** The lineage of a collection; it has no ancestors unless it is a copy. */
   Lineage of(UUID collection, Operation operation) {
     Doc row =
         parts

@@ -61,7 +61,7 @@ public record OriginAddress(
     return address;
   }
 
-  /** The same with another stored credential. */
+  /** This address with another stored credential. */
   public OriginAddress withCredential(String name) {
     return new OriginAddress(seeds, setName, direct, new OtherSets.Route(name, route.tls()));
   }

@@ -10,7 +10,7 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.level.FeatureLevel;
 import java.util.Set;
 
-/** What the errors of an origin mean to its reader. */
+/** Decides what an error of an origin means to the reader of its feed. */
 final class OriginErrors {
   private static final Set<ErrorCode> PASSING =
       Set.of(

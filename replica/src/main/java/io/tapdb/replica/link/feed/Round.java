@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One look at the origin for a request: the entries after its position, then the next documents as
- * of the last of these entries. Runs inside {@link NodeData#use}, and keeps nothing open.
+ * Makes one round of a feed at the origin: the entries after the position of the request, then the
+ * next documents as of the last of these entries. Runs inside {@link NodeData#use}, and keeps
+ * nothing open.
  */
 final class Round {
   private final FeedParts parts;

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** A document of {@code config.jobs}, checked. */
+/**
+ * A job: clones that run every day at a time. Parses and checks its document in {@code
+ * config.jobs}.
+ */
 public final class Job {
   /** Where jobs are stored. */
   public static final Namespace STORED = new Namespace("config", "jobs");

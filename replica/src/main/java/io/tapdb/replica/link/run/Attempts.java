@@ -3,7 +3,7 @@ package io.tapdb.replica.link.run;
 
 /** Counts how often the same task has failed, and says when to try again. */
 final class Attempts {
-  static final int MOST = 30;
+  static final int MAX_ATTEMPTS = 30;
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 2000;
 
@@ -24,7 +24,7 @@ final class Attempts {
   /** Gives up without further attempts. */
   void exhaust(LinkFailure failure) {
     last = failure;
-    count = MOST;
+    count = MAX_ATTEMPTS;
   }
 
   /** The last failure, or null. */
@@ -37,7 +37,7 @@ final class Attempts {
   }
 
   boolean areExhausted() {
-    return count >= MOST;
+    return count >= MAX_ATTEMPTS;
   }
 
   long pauseMillis() {

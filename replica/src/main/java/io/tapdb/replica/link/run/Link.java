@@ -18,8 +18,37 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
- * One running link: asks its origin for a round, has the engine apply it task by task while the
- * next round is fetched, and counts the attempts of a task that fails.
+ * One running link: asks its origin for a round, and has the engine apply it task by task while the
+ * next round is fetched. Its steps run one at a time on a {@link LinkThread}. Before and after most
+ * of them its {@link LinkDefinition} may choose another step ({@link #decide}).
+ *
+ * <pre>
+ *   from       to         when
+ *   beginning  fetching   the row is enabled: {@link #begin}
+ *   beginning  halted     the row is disabled or stopped: {@link #whileHalted}
+ *   beginning  stopping   the attempts are used up
+ *   beginning  beginning  the row is another set's; looks again after a pause
+ *   fetching   applying   a round has come: {@link #take}
+ *   fetching   fetching   the round has nothing to write: {@link #endRound}
+ *   applying   applying   a task has left a part of the round: {@link #goOn}; the next one waits
+ *                         while a majority lags: {@link #attempt}
+ *   applying   fetching   the row covers the whole round: {@link #endRound}
+ *   applying   beginning  the row no longer fits the round, a digest differs, or the target is gone
+ *   any        failing    the origin or the engine refuses, or a step throws: {@link #count}
+ *   failing    beginning  after a pause that grows with each attempt
+ *   stopping   beginning  the row says stopped and why: {@link #recordStop}
+ *   halted     beginning  after a pause, or after a task that skips the change that a user named
+ *   any        beginning  the definition waits, edits the row or writes; a user has changed the
+ *                         row: {@link #restart}; or the data are closed for a moment
+ *   any        closed     the definition is gone, the term is over, or the node shuts down:
+ *                         {@link #close}
+ * </pre>
+ *
+ * <p>A link decides to stop in two places: {@link #count}, when the same failure has come {@link
+ * Attempts#MAX_ATTEMPTS} times in a row, and {@link #decide}, at once, when the definition answers
+ * {@link Next.Stop}, as {@link DeclaredLink} does for a cycle or a replaced origin. Both lead to
+ * {@link #giveUp}, and the next beginning records the stop. An origin that does not answer and a
+ * failover are not failures, so they never stop a link.
  */
 final class Link {
   private static final long HALTED_MILLIS = 2000;
@@ -109,7 +138,7 @@ final class Link {
     }
   }
 
-  /** Does as the definition says, and what is usual if it has no objection. */
+  /** Runs the step that the definition chose, or {@code usual} if it chose to proceed. */
   private void decide(Next next, Runnable usual) {
     switch (next) {
       case Next.Proceed proceed -> usual.run();
@@ -124,10 +153,6 @@ final class Link {
       case Next.Stop stop -> {
         attempts.exhaust(failure(stop.why()));
         giveUp();
-      }
-      case Next.End end -> {
-        thread.endRun();
-        rounds.close();
       }
     }
   }
@@ -313,7 +338,10 @@ final class Link {
     thread.beginAfter(0);
   }
 
-  /** On a full disk this fails too, and the link is stopped in this member's memory only. */
+  /**
+   * Writes the stop to the row. On a full disk that fails too, and the link is stopped in this
+   * member's memory only.
+   */
   private void recordStop() {
     LinkFailure failure = attempts.last();
     edit(

@@ -16,7 +16,8 @@ import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.link.feed.FeedSource;
 
 /**
- * What one link reads and writes, and the decisions in which kinds of links differ.
+ * One link as a {@link Link} runs it: what it reads and writes, and the decisions in which kinds of
+ * links differ.
  *
  * <p>The methods that return a {@link Next} are called one at a time, on a worker, while the data
  * are open. One that throws a {@link TapdbException} has the effect of {@link Next.Fail}.

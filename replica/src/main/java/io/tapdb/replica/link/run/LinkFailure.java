@@ -9,7 +9,7 @@ import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkRow;
 
 /**
- * Why a link does not get on.
+ * The error that keeps a link from advancing, and the task at which it occurred.
  *
  * @param change the number of the task, and the error
  * @param kind the kind of the task; empty if the cause is not one change of the origin

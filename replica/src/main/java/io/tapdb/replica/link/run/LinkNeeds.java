@@ -7,8 +7,8 @@ import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.identity.UserPrivileges;
 
 /**
- * The privileges that a link needs: of the user who defines it, and then of its author. One inside
- * the set also needs {@code find} on its origin, whose name can change.
+ * The privileges that a link needs. They are checked for the user who defines it, and later for its
+ * author. A link inside the set also needs {@code find} on its origin, whose name can change.
  */
 public final class LinkNeeds {
   private LinkNeeds() {}

@@ -4,7 +4,7 @@ package io.tapdb.replica.link.run;
 import io.tapdb.engine.Engine;
 import java.util.List;
 
-/** Knows which links of some kind exist. */
+/** Lists the definitions of one kind of link, so that {@link Links} runs them. */
 public interface LinkProvider {
   /**
    * The links that exist now, also on a member that does not run them. Called once a second while

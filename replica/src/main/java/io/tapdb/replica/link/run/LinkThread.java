@@ -75,7 +75,7 @@ final class LinkThread {
     after(millis, beginning);
   }
 
-  void endRun() {
+  private void endRun() {
     run++;
   }
 

@@ -139,7 +139,7 @@ public final class Links {
     return statuses(Set.of(id)).stream().findFirst().orElse(null);
   }
 
-  /** Those of some links that still exist. The data must be open. */
+  /** The statuses of those of these links that still exist. The data must be open. */
   List<LinkStatus> statuses(Set<LinkId> ids) {
     return definitions().stream()
         .filter(definition -> ids.contains(definition.target().id()))

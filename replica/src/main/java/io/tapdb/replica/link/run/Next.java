@@ -9,20 +9,14 @@ import java.util.function.UnaryOperator;
 
 /** What a link does next, as its {@link LinkDefinition} decides. */
 public sealed interface Next {
-  /** It goes on as usual. */
+  /** The link goes on as usual. */
   Next PROCEED = new Proceed();
 
-  /** It drops what it has fetched, reads its row again, and asks from there. */
+  /** The link drops what it has fetched, reads its row again, and asks from there. */
   Next AGAIN = new Wait(0, "");
-
-  /** It does nothing more until it is restarted, or its definition is gone. */
-  Next END = new End();
 
   /** The link goes on as usual. */
   record Proceed() implements Next {}
-
-  /** The link does nothing more. */
-  record End() implements Next {}
 
   /**
    * The link begins again after a pause, which is no failure.

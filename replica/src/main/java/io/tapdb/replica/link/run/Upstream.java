@@ -139,7 +139,10 @@ final class Upstream implements FeedGate {
                     || place.get("replica").sameBytes(Value.TRUE));
   }
 
-  /** The same for a target that may not exist yet, in the set with that id and those members. */
+  /**
+   * Looks for a cycle through a target that may not exist yet, in the set with that id and those
+   * members.
+   */
   static boolean includes(FeedMessage round, Namespace target, String setId, Set<String> hosts) {
     return list(round.about()).stream()
         .filter(place -> place.get("ns").sameBytes(Value.of(target.toString())))
