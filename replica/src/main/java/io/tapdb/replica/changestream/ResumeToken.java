@@ -21,7 +21,10 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
   /** The number of the place behind all changes of an entry. */
   static final int WHOLE_ENTRY = -1;
 
-  /** The place for a time that a client has chosen, at which there need not be an entry. */
+  /**
+   * The number of the place for a time that a client has chosen, at which there need not be an
+   * entry.
+   */
   static final int ANY_TIME = -2;
 
   private static final int DIGITS = 26;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * A running set as a tool uses it: each command goes to the primary, and is sent again to the next
- * one after a failover. So all commands must bear being repeated. Not thread-safe.
+ * one after a failover. So every command must be idempotent. Not thread-safe.
  */
 final class SetEndpoint implements Endpoint {
   private static final long HELLO_MILLIS = 5000;

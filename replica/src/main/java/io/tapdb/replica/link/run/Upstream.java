@@ -140,8 +140,8 @@ final class Upstream implements FeedGate {
   }
 
   /**
-   * Looks for a cycle through a target that may not exist yet, in the set with that id and those
-   * members.
+   * Whether the origin of a round gets documents from a target that may not exist yet, in the set
+   * with that id and those members.
    */
   static boolean includes(FeedMessage round, Namespace target, String setId, Set<String> hosts) {
     return list(round.about()).stream()
