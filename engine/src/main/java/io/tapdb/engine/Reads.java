@@ -26,6 +26,7 @@ import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
 import io.tapdb.engine.store.CollectionTotals;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -64,6 +65,13 @@ public final class Reads {
       first.snapshot().memoryOnly();
     }
     return queries.find(request.inheriting(first.catalog()), views, first, operation);
+  }
+
+  /** The first document that a query finds, if there is one. */
+  public Optional<Doc> findOne(FindRequest request, boolean memoryOnly, Operation operation) {
+    try (QueryCursor cursor = find(request, memoryOnly, operation)) {
+      return cursor.nextDocument(operation);
+    }
   }
 
   /** The catalog in the state that a request reads. */

@@ -4,6 +4,8 @@ package io.tapdb.engine.request;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import java.util.Optional;
 
 /**
  * The results of one query, returned in batches. Used by one thread at a time; between batches it
@@ -24,6 +26,14 @@ public interface QueryCursor extends AutoCloseable {
    * @return how many were appended
    */
   int fill(DocWriter array, Batch batch, Operation operation);
+
+  /** The next document, if there is one. */
+  default Optional<Doc> nextDocument(Operation operation) {
+    DocWriter found = DocWriter.array();
+    fill(found, new Batch(1, Integer.MAX_VALUE), operation);
+    FieldCursor first = found.buildArray().doc().fields();
+    return first.next() ? Optional.of(first.value().doc()) : Optional.empty();
+  }
 
   /** Whether there are certainly no more documents; never true for a tailable cursor. */
   boolean isExhausted();

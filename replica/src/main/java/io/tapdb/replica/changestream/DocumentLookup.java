@@ -4,11 +4,9 @@ package io.tapdb.replica.changestream;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.update.DocDiff;
 import io.tapdb.engine.request.FindRequest;
-import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.replica.data.NodeData;
 import java.util.function.LongSupplier;
@@ -90,11 +88,6 @@ final class DocumentLookup {
     FindRequest byId =
         FindRequest.of(change.namespace(), new DocWriter().put("_id", change.id()).build(), options)
             .withWindow(0, 1);
-    try (QueryCursor cursor = data.engine().reads().find(byId, false, operation)) {
-      DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, Integer.MAX_VALUE), operation);
-      FieldCursor first = found.buildArray().doc().fields();
-      return first.next() ? first.value() : Value.NULL;
-    }
+    return data.engine().reads().findOne(byId, false, operation).map(Value::of).orElse(Value.NULL);
   }
 }

@@ -8,7 +8,6 @@ import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.ViewEntry;
@@ -114,10 +113,7 @@ public final class VirtualCollections {
     stages.addOpen().put("$count", "n").close();
     boolean backward = hinted(request.hint()) < 0;
     try (QueryCursor cursor = run(request, stages.buildArray(), backward, operation)) {
-      DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, 1 << 16), operation);
-      FieldCursor result = found.buildArray().doc().fields();
-      return result.next() ? Numbers.toLong(result.value().doc().get("n")) : 0;
+      return cursor.nextDocument(operation).map(count -> Numbers.toLong(count.get("n"))).orElse(0L);
     }
   }
 

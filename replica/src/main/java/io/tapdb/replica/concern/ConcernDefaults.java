@@ -3,12 +3,9 @@ package io.tapdb.replica.concern;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.request.FindRequest;
-import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.SetView;
@@ -96,13 +93,10 @@ public final class ConcernDefaults {
                 new DocWriter().put("_id", StoredConcerns.ID).build(),
                 new FindRequest.Options(false, false, true, MAX_BYTES))
             .withWindow(0, 1);
-    try (QueryCursor cursor =
-        data.engine().reads().find(request, memoryOnly, Operation.UNSTOPPABLE)) {
-      DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, MAX_BYTES), Operation.UNSTOPPABLE);
-      FieldCursor first = found.buildArray().doc().fields();
-      Doc stored = first.next() ? first.value().doc() : null;
-      return stored == null ? StoredConcerns.NONE : StoredConcerns.parse(stored);
-    }
+    return data.engine()
+        .reads()
+        .findOne(request, memoryOnly, Operation.UNSTOPPABLE)
+        .map(StoredConcerns::parse)
+        .orElse(StoredConcerns.NONE);
   }
 }

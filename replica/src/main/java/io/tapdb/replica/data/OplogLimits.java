@@ -5,13 +5,11 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.FindRequest;
-import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.WriteListener;
@@ -33,14 +31,11 @@ public record OplogLimits(long maxBytes, double minRetentionHours) {
 
   /** These limits with the size that was set by command, if there is one. */
   public OplogLimits withStoredSize(Engine engine) {
-    try (QueryCursor cursor = engine.reads().find(target(), false, Operation.UNSTOPPABLE)) {
-      DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, 1 << 16), Operation.UNSTOPPABLE);
-      FieldCursor document = found.buildArray().doc().fields();
-      return document.next()
-          ? new OplogLimits(Numbers.toLong(document.value().doc().get(SIZE)), minRetentionHours)
-          : this;
-    }
+    return engine
+        .reads()
+        .findOne(target(), false, Operation.UNSTOPPABLE)
+        .map(stored -> new OplogLimits(Numbers.toLong(stored.get(SIZE)), minRetentionHours))
+        .orElse(this);
   }
 
   /** Stores the size for the next start. */

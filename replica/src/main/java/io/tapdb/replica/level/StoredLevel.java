@@ -10,7 +10,6 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.request.FindRequest;
-import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.UpdateStatement;
 import java.util.List;
@@ -45,13 +44,10 @@ public final class StoredLevel {
   }
 
   private static Doc stored(Engine engine, ReadAt at) {
-    try (QueryCursor cursor =
-        engine.reads().find(target().withAt(at), false, Operation.UNSTOPPABLE)) {
-      DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, MAX_BYTES), Operation.UNSTOPPABLE);
-      FieldCursor first = found.buildArray().doc().fields();
-      return first.next() ? first.value().doc() : Doc.EMPTY;
-    }
+    return engine
+        .reads()
+        .findOne(target().withAt(at), false, Operation.UNSTOPPABLE)
+        .orElse(Doc.EMPTY);
   }
 
   private static FindRequest target() {

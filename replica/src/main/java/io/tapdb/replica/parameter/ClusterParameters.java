@@ -7,11 +7,9 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.FindRequest;
-import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.replica.data.NodeData;
 
 /**
@@ -77,12 +75,10 @@ public final class ClusterParameters {
                 new DocWriter().put("_id", CHANGE_STREAM_OPTIONS).build(),
                 new FindRequest.Options(false, false, true, MAX_BYTES))
             .withWindow(0, 1);
-    try (QueryCursor cursor = data.engine().reads().find(request, false, Operation.UNSTOPPABLE)) {
-      DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, MAX_BYTES), Operation.UNSTOPPABLE);
-      FieldCursor first = found.buildArray().doc().fields();
-      return first.next() ? first.value().doc() : setting(Value.of(OFF));
-    }
+    return data.engine()
+        .reads()
+        .findOne(request, false, Operation.UNSTOPPABLE)
+        .orElseGet(() -> setting(Value.of(OFF)));
   }
 
   /** How long images are kept; 0 if they stay as long as the oplog. */

@@ -5,10 +5,8 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.FindRequest;
-import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.replica.data.NodeData;
 import java.util.List;
 
@@ -67,13 +65,12 @@ public final class Compatibility {
                 new DocWriter().put("_id", ID).build(),
                 new FindRequest.Options(false, false, true, MAX_BYTES))
             .withWindow(0, 1);
-    try (QueryCursor cursor = data.engine().reads().find(request, false, Operation.UNSTOPPABLE)) {
-      DocWriter found = DocWriter.array();
-      cursor.fill(found, new QueryCursor.Batch(1, MAX_BYTES), Operation.UNSTOPPABLE);
-      FieldCursor first = found.buildArray().doc().fields();
-      Doc stored = first.next() ? first.value().doc() : Doc.EMPTY;
-      Value named = stored.get("version");
-      return named.isString() && KNOWN.contains(named.string()) ? named.string() : LATEST;
-    }
+    Value named =
+        data.engine()
+            .reads()
+            .findOne(request, false, Operation.UNSTOPPABLE)
+            .orElse(Doc.EMPTY)
+            .get("version");
+    return named.isString() && KNOWN.contains(named.string()) ? named.string() : LATEST;
   }
 }
