@@ -57,13 +57,6 @@ public record NodePorts(
         onFault);
   }
 
-  /** A copy with another way to other sets. */
-  public NodePorts withOtherSets(OtherSets other) {
-    return new NodePorts(
-        oplogDisk, stores, spills, clock, random, workers, threads, peers, other, log, process,
-        onFault);
-  }
-
   /** A copy with another log. */
   public NodePorts withLog(NodeLog other) {
     return new NodePorts(

@@ -14,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Writes operation records to {@code system.profile} asynchronously, in batches. If too many
@@ -30,7 +29,6 @@ final class ProfileWriter {
   private final Profiles profiles;
   private final Workers workers;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
-  private final LongAdder dropped = new LongAdder();
   private long waitingBytes;
   private boolean writing;
 
@@ -43,7 +41,6 @@ final class ProfileWriter {
   void write(String database, Doc document) {
     synchronized (this) {
       if (waiting.size() >= MAX_WAITING || waitingBytes + document.length() > MAX_WAITING_BYTES) {
-        dropped.increment();
         return;
       }
       waiting.add(new Waiting(Namespace.profile(database), document));
@@ -54,11 +51,6 @@ final class ProfileWriter {
       writing = true;
     }
     workers.execute(this::next);
-  }
-
-  /** The number of dropped records. */
-  long dropped() {
-    return dropped.sum();
   }
 
   private void next() {
@@ -106,7 +98,6 @@ final class ProfileWriter {
     @Override
     public void failed(RuntimeException failure) {
       // a failed profile write must not affect any operation
-      dropped.increment();
       workers.execute(ProfileWriter.this::next);
     }
   }

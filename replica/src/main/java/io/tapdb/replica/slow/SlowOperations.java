@@ -128,9 +128,4 @@ public final class SlowOperations {
         ? NodeLog.Component.WRITE
         : NodeLog.Component.COMMAND;
   }
-
-  /** The number of dropped profile records. */
-  public long droppedRecords() {
-    return writer.dropped();
-  }
 }

@@ -85,10 +85,6 @@ final class OplogReceiver implements StreamListener {
     return matched;
   }
 
-  boolean isEnded() {
-    return ended;
-  }
-
   /** Whether entries wait for room in the oplog. */
   boolean isWaitingForRoom() {
     return starved && !ended;

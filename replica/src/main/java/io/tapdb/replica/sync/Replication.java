@@ -77,11 +77,6 @@ public final class Replication implements DataPlane {
     return context.metrics();
   }
 
-  /** Keeps no entries in memory, so that followers are served from the disk. */
-  void forgetRecentEntries() {
-    context.oplog().recent().clear(context.oplog().last());
-  }
-
   /** The side that serves other members. */
   OplogServer source() {
     return source;

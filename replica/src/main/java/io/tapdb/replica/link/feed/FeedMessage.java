@@ -65,11 +65,6 @@ public record FeedMessage(
         : OptionalLong.empty();
   }
 
-  /** Where a reader stands that takes the entries but not the range, whose digest differs. */
-  public FeedPosition positionBeforeRange() {
-    return range == null ? position : position.withCopied(range.after());
-  }
-
   /** Whether no committed entry was left for the next round. */
   public boolean isAtCommitPoint() {
     return Long.compareUnsigned(position.after().timestamp(), origin.committed().timestamp()) >= 0;

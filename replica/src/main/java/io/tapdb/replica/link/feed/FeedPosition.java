@@ -22,11 +22,6 @@ public record FeedPosition(OpTime after, UUID collection, long floor, long copie
   /** The position of a reader that has nothing. */
   public static final FeedPosition BEGINNING = new FeedPosition(OpTime.NULL, null, 0, 0);
 
-  /** The position after an entry, with nothing to copy. */
-  public static FeedPosition behind(OpTime entry) {
-    return new FeedPosition(entry, null, 0, ALL);
-  }
-
   /** The beginning of another pass over the same collection; it needs no old entries. */
   public FeedPosition again() {
     return new FeedPosition(OpTime.NULL, collection, floor, 0);

@@ -61,11 +61,6 @@ public record OriginAddress(
     return address;
   }
 
-  /** This address with another stored credential. */
-  public OriginAddress withCredential(String name) {
-    return new OriginAddress(seeds, setName, direct, new OtherSets.Route(name, route.tls()));
-  }
-
   private static List<HostPort> seeds(String list) {
     String[] hosts = list.split(",", -1);
     if (hosts.length > MAX_SEEDS) {
