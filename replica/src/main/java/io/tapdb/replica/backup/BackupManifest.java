@@ -96,7 +96,7 @@ public record BackupManifest(
     return files.stream().filter(file -> file.part().equals(part)).toList();
   }
 
-  BackupManifest completed(String newName, List<StoredFile> fetched, Doc partial) {
+  public BackupManifest completed(String newName, List<StoredFile> fetched, Doc partial) {
     Doc all =
         partial.isEmpty()
             ? details
@@ -106,12 +106,12 @@ public record BackupManifest(
         newName, source, end, content, parts, List.copyOf(fetched), lacking, all);
   }
 
-  BackupManifest withEnd(End other) {
+  public BackupManifest withEnd(End other) {
     return new BackupManifest(name, source, other, content, parts, files, omitted, details);
   }
 
   /** All but the name and the details, as a document. */
-  Doc fields() {
+  public Doc fields() {
     DocWriter all = new DocWriter().open("source");
     all.put("set", source.set).put("host", source.host).put("history", source.history);
     all.put("primary", source.primary);
@@ -131,7 +131,7 @@ public record BackupManifest(
   }
 
   /** Reads what {@link #fields} has written. */
-  static BackupManifest read(String name, Doc fields, Doc details) {
+  public static BackupManifest read(String name, Doc fields, Doc details) {
     Doc source = fields.get("source").doc();
     Doc end = fields.get("end").doc();
     Doc content = fields.get("content").doc();

@@ -11,6 +11,10 @@ import java.util.zip.CRC32C;
 
 /** The requests of a backup to its source, and their replies. */
 public final class BackupRequests {
+  /** Ends the messages that refuse a source. */
+  public static final String OWN_DIRECTORY =
+      "; give each source, also one that was restored, a directory of its own";
+
   public static final String COMMAND = "_backup";
   public static final String OPEN = "open";
   public static final String READ = "read";
@@ -25,7 +29,7 @@ public final class BackupRequests {
   public static final String HISTORY = "history";
 
   /** In the reply with a chunk: whether the source has taken writes since the previous one. */
-  static final String BUSY = "busy";
+  public static final String BUSY = "busy";
 
   /** The version of these requests, which {@link #OPEN} names. */
   public static final int VERSION = 1;
@@ -39,8 +43,8 @@ public final class BackupRequests {
   private BackupRequests() {}
 
   /** A backup that the source keeps ready. */
-  record Opened(long id, BackupManifest description) {
-    static Opened read(Doc reply) {
+  public record Opened(long id, BackupManifest description) {
+    public static Opened read(Doc reply) {
       return new Opened(
           reply.get("id").int64(),
           BackupManifest.read("", reply, reply.get("details").doc().detached()));
@@ -58,15 +62,15 @@ public final class BackupRequests {
     return new DocWriter().put(COMMAND, 1);
   }
 
-  static Doc open() {
+  public static Doc open() {
     return command().put(OPEN, VERSION).build();
   }
 
-  static Doc close(long id) {
+  public static Doc close(long id) {
     return command().put(CLOSE, id).build();
   }
 
-  static Doc read(long id, StoredFile file, long offset, int bytes) {
+  public static Doc read(long id, StoredFile file, long offset, int bytes) {
     return about(READ, id, file).put(OFFSET, offset).put(BYTES, bytes).build();
   }
 
@@ -75,7 +79,7 @@ public final class BackupRequests {
     return command.has(COMMAND) && command.has(READ);
   }
 
-  static Doc checksum(long id, StoredFile file) {
+  public static Doc checksum(long id, StoredFile file) {
     return about(CHECKSUM, id, file).build();
   }
 
@@ -84,12 +88,12 @@ public final class BackupRequests {
   }
 
   /** Asks for the committed entries after one and up to another. */
-  static Doc log(OpTime after, OpTime upTo) {
+  public static Doc log(OpTime after, OpTime upTo) {
     return OpTimeField.put(OpTimeField.put(command(), LOG, after), UP_TO, upTo).build();
   }
 
   /** Asks for the committed entries after one, if the source has that history. */
-  static Doc follow(OpTime after, String history) {
+  public static Doc follow(OpTime after, String history) {
     return OpTimeField.put(command(), LOG, after).put(HISTORY, history).build();
   }
 
@@ -118,7 +122,7 @@ public final class BackupRequests {
   }
 
   /** The bytes in such a reply, in place; null if they are damaged. */
-  static ByteBuffer data(Doc reply) {
+  public static ByteBuffer data(Doc reply) {
     Value data = reply.get(DATA);
     int from = data.offset() + BINARY_HEADER;
     int length = data.length() - BINARY_HEADER;
@@ -133,7 +137,7 @@ public final class BackupRequests {
    * @param more whether further entries can be fetched at once
    * @param primary whether the source takes writes
    */
-  record Entries(LogBatch batch, boolean more, boolean primary) {
+  public record Entries(LogBatch batch, boolean more, boolean primary) {
     DocWriter fields() {
       DocWriter reply = data(batch.entries().array());
       OpTimeField.put(reply, "last", batch.last()).putDate("time", batch.millis());
@@ -141,7 +145,7 @@ public final class BackupRequests {
     }
 
     /** Null if the entries are damaged. */
-    static Entries read(Doc reply, OpTime after) {
+    public static Entries read(Doc reply, OpTime after) {
       ByteBuffer entries = data(reply);
       return entries == null
           ? null

@@ -259,8 +259,7 @@ public final class BackupSource {
     if (!history.isEmpty() && !history.equals(log.history())) {
       throw new TapdbException(
           ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
-          "the backups in the directory are of another set or node"
-              + BackupDirectory.OWN_DIRECTORY);
+          "the backups in the directory are of another set or node" + BackupRequests.OWN_DIRECTORY);
     }
     return log.after(after, upTo).fields();
   }

@@ -87,7 +87,7 @@ final class CommittedLog {
     Oplog log = node.oplog();
     try (OplogHold held = log.hold(after)) {
       // a member that lags has nothing to say yet
-      if (!LogSegment.isLater(held.from(), committed)) {
+      if (!LogBatch.isLater(held.from(), committed)) {
         OplogCursor cursor = log.after(after);
         checkKept(log, after);
         while (end.isAfter(last) && cursor.next() && !cursor.opTime().isAfter(end)) {

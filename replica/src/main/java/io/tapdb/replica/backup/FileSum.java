@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.backup;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import java.util.HexFormat;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -9,7 +11,7 @@ import java.util.zip.CRC32C;
  * The checksum of a file in a backup: CRC-32C and CRC-32, 64 bits that processors compute faster
  * than a disk delivers the bytes.
  */
-final class FileSum {
+public final class FileSum {
   /** What stays in the processor's cache from one checksum to the other. */
   private static final int SLICE_BYTES = 256 << 10;
 
@@ -17,7 +19,7 @@ final class FileSum {
   private final CRC32 second = new CRC32();
   private long bytes;
 
-  void add(byte[] content, int from, int length) {
+  public void add(byte[] content, int from, int length) {
     for (int done = 0; done < length; done += SLICE_BYTES) {
       int slice = Math.min(SLICE_BYTES, length - done);
       first.update(content, from + done, slice);
@@ -26,12 +28,12 @@ final class FileSum {
     bytes += length;
   }
 
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 
   /** Sixteen hexadecimal digits. */
-  String text() {
+  public String text() {
     return HexFormat.of().toHexDigits(first.getValue() << 32 | second.getValue());
   }
 
@@ -40,5 +42,10 @@ final class FileSum {
     CRC32C crc = new CRC32C();
     crc.update(content, from, length);
     return (int) crc.getValue();
+  }
+
+  /** The error for a file that is not what was written; {@code shown} is its name for people. */
+  public static TapdbException damaged(String shown, String why) {
+    return new TapdbException(ErrorCode.CHECKSUM_MISMATCH, shown + " is damaged: " + why);
   }
 }

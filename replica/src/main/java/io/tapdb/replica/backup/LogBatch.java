@@ -32,7 +32,8 @@ import java.util.List;
  * @param millis up to when the oplog has no further entry
  * @param featureLevel what a version must support to read the entries
  */
-record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBuffer entries) {
+public record LogBatch(
+    OpTime after, OpTime last, long millis, int featureLevel, ByteBuffer entries) {
   private static final int HEADER_BYTES = 56;
   private static final int ENTRIES_CRC_AT = 48;
   private static final int HEADER_CRC_AT = 52;
@@ -40,12 +41,12 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
   /** Entries end with a few zeros anyway. */
   private static final int MIN_UNWRITTEN = 16;
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return !entries.hasRemaining();
   }
 
   /** The entries, each in an array of its own. */
-  List<byte[]> split() {
+  public List<byte[]> split() {
     List<byte[]> all = new ArrayList<>();
     byte[] bytes = entries.array();
     int start = entries.arrayOffset() + entries.position();
@@ -55,15 +56,15 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
     return all;
   }
 
-  static OpTime opTime(byte[] entry) {
+  public static OpTime opTime(byte[] entry) {
     return OpTimeField.read(Value.of(new Doc(entry)));
   }
 
-  static long wallMillis(byte[] entry) {
+  public static long wallMillis(byte[] entry) {
     return new Doc(entry).get("wall").int64();
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries.remaining());
     bytes.putInt(entries.remaining()).putLong(after.timestamp()).putLong(after.term());
     bytes.putLong(last.timestamp()).putLong(last.term()).putLong(millis).putInt(featureLevel);
@@ -79,7 +80,7 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
    * @param shown how messages refer to the source of the bytes
    * @throws TapdbException if it is damaged
    */
-  static LogBatch read(InputStream in, String shown) throws IOException {
+  public static LogBatch read(InputStream in, String shown) throws IOException {
     ByteBuffer header = ByteBuffer.wrap(in.readNBytes(HEADER_BYTES));
     if (header.remaining() < HEADER_BYTES) {
       return null;
@@ -117,7 +118,7 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
       piece = rest.readNBytes(1 << 16);
     }
     if (zeros < MIN_UNWRITTEN) {
-      throw BackupDirectory.damaged(shown, "the checksum of a batch of entries is wrong");
+      throw FileSum.damaged(shown, "the checksum of a batch of entries is wrong");
     }
   }
 
@@ -127,5 +128,10 @@ record LogBatch(OpTime after, OpTime last, long millis, int featureLevel, ByteBu
       end--;
     }
     return bytes.length - end;
+  }
+
+  /** Compares by time, because terms begin again in a set that was restored. */
+  public static boolean isLater(OpTime one, OpTime other) {
+    return Long.compareUnsigned(one.timestamp(), other.timestamp()) > 0;
   }
 }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * A description as a file: JSON with a line for each file and collection. The first field is the
  * format, the last one the checksum of all lines before it.
  */
-final class ManifestFile {
+public final class ManifestFile {
   /** The format of the directory that this version writes; it reads all earlier ones. */
   static final int FORMAT = 1;
 
@@ -29,7 +29,7 @@ final class ManifestFile {
 
   private ManifestFile() {}
 
-  static byte[] write(BackupManifest description) {
+  public static byte[] write(BackupManifest description) {
     StringBuilder text = new StringBuilder("{\n\"backupFormat\": " + FORMAT + ",\n");
     lines(description.fields(), "", text);
     text.append(DETAILS).append("{\n");
@@ -66,12 +66,12 @@ final class ManifestFile {
    * @param shown how messages refer to the file
    * @throws TapdbException if it is damaged or of a later format
    */
-  static BackupManifest read(String name, byte[] bytes, String shown) {
+  public static BackupManifest read(String name, byte[] bytes, String shown) {
     String text = new String(bytes, UTF_8);
     int end = text.lastIndexOf(CHECKSUM);
     Matcher first = FIRST_LINES.matcher(text);
     if (!first.lookingAt() || end < 0 || !sealed(text.substring(0, end)).equals(text)) {
-      throw BackupDirectory.damaged(shown, "its checksum is wrong");
+      throw FileSum.damaged(shown, "its checksum is wrong");
     }
     if (Integer.parseInt(first.group(1)) > FORMAT) {
       throw new TapdbException(

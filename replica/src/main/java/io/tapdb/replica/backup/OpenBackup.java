@@ -73,7 +73,11 @@ final class OpenBackup implements Closeable {
   public void close() {
     hold.close();
     for (Checkpoint each : parts.values()) {
-      BackupRun.closeQuietly(each::close);
+      try {
+        each.close();
+      } catch (IOException refused) {
+        // no backup depends on it
+      }
     }
   }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Describes what a node holds, for the description of a backup. */
-final class SourceContents {
+public final class SourceContents {
   private SourceContents() {}
 
   /** The description of a backup with those checkpoints. */
@@ -58,7 +58,7 @@ final class SourceContents {
   }
 
   /** The size of the users' collections. */
-  static BackupManifest.Content count(Listings listings) {
+  public static BackupManifest.Content count(Listings listings) {
     long collections = 0;
     long documents = 0;
     long bytes = 0;

@@ -67,7 +67,7 @@ public record StoredFile(String part, String name, long bytes, String checksum) 
         .build();
   }
 
-  StoredFile withChecksum(String sum) {
+  public StoredFile withChecksum(String sum) {
     return new StoredFile(part, name, bytes, sum);
   }
 
@@ -77,17 +77,17 @@ public record StoredFile(String part, String name, long bytes, String checksum) 
   }
 
   /** Its name in the subdirectory, up to the checksum. */
-  String prefix() {
+  public String prefix() {
     return part + "-" + name + "-" + bytes + "-";
   }
 
   /** Its name in the subdirectory. */
-  String storedName() {
+  public String storedName() {
     return prefix() + checksum;
   }
 
   /** Whether a file in the subdirectory has a name that only a backup gives. */
-  static boolean isStoredName(String file) {
+  public static boolean isStoredName(String file) {
     return STORED_NAME.matcher(file).matches();
   }
 

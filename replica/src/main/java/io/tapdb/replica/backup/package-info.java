@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Backups: the files of a member's stable store as of one committed entry, and the oplog from there
- * to another. Restoring puts the files in place and replays the entries, as a node does at startup.
+ * What a node serves for backups, and the formats that it shares with the tool. A backup is the
+ * files of a member's stable store as of one committed entry, and the oplog from there to another.
  *
- * <p>{@link io.tapdb.replica.backup.BackupSource} is the member's side. In the tool, {@link
- * io.tapdb.replica.backup.BackupRun} takes one backup into a {@link
- * io.tapdb.replica.backup.BackupDirectory}, {@link io.tapdb.replica.backup.OplogArchiver} keeps
- * fetching the oplog, {@link io.tapdb.replica.backup.RestorePlan} chooses a moment, and {@link
- * io.tapdb.replica.backup.Restoration} makes the data of a node from it. All of it works on ports.
+ * <p>Start with {@link io.tapdb.replica.backup.BackupSource}, which answers the {@link
+ * io.tapdb.replica.backup.BackupRequests}. A {@link io.tapdb.replica.backup.BackupManifest}
+ * describes a backup and lists its {@code StoredFile}s; the oplog travels and is stored as {@code
+ * LogBatch}es. Backups are taken and restored in {@link io.tapdb.replica.backup.client}.
  */
 package io.tapdb.replica.backup;

@@ -4,7 +4,7 @@ package io.tapdb.sim.member;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.SafetyRules;
-import io.tapdb.replica.backup.BackupRules;
+import io.tapdb.replica.backup.client.BackupRules;
 import io.tapdb.replica.port.Dispatcher;
 import java.io.IOException;
 import java.util.function.UnaryOperator;

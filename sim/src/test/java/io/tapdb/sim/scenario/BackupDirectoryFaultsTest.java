@@ -3,10 +3,10 @@ package io.tapdb.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.replica.backup.BackupCheck;
-import io.tapdb.replica.backup.OplogArchiver;
-import io.tapdb.replica.backup.RestorePlan;
-import io.tapdb.replica.backup.SourceAddress.Preference;
+import io.tapdb.replica.backup.client.BackupCheck;
+import io.tapdb.replica.backup.client.OplogArchiver;
+import io.tapdb.replica.backup.client.RestorePlan;
+import io.tapdb.replica.backup.client.SourceAddress.Preference;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

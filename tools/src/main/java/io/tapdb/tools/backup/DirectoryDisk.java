@@ -2,9 +2,9 @@
 package io.tapdb.tools.backup;
 
 import io.tapdb.oplog.io.BulkWriter;
-import io.tapdb.replica.backup.BackupDirectory;
-import io.tapdb.replica.backup.BackupDisk;
 import io.tapdb.replica.backup.StoredFile;
+import io.tapdb.replica.backup.client.BackupDirectory;
+import io.tapdb.replica.backup.client.BackupDisk;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.FilterInputStream;

@@ -8,7 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.backup.BackupManifest;
-import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.replica.backup.client.RestorePlan;
 import io.tapdb.tools.definitions.Definitions;
 import io.tapdb.tools.definitions.Endpoint;
 import java.io.IOException;

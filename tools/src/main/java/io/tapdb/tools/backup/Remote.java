@@ -3,7 +3,7 @@ package io.tapdb.tools.backup;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.backup.BackupRequests;
-import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.backup.client.SourceAddress;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.server.peer.RemoteLogin;
 import io.tapdb.server.peer.RemotePeers;

@@ -4,7 +4,7 @@ package io.tapdb.tools.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tapdb.election.config.HostPort;
-import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.backup.client.SourceAddress;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.backup;
 
-import io.tapdb.replica.backup.BackupDirectory;
-import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.replica.backup.client.BackupDirectory;
+import io.tapdb.replica.backup.client.RestorePlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;

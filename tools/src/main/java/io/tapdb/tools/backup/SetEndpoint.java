@@ -8,7 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
-import io.tapdb.replica.backup.SourceAddress;
+import io.tapdb.replica.backup.client.SourceAddress;
 import io.tapdb.replica.link.clone.BackgroundWrites;
 import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.peer.Peers;

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Json;
-import io.tapdb.replica.backup.BackupDirectory;
-import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.replica.backup.client.BackupDirectory;
+import io.tapdb.replica.backup.client.RestorePlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

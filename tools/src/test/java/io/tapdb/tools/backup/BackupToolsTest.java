@@ -8,7 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.backup.RestorePlan;
+import io.tapdb.replica.backup.client.RestorePlan;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.DataDirectory;

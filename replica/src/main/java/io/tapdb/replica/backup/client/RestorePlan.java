@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.LogBatch;
 import io.tapdb.replica.level.FeatureLevel;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.BackupRequests;
 
 /**
  * Keeps the backups of a directory to one source and one kind. Otherwise the newest backup, and
@@ -54,6 +56,6 @@ final class SameSource {
   private static TapdbException refused(String directory, String source) {
     return new TapdbException(
         ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
-        directory + " has backups of " + source + BackupDirectory.OWN_DIRECTORY);
+        directory + " has backups of " + source + BackupRequests.OWN_DIRECTORY);
   }
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.LogBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -47,12 +48,7 @@ record LogSegment(OpTime after, boolean first, long bytes) {
 
   /** Whether nothing between that entry and this file is missing in it. */
   boolean reachesBackTo(OpTime entry) {
-    return !isLater(after, entry);
-  }
-
-  /** Compares by time, because terms begin again in a set that was restored. */
-  static boolean isLater(OpTime one, OpTime other) {
-    return Long.compareUnsigned(one.timestamp(), other.timestamp()) > 0;
+    return !LogBatch.isLater(after, entry);
   }
 
   /** Reads all of it, and returns its last entry. */

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.FileSum;
+import io.tapdb.replica.backup.LogBatch;
+import io.tapdb.replica.backup.StoredFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -73,7 +77,7 @@ final class LogWalk {
       through(file.path());
     }
     if (!at.equals(backup.end().entry())) {
-      throw BackupDirectory.damaged(
+      throw FileSum.damaged(
           "the backup " + backup.name(),
           "its data end at " + at + ", not at " + backup.end().entry());
     }
@@ -120,7 +124,7 @@ final class LogWalk {
           return;
         }
         joined = batch.after().equals(at);
-        if (joined || !LogSegment.isLater(at, batch.last())) {
+        if (joined || !LogBatch.isLater(at, batch.last())) {
           take(batch);
         }
       }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 /**
  * Decides how fast a backup fetches files. From an idle source it keeps several chunks in progress.

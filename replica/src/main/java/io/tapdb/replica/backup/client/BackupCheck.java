@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.StoredFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
+import io.tapdb.replica.backup.FileSum;
+import io.tapdb.replica.backup.StoredFile;
 import java.io.Closeable;
 import java.io.IOException;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 /** The decisions that make a backup sound; the simulator replaces them to see that it notices. */
 public interface BackupRules {

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.BackupRequests;
+import io.tapdb.replica.backup.LogBatch;
+import io.tapdb.replica.backup.StoredFile;
 import io.tapdb.replica.sync.PeerCalls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -109,7 +113,7 @@ public final class BackupRun {
 
   /** Has further attempts pass over members that have not reached that entry; on the loop. */
   void notBefore(OpTime entry) {
-    earliest = LogSegment.isLater(entry, earliest) ? entry : earliest;
+    earliest = LogBatch.isLater(entry, earliest) ? entry : earliest;
   }
 
   /** Begins; on any thread. */
@@ -156,7 +160,7 @@ public final class BackupRun {
       SameSource.check(previous, wanted.source(), partial, parts.directory().disk().show(""));
       notBefore(previous.isPartial() ? OpTime.NULL : previous.end().entry());
     }
-    if (LogSegment.isLater(earliest, wanted.end().entry())) {
+    if (LogBatch.isLater(earliest, wanted.end().entry())) {
       calls.breakOff(0, source + ": it is behind what the directory has already");
       return;
     }

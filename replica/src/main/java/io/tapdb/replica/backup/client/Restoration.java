@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
@@ -17,6 +17,9 @@ import io.tapdb.engine.write.Journal;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogSettings;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.SourceContents;
+import io.tapdb.replica.backup.StoredFile;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.RestoredMemory;
 import io.tapdb.replica.level.StoredLevel;

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.FileSum;
+import io.tapdb.replica.backup.ManifestFile;
+import io.tapdb.replica.backup.StoredFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -24,10 +28,6 @@ import java.util.regex.Pattern;
  * and none has an earlier moment than those before it. Confined to one thread.
  */
 public final class BackupDirectory {
-  /** Ends the messages that refuse a source. */
-  static final String OWN_DIRECTORY =
-      "; give each source, also one that was restored, a directory of its own";
-
   private static final String SUFFIX = ".json";
   private static final String UNFINISHED = "UNFINISHED";
   private static final Pattern NAME =
@@ -216,11 +216,11 @@ public final class BackupDirectory {
       } while (length == buffer.length);
     }
     if (sum.bytes() != file.bytes()) {
-      throw damaged(
+      throw FileSum.damaged(
           disk.show(file.path()), "it has " + sum.bytes() + " bytes instead of " + file.bytes());
     }
     if (!sum.text().equals(file.checksum())) {
-      throw damaged(disk.show(file.path()), "its checksum is wrong");
+      throw FileSum.damaged(disk.show(file.path()), "its checksum is wrong");
     }
   }
 
@@ -231,9 +231,5 @@ public final class BackupDirectory {
       throw new TapdbException(ErrorCode.CHECKSUM_MISMATCH, disk.show(path) + " is missing");
     }
     return in;
-  }
-
-  static TapdbException damaged(String shown, String why) {
-    return new TapdbException(ErrorCode.CHECKSUM_MISMATCH, shown + " is damaged: " + why);
   }
 }

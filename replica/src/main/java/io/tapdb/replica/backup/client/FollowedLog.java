@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.LogBatch;
 import java.io.Closeable;
 import java.io.IOException;
 

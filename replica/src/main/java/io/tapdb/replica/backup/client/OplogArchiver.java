@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.backup;
+package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.replica.backup.BackupRequests;
+import io.tapdb.replica.backup.LogBatch;
 import io.tapdb.replica.sync.PeerCalls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -207,7 +210,7 @@ public final class OplogArchiver {
     }
     long since =
         LogSegment.list(parts.directory().disk()).stream()
-            .filter(each -> !LogSegment.isLater(newest.end().entry(), each.after()))
+            .filter(each -> !LogBatch.isLater(newest.end().entry(), each.after()))
             .mapToLong(LogSegment::bytes)
             .sum();
     return since > Math.max(newest.bytes(), limits.minLogBytes());
@@ -233,7 +236,7 @@ public final class OplogArchiver {
     log = null;
     listener.lost(needed);
     BackupManifest newest = parts.directory().newestReadable().orElse(null);
-    if (newest != null && LogSegment.isLater(newest.end().entry(), needed)) {
+    if (newest != null && LogBatch.isLater(newest.end().entry(), needed)) {
       follow(newest.end().entry(), true);
     } else {
       takeBackup();
