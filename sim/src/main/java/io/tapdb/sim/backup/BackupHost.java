@@ -8,7 +8,7 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.client.BackupDirectory;
-import io.tapdb.replica.backup.client.BackupParts;
+import io.tapdb.replica.backup.client.BackupPorts;
 import io.tapdb.replica.backup.client.BackupRun;
 import io.tapdb.replica.backup.client.HeapBackupDisk;
 import io.tapdb.replica.backup.client.OplogArchiver;
@@ -131,7 +131,7 @@ public final class BackupHost {
     return new SourceAddress(seeds, "", preference, TIMEOUT_MILLIS);
   }
 
-  private BackupParts newTool() {
+  private BackupPorts newTool() {
     tool = new ProcessRun(place, ++runs);
     MemberThreads threads =
         new MemberThreads(
@@ -143,7 +143,7 @@ public final class BackupHost {
               throw new IllegalStateException("the backup tool has failed", fault);
             });
     Peers peers = world.network().otherSets(tool);
-    return new BackupParts(
+    return new BackupPorts(
         peers, threads.serial("backup"), threads, clock, directory, world.rules());
   }
 

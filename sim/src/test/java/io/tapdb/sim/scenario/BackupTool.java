@@ -14,7 +14,7 @@ import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.client.BackupDirectory;
-import io.tapdb.replica.backup.client.BackupParts;
+import io.tapdb.replica.backup.client.BackupPorts;
 import io.tapdb.replica.backup.client.BackupRules;
 import io.tapdb.replica.backup.client.BackupRun;
 import io.tapdb.replica.backup.client.HeapBackupDisk;
@@ -80,8 +80,8 @@ final class BackupTool implements OplogArchiver.Listener {
     return new SourceAddress(seeds, "", preference, 30_000);
   }
 
-  private BackupParts parts() {
-    return new BackupParts(process, process, process, set.clock(), directory, BackupRules.SOUND);
+  private BackupPorts ports() {
+    return new BackupPorts(process, process, process, set.clock(), directory, BackupRules.SOUND);
   }
 
   void start(SourceAddress.Preference preference, int keep) {
@@ -95,7 +95,7 @@ final class BackupTool implements OplogArchiver.Listener {
   void start(List<HostPort> seeds, SourceAddress.Preference preference, int keep) {
     failure = null;
     SourceAddress address = new SourceAddress(seeds, "", preference, 30_000);
-    new BackupRun(parts(), address, Doc.EMPTY, this).keeping(keep).start();
+    new BackupRun(ports(), address, Doc.EMPTY, this).keeping(keep).start();
   }
 
   /** Takes a backup from the primary. */
@@ -117,7 +117,7 @@ final class BackupTool implements OplogArchiver.Listener {
 
   void follow(OplogArchiver.Limits limits, SourceAddress.Preference preference) {
     failure = null;
-    new OplogArchiver(parts(), address(preference), limits, this).start();
+    new OplogArchiver(ports(), address(preference), limits, this).start();
   }
 
   /**

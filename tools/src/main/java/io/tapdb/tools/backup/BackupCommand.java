@@ -44,7 +44,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
   private boolean noProgress;
 
-  @Mixin private Parts parts;
+  @Mixin private PartOptions parts;
 
   @Option(names = "--full-speed", description = "does not pause for a source that takes writes")
   private boolean fullSpeed;

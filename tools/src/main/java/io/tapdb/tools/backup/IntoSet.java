@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /** The options of a restore into a running set, and the choice of its source. */
 final class IntoSet {
-  @Mixin private Parts parts;
+  @Mixin private PartOptions parts;
 
   @Option(
       names = "--from",

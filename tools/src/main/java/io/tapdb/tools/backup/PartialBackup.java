@@ -21,11 +21,11 @@ import java.util.List;
  * are stored as those of any backup.
  */
 final class PartialBackup {
-  private final Parts parts;
+  private final PartOptions parts;
   private final Path dir;
   private final Terminal terminal;
 
-  PartialBackup(Parts parts, Path dir, Terminal terminal) {
+  PartialBackup(PartOptions parts, Path dir, Terminal terminal) {
     this.parts = parts;
     this.dir = dir;
     this.terminal = terminal;

@@ -9,7 +9,7 @@ import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.client.BackupDirectory;
-import io.tapdb.replica.backup.client.BackupParts;
+import io.tapdb.replica.backup.client.BackupPorts;
 import io.tapdb.replica.backup.client.BackupRules;
 import io.tapdb.replica.backup.client.BackupRun;
 import io.tapdb.replica.backup.client.OplogArchiver;
@@ -60,8 +60,8 @@ public final class TakeBackup {
     return run(
         peers,
         report,
-        parts ->
-            new BackupRun(parts, address, partial, report)
+        ports ->
+            new BackupRun(ports, address, partial, report)
                 .keeping(keep)
                 .atFullSpeed(fullSpeed)
                 .start());
@@ -70,16 +70,16 @@ public final class TakeBackup {
   /** Follows the oplog; returns only by an exception. */
   void follow(Peers peers, SourceAddress address) throws IOException {
     Report report = new Report(address, true);
-    run(peers, report, parts -> new OplogArchiver(parts, address, keep, report).start());
+    run(peers, report, ports -> new OplogArchiver(ports, address, keep, report).start());
   }
 
-  private BackupManifest run(Peers peers, Report report, Consumer<BackupParts> start)
+  private BackupManifest run(Peers peers, Report report, Consumer<BackupPorts> start)
       throws IOException {
     BackupDirectory directory = DirectoryDisk.writable(dir, report::warn);
     WorkerPool loop = new WorkerPool(1, Integer.MAX_VALUE, report.end::completeExceptionally);
     try {
       start.accept(
-          new BackupParts(peers, loop, loop, new SystemClock(), directory, BackupRules.SOUND));
+          new BackupPorts(peers, loop, loop, new SystemClock(), directory, BackupRules.SOUND));
       return report.end.join();
     } catch (CompletionException failed) {
       if (failed.getCause() instanceof TapdbException why) {

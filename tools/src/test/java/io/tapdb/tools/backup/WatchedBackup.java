@@ -7,7 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupManifest;
-import io.tapdb.replica.backup.client.BackupParts;
+import io.tapdb.replica.backup.client.BackupPorts;
 import io.tapdb.replica.backup.client.BackupRules;
 import io.tapdb.replica.backup.client.BackupRun;
 import io.tapdb.replica.backup.client.OplogArchiver;
@@ -26,14 +26,14 @@ final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
   private final WorkerPool loop =
       new WorkerPool(1, Integer.MAX_VALUE, complete::completeExceptionally);
   private final Remote.Connection source;
-  private final BackupParts parts;
+  private final BackupPorts ports;
   private volatile Runnable whenOpened = () -> {};
   private volatile long reachedMillis;
 
   WatchedBackup(RunningServer node, Path dir) throws IOException {
     source = CommandLine.populateCommand(new Remote(), Nodes.uri(node)).connect();
-    parts =
-        new BackupParts(
+    ports =
+        new BackupPorts(
             source.peers(),
             loop,
             loop,
@@ -45,13 +45,13 @@ final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
   /** Takes a backup, and runs that after it has begun and before it fetches anything. */
   void take(Runnable meanwhile) {
     whenOpened = meanwhile;
-    new BackupRun(parts, source.address(), Doc.EMPTY, this).start();
+    new BackupRun(ports, source.address(), Doc.EMPTY, this).start();
     awaitBackup();
   }
 
   /** Takes a backup and goes on following the oplog. */
   void follow() {
-    new OplogArchiver(parts, source.address(), 0, this).start();
+    new OplogArchiver(ports, source.address(), 0, this).start();
     awaitBackup();
   }
 

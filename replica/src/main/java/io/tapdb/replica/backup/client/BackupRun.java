@@ -19,6 +19,27 @@ import java.util.List;
  * Takes one backup. If the source fails, it begins again, perhaps at another member and never with
  * an earlier moment; the files that are complete by then are not fetched again. Confined to the
  * loop.
+ *
+ * <pre>
+ *   from       to         when
+ *   new        choosing   the directory is locked: {@link #begin}
+ *   choosing   opening    a suitable member has answered hello: {@link #attempt}
+ *   opening    fetching   the member holds a checkpoint that is not behind the directory or an
+ *                         earlier attempt: {@link #opened(Doc)}
+ *   fetching   done       all files are durable; only then is the manifest published, and old
+ *                         backups are pruned: {@link Fetching#fetched}
+ *   attempt    pausing    no member is suitable, or the source refuses, is silent, lags or is no
+ *                         longer the primary: {@link #broken}
+ *   pausing    choosing   half a second has passed
+ *   attempt    failed     the same, after too many attempts or too long without progress
+ *   any        failed     the directory is locked by another run, cannot be written or has backups
+ *                         of another source, or the source refuses the user: {@link #fail}
+ *   any        stopped    the caller ends the run: {@link #stop}
+ * </pre>
+ *
+ * <p>An attempt is choosing, opening or fetching. Each has its own {@link SourceCalls}, so a late
+ * reply to an earlier attempt is dropped. Every way out of an attempt goes through {@link #leave},
+ * which lets the source release its checkpoint.
  */
 public final class BackupRun {
   private static final long PAUSE_MILLIS = 500;
@@ -61,7 +82,7 @@ public final class BackupRun {
    */
   public record Totals(long received, long chunks, long shared, int dropped, String leftOver) {}
 
-  private final BackupParts parts;
+  private final BackupPorts ports;
   private final SourceAddress address;
   private final SourceChoice choice;
   private final Doc partial;
@@ -91,8 +112,8 @@ public final class BackupRun {
    *
    * @param partial what a partial backup selects, for its description; empty for a whole one
    */
-  public BackupRun(BackupParts parts, SourceAddress address, Doc partial, Listener listener) {
-    this.parts = parts;
+  public BackupRun(BackupPorts ports, SourceAddress address, Doc partial, Listener listener) {
+    this.ports = ports;
     this.address = address;
     this.choice = new SourceChoice(address);
     this.partial = partial;
@@ -118,21 +139,21 @@ public final class BackupRun {
 
   /** Begins; on any thread. */
   public void start() {
-    calls = new SourceCalls(parts, this::broken, this::fail);
-    parts.loop().execute(() -> calls.run(this::begin));
+    calls = new SourceCalls(ports, this::broken, this::fail);
+    ports.loop().execute(() -> calls.run(this::begin));
   }
 
   /** Ends the run without notifying the listener; on any thread. */
   public void stop() {
-    parts.loop().execute(() -> leave(this::unlock));
+    ports.loop().execute(() -> leave(this::unlock));
   }
 
   private void begin() throws IOException {
-    lock = parts.directory().disk().lock(LOCK);
+    lock = ports.directory().disk().lock(LOCK);
     if (lock == null) {
       throw new TapdbException(
           ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
-          "another backup into " + parts.directory().disk().show("") + " is in progress");
+          "another backup into " + ports.directory().disk().show("") + " is in progress");
     }
     attempt();
   }
@@ -155,9 +176,9 @@ public final class BackupRun {
       calls.breakOff(0, source + " is no longer the primary");
       return;
     }
-    BackupManifest previous = parts.directory().newestReadable().orElse(null);
+    BackupManifest previous = ports.directory().newestReadable().orElse(null);
     if (previous != null) {
-      SameSource.check(previous, wanted.source(), partial, parts.directory().disk().show(""));
+      SameSource.check(previous, wanted.source(), partial, ports.directory().disk().show(""));
       notBefore(previous.isPartial() ? OpTime.NULL : previous.end().entry());
     }
     if (LogBatch.isLater(earliest, wanted.end().entry())) {
@@ -170,19 +191,28 @@ public final class BackupRun {
 
   private void fetch(BackupManifest wanted, BackupManifest previous) throws IOException {
     firstEnd = firstEnd == null ? wanted.end() : firstEnd;
-    if (!parts.rules().takesEndAgain()) {
+    if (!ports.rules().takesEndAgain()) {
       opened = new BackupRequests.Opened(opened.id(), wanted.withEnd(firstEnd));
     }
-    parts.directory().begin();
-    name = parts.directory().nameFor(wanted.end().millis());
-    if (!parts.rules().describesLast()) {
-      parts.directory().publish(wanted.completed(name, wanted.files(), partial));
+    ports.directory().begin();
+    name = ports.directory().nameFor(wanted.end().millis());
+    if (!ports.rules().describesLast()) {
+      ports.directory().publish(wanted.completed(name, wanted.files(), partial));
     }
     attempts++;
     done = 0;
     shared = 0;
     listener.opened(opened.description());
-    fetch = new FileFetch(parts, calls, source, opened, new FetchPace(fullSpeed), new Fetching());
+    fetch =
+        new FileFetch(
+            ports.directory().disk(),
+            ports.clock(),
+            ports.rules(),
+            calls,
+            source,
+            opened,
+            new FetchPace(fullSpeed),
+            new Fetching());
     fetch.start(previous);
   }
 
@@ -202,7 +232,7 @@ public final class BackupRun {
 
     @Override
     public void fetched(List<StoredFile> files) throws IOException {
-      BackupDirectory directory = parts.directory();
+      BackupDirectory directory = ports.directory();
       BackupManifest backup = opened.description().completed(name, files, partial);
       directory.disk().settle();
       directory.publish(backup);
@@ -218,14 +248,14 @@ public final class BackupRun {
   /** The backup is complete, whatever happens here. */
   private Totals prune() {
     try {
-      return new Totals(received, chunks, shared, parts.directory().prune(keep), "");
+      return new Totals(received, chunks, shared, ports.directory().prune(keep), "");
     } catch (IOException refused) {
       return new Totals(received, chunks, shared, 0, String.valueOf(refused.getMessage()));
     }
   }
 
   private void broken(PeerCalls.Failure failure) {
-    long now = parts.clock().nanos();
+    long now = ports.clock().nanos();
     failingSince = failingSince == null ? Long.valueOf(now) : failingSince;
     if (attempts >= MAX_ATTEMPTS || now - failingSince >= address.timeoutMillis() * 1_000_000) {
       fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
@@ -233,7 +263,7 @@ public final class BackupRun {
     }
     leave(() -> {});
     listener.retrying(failure.reason());
-    calls = new SourceCalls(parts, this::broken, this::fail);
+    calls = new SourceCalls(ports, this::broken, this::fail);
     calls.later(PAUSE_MILLIS, this::attempt);
   }
 

@@ -8,6 +8,7 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupRequests;
 import io.tapdb.replica.backup.StoredFile;
+import io.tapdb.replica.port.NodeClock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,7 +68,9 @@ final class FileFetch implements Closeable {
     }
   }
 
-  private final BackupParts parts;
+  private final BackupDisk disk;
+  private final NodeClock clock;
+  private final BackupRules rules;
   private final SourceCalls calls;
   private final HostPort source;
   private final BackupRequests.Opened opened;
@@ -86,14 +89,18 @@ final class FileFetch implements Closeable {
   private StoringFile writing;
 
   FileFetch(
-      BackupParts parts,
+      BackupDisk disk,
+      NodeClock clock,
+      BackupRules rules,
       SourceCalls calls,
       HostPort source,
       BackupRequests.Opened opened,
       FetchPace pace,
       Listener listener) {
     this.pace = pace;
-    this.parts = parts;
+    this.disk = disk;
+    this.clock = clock;
+    this.rules = rules;
     this.calls = calls;
     this.source = source;
     this.opened = opened;
@@ -106,8 +113,8 @@ final class FileFetch implements Closeable {
    * @param previous the newest backup in the directory, or null
    */
   void start(BackupManifest previous) throws IOException {
-    parts.directory().disk().settle();
-    present.putAll(parts.directory().disk().list(StoredFile.DIRECTORY));
+    disk.settle();
+    present.putAll(disk.list(StoredFile.DIRECTORY));
     BackupManifest wanted = opened.description();
     Map<String, StoredFile> unchanged = new HashMap<>();
     if (previous != null && previous.source().store() == wanted.source().store()) {
@@ -123,8 +130,8 @@ final class FileFetch implements Closeable {
         (similar != null && similar.startsWith(file.prefix()) ? toCompare : toFetch).add(file);
       }
     }
-    if (wanted.end().entry().isAfter(wanted.baseAt()) && parts.rules().beginsWithBase()) {
-      writing = new StoringFile(parts.directory().disk());
+    if (wanted.end().entry().isAfter(wanted.baseAt()) && rules.beginsWithBase()) {
+      writing = new StoringFile(disk);
       fetchLog(wanted.baseAt());
     } else {
       compare();
@@ -195,7 +202,7 @@ final class FileFetch implements Closeable {
       }
       asked.add(chunk);
       askedBytes += chunk.bytes;
-      chunk.askedNanos = parts.clock().nanos();
+      chunk.askedNanos = clock.nanos();
       calls.ask(
           source,
           BackupRequests.read(opened.id(), chunk.file, chunk.offset, chunk.bytes),
@@ -220,7 +227,7 @@ final class FileFetch implements Closeable {
       write(asked.remove());
     }
     boolean busy = reply.get(BackupRequests.BUSY).sameBytes(Value.TRUE);
-    long pause = pace.arrived(chunk.bytes, parts.clock().nanos() - chunk.askedNanos, busy);
+    long pause = pace.arrived(chunk.bytes, clock.nanos() - chunk.askedNanos, busy);
     if (pause > 0 && asked.isEmpty() && !toFetch.isEmpty()) {
       calls.later(pause, this::fetch);
     } else {
@@ -230,7 +237,7 @@ final class FileFetch implements Closeable {
 
   private void write(Chunk chunk) throws IOException {
     if (writing == null) {
-      writing = new StoringFile(parts.directory().disk());
+      writing = new StoringFile(disk);
     }
     ByteBuffer content = chunk.content;
     writing.write(content.array(), content.arrayOffset() + content.position(), chunk.bytes);

@@ -58,7 +58,7 @@ public final class OplogArchiver {
     default void lost(OpTime after) {}
   }
 
-  private final BackupParts parts;
+  private final BackupPorts ports;
   private final SourceAddress address;
   private final SourceChoice choice;
   private final Limits limits;
@@ -82,12 +82,12 @@ public final class OplogArchiver {
   private long movedNanos;
   private long storedMillis;
 
-  public OplogArchiver(BackupParts parts, SourceAddress address, int keep, Listener listener) {
-    this(parts, address, Limits.keeping(keep), listener);
+  public OplogArchiver(BackupPorts ports, SourceAddress address, int keep, Listener listener) {
+    this(ports, address, Limits.keeping(keep), listener);
   }
 
-  public OplogArchiver(BackupParts parts, SourceAddress address, Limits limits, Listener listener) {
-    this.parts = parts;
+  public OplogArchiver(BackupPorts ports, SourceAddress address, Limits limits, Listener listener) {
+    this.ports = ports;
     this.address = address;
     this.choice = new SourceChoice(address);
     this.limits = limits;
@@ -96,12 +96,12 @@ public final class OplogArchiver {
 
   /** Begins; on any thread. */
   public void start() {
-    parts.loop().execute(() -> newCalls().run(this::begin));
+    ports.loop().execute(() -> newCalls().run(this::begin));
   }
 
   /** Ends without notifying the listener; on any thread. */
   public void stop() {
-    parts.loop().execute(this::end);
+    ports.loop().execute(this::end);
   }
 
   private SourceCalls newCalls() {
@@ -109,19 +109,19 @@ public final class OplogArchiver {
       calls.end();
     }
     connected = false;
-    calls = new SourceCalls(parts, this::broken, this::fail);
+    calls = new SourceCalls(ports, this::broken, this::fail);
     return calls;
   }
 
   private void begin() throws IOException {
-    BackupDirectory directory = parts.directory();
+    BackupDirectory directory = ports.directory();
     lock = directory.disk().lock(LOCK);
     if (lock == null) {
       throw new TapdbException(
           ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
           "another process follows the oplog into " + directory.disk().show(""));
     }
-    movedNanos = parts.clock().nanos();
+    movedNanos = ports.clock().nanos();
     BackupManifest newest = directory.newestReadable().orElse(null);
     List<LogSegment> segments = LogSegment.list(directory.disk());
     needed = segments.isEmpty() ? OpTime.NULL : segments.getLast().after();
@@ -138,7 +138,7 @@ public final class OplogArchiver {
   private void resume(List<LogSegment> segments, OpTime newest) throws IOException {
     OpTime end;
     try {
-      end = segments.getLast().end(parts.directory());
+      end = segments.getLast().end(ports.directory());
     } catch (TapdbException damaged) {
       listener.retrying(damaged.getMessage());
       takeBackup();
@@ -152,7 +152,7 @@ public final class OplogArchiver {
   }
 
   private void follow(OpTime after, boolean first) {
-    log = new FollowedLog(parts.directory().disk(), after, first, limits.segmentBytes());
+    log = new FollowedLog(ports.directory().disk(), after, first, limits.segmentBytes());
     newCalls().run(this::connect);
   }
 
@@ -185,7 +185,7 @@ public final class OplogArchiver {
     if (entries.more()) {
       poll(source);
     } else if ((choice.prefersPrimary() && !entries.primary())
-        || parts.clock().nanos() - movedNanos > STALE_NANOS) {
+        || ports.clock().nanos() - movedNanos > STALE_NANOS) {
       calls.later(IDLE_MILLIS, this::connect);
     } else {
       calls.later(POLL_MILLIS, () -> poll(source));
@@ -195,7 +195,7 @@ public final class OplogArchiver {
   private void store(LogBatch batch) throws IOException {
     boolean completed = log.append(batch);
     storedMillis = batch.millis();
-    movedNanos = parts.clock().nanos();
+    movedNanos = ports.clock().nanos();
     listener.reached(batch.last(), batch.millis());
     if (completed && run == null && hasOutgrownBackup()) {
       takeBackup();
@@ -204,12 +204,12 @@ public final class OplogArchiver {
 
   /** Restoring then takes longer for the oplog than for the files. */
   private boolean hasOutgrownBackup() throws IOException {
-    BackupManifest newest = parts.directory().newestReadable().orElse(null);
+    BackupManifest newest = ports.directory().newestReadable().orElse(null);
     if (newest == null) {
       return true;
     }
     long since =
-        LogSegment.list(parts.directory().disk()).stream()
+        LogSegment.list(ports.directory().disk()).stream()
             .filter(each -> !LogBatch.isLater(newest.end().entry(), each.after()))
             .mapToLong(LogSegment::bytes)
             .sum();
@@ -222,7 +222,7 @@ public final class OplogArchiver {
     } else if (!established && failure.code() == ErrorCode.INCONSISTENT_REPLICA_SET_NAMES.code()) {
       fail(new TapdbException(ErrorCode.INCONSISTENT_REPLICA_SET_NAMES, failure.reason()));
     } else if (!established
-        && parts.clock().nanos() - movedNanos > address.timeoutMillis() * 1_000_000) {
+        && ports.clock().nanos() - movedNanos > address.timeoutMillis() * 1_000_000) {
       fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
     } else {
       listener.retrying(failure.reason());
@@ -235,7 +235,7 @@ public final class OplogArchiver {
     log.close();
     log = null;
     listener.lost(needed);
-    BackupManifest newest = parts.directory().newestReadable().orElse(null);
+    BackupManifest newest = ports.directory().newestReadable().orElse(null);
     if (newest != null && LogBatch.isLater(newest.end().entry(), needed)) {
       follow(newest.end().entry(), true);
     } else {
@@ -249,7 +249,7 @@ public final class OplogArchiver {
     }
     wantsBackup = true;
     if (run == null) {
-      run = new BackupRun(parts, address, Doc.EMPTY, new TakeBackup()).keeping(limits.keep());
+      run = new BackupRun(ports, address, Doc.EMPTY, new TakeBackup()).keeping(limits.keep());
       run.start();
     }
     run.notBefore(log == null ? needed : log.at());
@@ -307,7 +307,7 @@ public final class OplogArchiver {
         return;
       }
       listener.retrying(why.getMessage());
-      parts.workers().schedule(BUSY_MILLIS, () -> parts.loop().execute(this::again));
+      ports.workers().schedule(BUSY_MILLIS, () -> ports.loop().execute(this::again));
     }
 
     private void again() {

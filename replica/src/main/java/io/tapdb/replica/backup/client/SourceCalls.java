@@ -26,7 +26,7 @@ final class SourceCalls {
     void take(Doc reply) throws IOException;
   }
 
-  private final BackupParts parts;
+  private final BackupPorts ports;
   private final PeerCalls calls;
   private final Consumer<PeerCalls.Failure> broken;
   private final Consumer<TapdbException> failed;
@@ -39,9 +39,9 @@ final class SourceCalls {
    * @param failed called if it is pointless to try again
    */
   SourceCalls(
-      BackupParts parts, Consumer<PeerCalls.Failure> broken, Consumer<TapdbException> failed) {
-    this.parts = parts;
-    this.calls = new PeerCalls(parts.peers(), parts.loop());
+      BackupPorts ports, Consumer<PeerCalls.Failure> broken, Consumer<TapdbException> failed) {
+    this.ports = ports;
+    this.calls = new PeerCalls(ports.peers(), ports.loop());
     this.broken = broken;
     this.failed = failed;
   }
@@ -71,7 +71,7 @@ final class SourceCalls {
   }
 
   void later(long millis, Step step) {
-    parts.workers().schedule(millis, () -> parts.loop().execute(() -> run(step)));
+    ports.workers().schedule(millis, () -> ports.loop().execute(() -> run(step)));
   }
 
   /** Runs a step unless the attempt has ended. */
@@ -82,7 +82,7 @@ final class SourceCalls {
     try {
       step.run();
     } catch (IOException refused) {
-      fail(unwritable(parts.directory(), refused));
+      fail(unwritable(ports.directory(), refused));
     } catch (TapdbException refused) {
       fail(refused);
     }

@@ -7,13 +7,14 @@ import io.tapdb.replica.port.Workers;
 import java.util.concurrent.Executor;
 
 /**
- * What taking a backup needs.
+ * The network, threads, clock and disk of a tool that takes backups, as {@code NodePorts} are those
+ * of a node.
  *
  * @param peers the way to the source
  * @param loop runs all steps, one at a time; they write to the disk
  * @param workers only their timer is used
  */
-public record BackupParts(
+public record BackupPorts(
     Peers peers,
     Executor loop,
     Workers workers,

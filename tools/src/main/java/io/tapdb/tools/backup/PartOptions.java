@@ -15,7 +15,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options that choose a part of the data, for backups and restores. */
-final class Parts {
+final class PartOptions {
   @Option(
       names = "--ns",
       paramLabel = "DB[.COLL]",
