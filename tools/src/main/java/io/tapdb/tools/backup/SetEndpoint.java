@@ -5,20 +5,19 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.backup.client.SourceAddress;
+import io.tapdb.replica.backup.client.SourceChoice;
 import io.tapdb.replica.link.clone.BackgroundWrites;
 import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.tools.definitions.Endpoint;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /**
  * A running set as a tool uses it: each command goes to the primary, and is sent again to the next
@@ -35,7 +34,7 @@ final class SetEndpoint implements Endpoint {
   private final Peers peers;
   private final SourceAddress address;
   private final boolean isOnlyRead;
-  private final Set<HostPort> known = new LinkedHashSet<>();
+  private final SourceChoice choice;
   private HostPort chosen;
 
   /**
@@ -48,7 +47,7 @@ final class SetEndpoint implements Endpoint {
     this.peers = peers;
     this.address = address;
     this.isOnlyRead = isOnlyRead && address.preference() != SourceAddress.Preference.PRIMARY;
-    known.addAll(address.seeds());
+    this.choice = SourceChoice.ofPrimary(address, this.isOnlyRead);
   }
 
   @Override
@@ -60,8 +59,7 @@ final class SetEndpoint implements Endpoint {
     Long failedNanos = null;
     while (true) {
       try {
-        chosen = chosen == null ? choose() : chosen;
-        return call(chosen, sent, millis);
+        return call(member(), sent, millis);
       } catch (TapdbException failure) {
         failedNanos = failedNanos == null ? Long.valueOf(System.nanoTime()) : failedNanos;
         boolean isLate = (System.nanoTime() - failedNanos) / 1_000_000 >= address.timeoutMillis();
@@ -122,33 +120,24 @@ final class SetEndpoint implements Endpoint {
     }
   }
 
-  private HostPort choose() {
-    List<String> reasons = new ArrayList<>();
-    HostPort secondary = null;
-    List<HostPort> hosts = new ArrayList<>(known);
-    for (int i = 0; i < hosts.size(); i++) {
-      HostPort host = hosts.get(i);
-      Doc hello = hello(host, reasons);
-      if (address.preference() != SourceAddress.Preference.DIRECT) {
-        membersIn(hello).filter(known::add).forEach(hosts::add);
-      }
-      if (hello.get("isWritablePrimary").sameBytes(Value.TRUE)) {
-        return host;
-      }
-      secondary = hello.get("secondary").sameBytes(Value.TRUE) ? host : secondary;
-      if (!hello.isEmpty()) {
-        reasons.add(host + " is not the primary");
-      }
+  /** The member that gets the commands; if there is none yet, the members are asked in turn. */
+  private HostPort member() {
+    Queue<Runnable> greetings = new ArrayDeque<>();
+    if (chosen == null) {
+      choice.choose(
+          (host, answered, unavailable) -> greetings.add(() -> greet(host, answered, unavailable)),
+          host -> chosen = host,
+          reasons -> {
+            throw new TapdbException(ErrorCode.HOST_UNREACHABLE, "found no primary: " + reasons);
+          });
     }
-    if (isOnlyRead && secondary != null) {
-      return secondary;
+    while (chosen == null) {
+      greetings.remove().run();
     }
-    throw new TapdbException(
-        ErrorCode.HOST_UNREACHABLE, "found no primary: " + String.join("; ", reasons));
+    return chosen;
   }
 
-  /** An empty reply if there is none; the reason is noted then. */
-  private Doc hello(HostPort host, List<String> reasons) {
+  private void greet(HostPort host, Consumer<Doc> answered, Consumer<String> unavailable) {
     Doc hello;
     try {
       hello = call(host, new DocWriter().put("hello", 1).build(), HELLO_MILLIS);
@@ -156,24 +145,11 @@ final class SetEndpoint implements Endpoint {
       if (!isAboutMember(failure)) {
         throw failure;
       }
-      reasons.add(failure.getMessage());
-      return Doc.EMPTY;
+      // the choice names the host itself
+      unavailable.accept(failure.getMessage().replace(host + ": ", ""));
+      return;
     }
-    String set = address.setName();
-    if (!set.isEmpty() && !hello.get("setName").sameBytes(Value.of(set))) {
-      reasons.add(host + " is not a member of the set '" + set + "'");
-      return Doc.EMPTY;
-    }
-    return hello;
-  }
-
-  private static Stream<HostPort> membersIn(Doc hello) {
-    List<String> names = new ArrayList<>();
-    FieldCursor each = (hello.has("hosts") ? hello.get("hosts").doc() : Doc.EMPTY).fields();
-    while (each.next()) {
-      names.add(each.value().string());
-    }
-    return names.stream().flatMap(name -> HostPort.parse(name).stream());
+    answered.accept(hello);
   }
 
   private Doc call(HostPort host, Doc command, long millis) {

@@ -122,7 +122,7 @@ final class SetRestore {
           (taken.size() == 1 ? "Collection " : "Collections ")
               + names
               + (taken.size() == 1 ? " already exists" : " already exist")
-              + "; give --drop, --upsert or --as NAME");
+              + "; use --drop, --upsert or --as NAME");
     }
     for (Listed each : taken) {
       if (each.isView() != wanted.get(each.namespace()).isView()) {

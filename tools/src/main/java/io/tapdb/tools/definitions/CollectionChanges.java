@@ -211,7 +211,7 @@ final class CollectionChanges {
     } else if (drops) {
       replace("rebuild the index " + name + ": " + text, name, index);
     } else {
-      impossible("the index " + name + " must be rebuilt for " + text + "; give --drop");
+      impossible("the index " + name + " must be rebuilt for " + text + "; use --drop");
     }
   }
 

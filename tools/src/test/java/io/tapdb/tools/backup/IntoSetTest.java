@@ -137,7 +137,7 @@ class IntoSetTest {
     ok(atB, "shop", "{create: 'ORDERS'}");
 
     assertThat(tryRestore().err())
-        .contains("Collection \"shop.ORDERS\" already exists; give --drop, --upsert or --as NAME");
+        .contains("Collection \"shop.ORDERS\" already exists; use --drop, --upsert or --as NAME");
     assertThat(count("db1", "mt", "{}")).isZero();
     assertThat(restore("--ns", "shop.ORDERS", "--as", "shop.ORDERS2"))
         .contains("Starting restore of collection \"shop.ORDERS\" as of 20", "100%")

@@ -4,6 +4,7 @@ package io.tapdb.replica.backup.client;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.sync.PeerCalls;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
  */
 final class SourceCalls {
   static final long ANSWER_MILLIS = 30_000;
+  private static final long HELLO_MILLIS = 10_000;
 
   /** Work that uses the backup directory. */
   interface Step {
@@ -63,6 +65,22 @@ final class SourceCalls {
         timeoutMillis,
         reply -> run(() -> replied.take(reply)),
         failure -> run(() -> refused.accept(failure)));
+  }
+
+  /** Asks a member for its role, as a {@link SourceChoice.Greeter}. */
+  void greet(HostPort host, Consumer<Doc> answered, Consumer<String> unavailable) {
+    ask(
+        host,
+        new DocWriter().put("hello", 1).build(),
+        HELLO_MILLIS,
+        answered::accept,
+        failure -> {
+          if (isAboutUser(failure)) {
+            refused(host, failure);
+          } else {
+            unavailable.accept(failure.reason());
+          }
+        });
   }
 
   /** Sends a request whose outcome does not matter. */

@@ -2,71 +2,98 @@
 package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.backup.client.SourceAddress.Preference;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Finds the member to take a backup from, and remembers the others. Confined to the loop. */
-final class SourceChoice {
-  private static final long HELLO_MILLIS = 10_000;
+/** Finds the member that a tool talks to, and remembers the others. Not thread-safe. */
+public final class SourceChoice {
+  /** Sends {@code hello}; one of the callbacks is called, but not before this has returned. */
+  public interface Greeter {
+    void greet(HostPort host, Consumer<Doc> answered, Consumer<String> unavailable);
+  }
 
   private final SourceAddress address;
+  private final boolean prefersPrimary;
+  private final boolean takesOtherRole;
+  private final String whyNoSecondary;
   private final Set<HostPort> known = new LinkedHashSet<>();
 
+  /** Chooses the source of a backup by the preference of the address. */
   SourceChoice(SourceAddress address) {
+    this(
+        address,
+        address.preference() == Preference.PRIMARY
+            || address.preference() == Preference.PRIMARY_PREFERRED,
+        address.preference() != Preference.PRIMARY && address.preference() != Preference.SECONDARY,
+        "it is a secondary, which readPreference=primaryPreferred in the URI allows");
+  }
+
+  private SourceChoice(
+      SourceAddress address,
+      boolean prefersPrimary,
+      boolean takesOtherRole,
+      String whyNoSecondary) {
     this.address = address;
+    this.prefersPrimary = prefersPrimary;
+    this.takesOtherRole = takesOtherRole;
+    this.whyNoSecondary = whyNoSecondary;
     known.addAll(isDirect() ? address.seeds().subList(0, 1) : address.seeds());
   }
 
+  /**
+   * Chooses the primary, whatever the address prefers.
+   *
+   * @param orSecondary whether a secondary will do while there is no primary
+   */
+  public static SourceChoice ofPrimary(SourceAddress address, boolean orSecondary) {
+    return new SourceChoice(address, true, orSecondary, "it is not the primary");
+  }
+
   private boolean isDirect() {
-    return address.preference() == SourceAddress.Preference.DIRECT;
+    return address.preference() == Preference.DIRECT;
   }
 
   /** Whether the source should be the primary, if there is one. */
   boolean prefersPrimary() {
-    return address.preference() == SourceAddress.Preference.PRIMARY
-        || address.preference() == SourceAddress.Preference.PRIMARY_PREFERRED;
+    return prefersPrimary;
   }
 
   /** Asks all members for their roles; breaks the attempt off if none is suitable. */
   void choose(SourceCalls calls, Consumer<HostPort> chosen) {
-    Round round = new Round(calls, chosen);
+    choose(calls::greet, chosen, reasons -> calls.breakOff(0, reasons));
+  }
+
+  /** Asks all members for their roles; {@code none} gets the reasons if none is suitable. */
+  public void choose(Greeter greeter, Consumer<HostPort> chosen, Consumer<String> none) {
+    Round round = new Round(greeter, chosen, none);
     List.copyOf(known).forEach(round::ask);
   }
 
   private final class Round {
-    private final SourceCalls calls;
+    private final Greeter greeter;
     private final Consumer<HostPort> chosen;
+    private final Consumer<String> none;
     private final List<String> unsuitable = new ArrayList<>();
     private HostPort secondBest;
     private int unanswered;
     private boolean over;
 
-    Round(SourceCalls calls, Consumer<HostPort> chosen) {
-      this.calls = calls;
+    Round(Greeter greeter, Consumer<HostPort> chosen, Consumer<String> none) {
+      this.greeter = greeter;
       this.chosen = chosen;
+      this.none = none;
     }
 
     void ask(HostPort host) {
       unanswered++;
-      calls.ask(
-          host,
-          new DocWriter().put("hello", 1).build(),
-          HELLO_MILLIS,
-          reply -> answered(host, reply),
-          failure -> {
-            if (SourceCalls.isAboutUser(failure)) {
-              calls.refused(host, failure);
-            } else {
-              passOver(host, failure.reason());
-            }
-          });
+      greeter.greet(host, hello -> answered(host, hello), why -> passOver(host, why));
     }
 
     private void answered(HostPort host, Doc hello) {
@@ -83,18 +110,11 @@ final class SourceChoice {
       boolean primary = hello.get("isWritablePrimary").sameBytes(Value.TRUE);
       if (!primary && !hello.get("secondary").sameBytes(Value.TRUE)) {
         passOver(host, "it is neither primary nor secondary");
-      } else if (isDirect() || set.isEmpty() || primary == prefersPrimary()) {
+      } else if (set.isEmpty() || primary == prefersPrimary) {
         choose(host);
       } else {
-        if (address.preference() == SourceAddress.Preference.PRIMARY_PREFERRED
-            || address.preference() == SourceAddress.Preference.SECONDARY_PREFERRED) {
-          secondBest = host;
-        }
-        passOver(
-            host,
-            primary
-                ? "it is the primary"
-                : "it is a secondary, which readPreference=primaryPreferred in the URI allows");
+        secondBest = takesOtherRole ? host : null;
+        passOver(host, primary ? "it is the primary" : whyNoSecondary);
       }
     }
 
@@ -111,7 +131,7 @@ final class SourceChoice {
         return;
       }
       if (secondBest == null) {
-        calls.breakOff(0, String.join("; ", unsuitable));
+        none.accept(String.join("; ", unsuitable));
       } else {
         choose(secondBest);
       }
