@@ -190,17 +190,24 @@ hide_passwords() {
   done
 }
 
+# Tells a tool which of its standard streams are terminals.
+with_terminals() {
+  local streams=''
+  [[ -t 0 ]] && streams+=0
+  [[ -t 1 ]] && streams+=1
+  [[ -t 2 ]] && streams+=2
+  flags+=("-Dtapdb.terminals=$streams")
+}
+
 become_tool() {
   prepare
   class_path "$current"
   tool_flags
   with_archive tools
-  local streams='' arguments
+  local arguments
   hide_passwords "$@"
-  [[ -t 0 ]] && streams+=0
-  [[ -t 1 ]] && streams+=1
-  [[ -t 2 ]] && streams+=2
-  flags+=("-Dtapdb.terminals=$streams" "-Dtapdb.launcher=$launcher")
+  with_terminals
+  flags+=("-Dtapdb.launcher=$launcher")
   # shellcheck disable=SC2086
   exec "$java_home/bin/java" "${flags[@]}" ${TAPDB_JAVA_OPTS:-} -cp "$class_path" io.tapdb.shell.Main "${arguments[@]}"
 }
@@ -223,7 +230,7 @@ become_backup_tool() {
   fi
   # a node on the same machine comes first, unless the tool is in a hurry
   [[ $1 == backup && ! ${*:2} =~ --follow|--full-speed ]] && type -P nice >/dev/null && priority='nice -n 7'
-  [[ -t 1 ]] && flags+=(-Dtapdb.terminals=1)
+  with_terminals
   become_node -cp "$class_path" io.tapdb.tools.Main "${arguments[@]}"
 }
 

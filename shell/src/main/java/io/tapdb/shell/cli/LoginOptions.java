@@ -2,6 +2,9 @@
 package io.tapdb.shell.cli;
 
 import io.tapdb.driver.TapUri;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
@@ -32,7 +35,8 @@ public final class LoginOptions {
   @Option(
       names = "--authenticationMechanism",
       paramLabel = "NAME",
-      description = "SCRAM-SHA-256, SCRAM-SHA-1 or MONGODB-X509 (default: the user's best SCRAM)")
+      description =
+          "SCRAM-SHA-256, MONGODB-X509 or, except for backup and restore, SCRAM-SHA-1 (default: the user's best SCRAM)")
   private String mechanism;
 
   @Option(
@@ -91,23 +95,47 @@ public final class LoginOptions {
     if (!whole.lacksPassword()) {
       return whole;
     }
+    return whole.withCredentials(whole.user(), inheritedPasswordOr(prompt));
+  }
+
+  /** The password in the environment, or else the answer to a prompt. */
+  public static String inheritedPasswordOr(Supplier<String> prompt) {
     String inherited = System.getenv().getOrDefault(PASSWORD_VARIABLE, "");
-    return whole.withCredentials(whole.user(), inherited.isEmpty() ? prompt.get() : inherited);
+    return inherited.isEmpty() ? prompt.get() : inherited;
   }
 
   private TapUri withOptions(TapUri uri) {
-    TapUri all = with(uri, "authSource", source);
-    all = with(all, "authMechanism", mechanism);
-    all = with(all, "tlsCAFile", caFile);
-    all = with(all, "tlsCertificateKeyFile", keyFile);
-    all = with(all, "tlsCertificateKeyFilePassword", keyPassword);
-    all = with(all, "tlsAllowInvalidHostnames", anyHost ? "true" : null);
-    all = with(all, "tlsAllowInvalidCertificates", anyCertificate ? "true" : null);
-    boolean encrypts = tls || caFile != null || keyFile != null || anyHost || anyCertificate;
-    return encrypts ? all.withOption("ssl", null).withOption("tls", "true") : all;
+    TapUri all = uri;
+    for (Map.Entry<String, String> option : asUriOptions().entrySet()) {
+      TapUri other = option.getKey().equals("tls") ? all.withOption("ssl", null) : all;
+      all = other.withOption(option.getKey(), option.getValue());
+    }
+    return all;
   }
 
-  private static TapUri with(TapUri uri, String option, String value) {
-    return value == null ? uri : uri.withOption(option, value);
+  /** The options that are given, except user and password, by their names in a URI. */
+  public Map<String, String> asUriOptions() {
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put("authSource", source);
+    all.put("authMechanism", mechanism);
+    all.put("tlsCAFile", caFile);
+    all.put("tlsCertificateKeyFile", keyFile);
+    all.put("tlsCertificateKeyFilePassword", keyPassword);
+    all.put("tlsAllowInvalidHostnames", anyHost ? "true" : null);
+    all.put("tlsAllowInvalidCertificates", anyCertificate ? "true" : null);
+    boolean encrypts = tls || caFile != null || keyFile != null || anyHost || anyCertificate;
+    all.put("tls", encrypts ? "true" : null);
+    all.values().removeIf(Objects::isNull);
+    return all;
+  }
+
+  /** The value of {@code --username}, or null. */
+  public String user() {
+    return user;
+  }
+
+  /** The value of {@code --password}: null without the option, empty without a value. */
+  public String password() {
+    return password;
   }
 }

@@ -8,20 +8,19 @@ import io.tapdb.replica.peer.Peers;
 import io.tapdb.server.peer.RemoteLogin;
 import io.tapdb.server.peer.RemotePeers;
 import io.tapdb.server.peer.RemoteTls;
-import java.io.Console;
+import io.tapdb.shell.cli.LoginOptions;
+import io.tapdb.shell.cli.Passwords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The server that a tool connects to, with the options for login and TLS of the other tools. */
+/** The server that a tool connects to, with the options for authentication and TLS of all tools. */
 public final class Remote {
   private static final String DEFAULT_URI = "tapdb://127.0.0.1:27017";
-  private static final String PASSWORD_VARIABLE = "TAPDB_PASSWORD";
   private static final String X509 = "MONGODB-X509";
 
   /** The options of a URI that are used, or are about requests that these tools do not make. */
@@ -42,61 +41,7 @@ public final class Remote {
       description = "server to connect to (default: " + DEFAULT_URI + ")")
   private String uri;
 
-  @Option(
-      names = {"-u", "--username"},
-      paramLabel = "NAME",
-      description = "user to log in as")
-  private String user;
-
-  @Option(
-      names = {"-p", "--password"},
-      arity = "0..1",
-      paramLabel = "PASSWORD",
-      description = "its password (default: $" + PASSWORD_VARIABLE + ", else it is asked for)")
-  private String password;
-
-  @Option(
-      names = "--authenticationDatabase",
-      paramLabel = "NAME",
-      description = "database of the user (default: the one in the URI, else admin)")
-  private String source;
-
-  @Option(
-      names = "--authenticationMechanism",
-      paramLabel = "NAME",
-      description = "SCRAM-SHA-256 (default) or " + X509)
-  private String mechanism;
-
-  @Option(
-      names = {"--tls", "--ssl"},
-      description = "encrypts the connection; the following options imply it")
-  private boolean tls;
-
-  @Option(
-      names = "--tlsCAFile",
-      paramLabel = "FILE",
-      description = "CAs to trust (default: those of the Java runtime)")
-  private String caFile;
-
-  @Option(
-      names = "--tlsCertificateKeyFile",
-      paramLabel = "FILE",
-      description = "the client's certificate and key")
-  private String keyFile;
-
-  @Option(
-      names = "--tlsCertificateKeyFilePassword",
-      paramLabel = "PASSWORD",
-      description = "password of that key")
-  private String keyPassword;
-
-  @Option(names = "--tlsAllowInvalidHostnames", description = "accepts another host's certificate")
-  private boolean anyHost;
-
-  @Option(
-      names = {"--tlsAllowInvalidCertificates", "--tlsInsecure"},
-      description = "accepts any certificate")
-  private boolean anyCertificate;
+  @CommandLine.Mixin private LoginOptions given = new LoginOptions();
 
   /**
    * The way to the members of a set. Commands run with the user's privileges, on {@code admin} or
@@ -129,7 +74,7 @@ public final class Remote {
 
   private Connection connect(String text) throws IOException {
     try {
-      RemoteUri parsed = RemoteUri.parse(text);
+      RemoteUri parsed = RemoteUri.parse(text).with(given.asUriOptions());
       parsed.options().keySet().stream()
           .filter(option -> !KNOWN.matcher(option).matches())
           .forEach(option -> warn("the URI's option " + option + " has no effect in this tool"));
@@ -149,7 +94,9 @@ public final class Remote {
             usual.close();
           });
     } catch (IllegalArgumentException invalid) {
-      throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
+      // a pointer to the help continues the sentence
+      String reason = invalid.getMessage().replaceFirst("\\.$", "");
+      throw new ParameterException(spec.commandLine(), reason, invalid);
     }
   }
 
@@ -167,7 +114,7 @@ public final class Remote {
   }
 
   private RemoteLogin login(RemoteUri parsed) {
-    String chosen = either(mechanism, parsed.option("authMechanism"));
+    String chosen = parsed.option("authMechanism");
     if (X509.equals(chosen)) {
       return RemoteLogin.BY_CERTIFICATE;
     }
@@ -175,45 +122,34 @@ public final class Remote {
       throw new IllegalArgumentException(
           "this tool logs in with SCRAM-SHA-256 or " + X509 + ", not with " + chosen);
     }
-    String name = either(user, parsed.user());
+    String name = either(given.user(), parsed.user());
     if (name == null) {
-      if (password != null) {
+      if (given.password() != null) {
         throw new IllegalArgumentException("--password needs a user: add --username");
       }
       return null;
     }
-    String secret = either(password, name.equals(parsed.user()) ? parsed.password() : null);
-    secret = either(secret, System.getenv(PASSWORD_VARIABLE));
-    String database = either(either(source, parsed.option("authSource")), parsed.database());
-    return new RemoteLogin(name, secret == null ? ask() : secret, either(database, "admin"));
-  }
-
-  // Console.isTerminal, which the check suggests, is not in Java 21
-  @SuppressWarnings("SystemConsoleNull")
-  private static String ask() {
-    Console console = System.console();
-    char[] typed = console == null ? null : console.readPassword("Enter password: ");
-    if (typed == null || typed.length == 0) {
-      throw new IllegalArgumentException(
-          "no password was entered; without a terminal, set " + PASSWORD_VARIABLE);
+    String secret = either(given.password(), name.equals(parsed.user()) ? parsed.password() : null);
+    if (secret == null) {
+      secret = LoginOptions.inheritedPasswordOr(Passwords::askAtTerminal);
     }
-    return new String(typed);
+    String database = either(parsed.option("authSource"), parsed.database());
+    return new RemoteLogin(name, secret, either(database, "admin"));
   }
 
-  private RemoteTls tls(RemoteUri parsed) throws IOException {
-    String caCertificates = either(caFile, parsed.option("tlsCAFile"));
-    String certificate = either(keyFile, parsed.option("tlsCertificateKeyFile"));
-    boolean trustsAll =
-        anyCertificate || parsed.flag("tlsAllowInvalidCertificates") || parsed.flag("tlsInsecure");
-    boolean trustsHost = trustsAll || anyHost || parsed.flag("tlsAllowInvalidHostnames");
-    boolean wanted = tls || parsed.flag("tls") || parsed.flag("ssl");
+  private static RemoteTls tls(RemoteUri parsed) throws IOException {
+    String caCertificates = parsed.option("tlsCAFile");
+    String certificate = parsed.option("tlsCertificateKeyFile");
+    boolean trustsAll = parsed.flag("tlsAllowInvalidCertificates") || parsed.flag("tlsInsecure");
+    boolean trustsHost = trustsAll || parsed.flag("tlsAllowInvalidHostnames");
+    boolean wanted = parsed.flag("tls") || parsed.flag("ssl");
     if (!wanted && caCertificates == null && certificate == null && !trustsHost) {
       return RemoteTls.NONE;
     }
     return new RemoteTls.Files(
             caCertificates == null ? null : Path.of(caCertificates),
             certificate == null ? null : Path.of(certificate),
-            either(keyPassword, parsed.option("tlsCertificateKeyFilePassword")),
+            parsed.option("tlsCertificateKeyFilePassword"),
             trustsHost,
             trustsAll)
         .read();

@@ -16,7 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A connection string, as drivers take it.
+ * A connection string. Unlike the driver's {@code TapUri}, it needs no scheme, takes unknown
+ * options, and shows its password and TLS files: these tools connect with a node's own network
+ * code.
  *
  * @param user null if there is none
  * @param password null if there is none
@@ -78,13 +80,26 @@ record RemoteUri(
     }
   }
 
-  /** The value of an option, or null. */
+  /** This URI with options that take precedence over its own, unless they are empty. */
+  RemoteUri with(Map<String, String> others) {
+    Map<String, String> all = new TreeMap<>(options);
+    others.forEach(
+        (name, value) -> {
+          if (!value.isEmpty()) {
+            all.put(name.toLowerCase(Locale.ROOT), value);
+          }
+        });
+    return new RemoteUri(hosts, user, password, database, all);
+  }
+
+  /** The value of an option; null if it is missing or empty. */
   String option(String name) {
-    return options.get(name.toLowerCase(Locale.ROOT));
+    String value = options.get(name.toLowerCase(Locale.ROOT));
+    return "".equals(value) ? null : value;
   }
 
   boolean flag(String name) {
-    String value = Objects.toString(option(name), "false");
+    String value = options.getOrDefault(name.toLowerCase(Locale.ROOT), "false");
     if (!value.equals("true") && !value.equals("false")) {
       throw new IllegalArgumentException("the URI's option " + name + " is true or false");
     }
@@ -93,7 +108,7 @@ record RemoteUri(
 
   /** The members that it names, and which one to ask. */
   SourceAddress address() {
-    String timeout = Objects.toString(option("serverSelectionTimeoutMS"), "" + TIMEOUT_MILLIS);
+    String timeout = options.getOrDefault("serverselectiontimeoutms", "" + TIMEOUT_MILLIS);
     if (!timeout.matches("\\d{1,9}")) {
       throw new IllegalArgumentException("the URI's option serverSelectionTimeoutMS is a number");
     }
@@ -108,7 +123,7 @@ record RemoteUri(
       }
       return SourceAddress.Preference.DIRECT;
     }
-    String mode = Objects.toString(option("readPreference"), "primary");
+    String mode = options.getOrDefault("readpreference", "primary");
     return switch (mode.toLowerCase(Locale.ROOT)) {
       case "primary" -> SourceAddress.Preference.PRIMARY;
       case "primarypreferred" -> SourceAddress.Preference.PRIMARY_PREFERRED;

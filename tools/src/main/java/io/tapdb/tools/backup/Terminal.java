@@ -2,6 +2,7 @@
 package io.tapdb.tools.backup;
 
 import io.tapdb.document.Printable;
+import io.tapdb.shell.cli.Terminals;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 
@@ -24,8 +25,7 @@ public final class Terminal {
 
   /** The streams of a command; the launcher says whether its output is a terminal. */
   static Terminal of(CommandLine line, boolean noProgress) {
-    boolean isTerminal = System.getProperty("tapdb.terminals", "").contains("1");
-    return new Terminal(line.getOut(), line.getErr(), isTerminal && !noProgress);
+    return new Terminal(line.getOut(), line.getErr(), Terminals.isOutput() && !noProgress);
   }
 
   /** Writes a line of the result. */
