@@ -74,7 +74,6 @@
     <jline.version>4.6.0</jline.version>
     <!-- The newest release whose parts are all published. -->
     <graaljs.version>25.5.5.0.3</graaljs.version>
-    <progressbar.version>0.10.2</progressbar.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
     <tika.version>4.2.0</tika.version>
@@ -372,18 +371,6 @@
         <artifactId>js-community</artifactId>
         <version>${graaljs.version}</version>
         <type>pom</type>
-      </dependency>
-      <dependency>
-        <groupId>me.tongfei</groupId>
-        <artifactId>progressbar</artifactId>
-        <version>${progressbar.version}</version>
-        <exclusions>
-          <!-- an older release of what the shell has anyway -->
-          <exclusion>
-            <groupId>org.jline</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.report;
 
+import io.tapdb.shell.print.ByteSize;
 import java.util.List;
 import java.util.Locale;
 import org.bson.BsonArray;
@@ -9,7 +10,6 @@ import org.bson.BsonValue;
 
 /** Reads the fields of a report, and writes numbers for people. */
 final class Figures {
-  private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
   private static final long SECOND = 1000;
   private static final long MINUTE = 60 * SECOND;
   private static final long HOUR = 60 * MINUTE;
@@ -36,16 +36,7 @@ final class Figures {
   }
 
   static String bytes(long bytes) {
-    if (bytes < 1024) {
-      return bytes + " B";
-    }
-    double size = bytes / 1024.0;
-    int unit = 0;
-    while (size >= 1024 && unit < UNITS.size() - 1) {
-      size /= 1024;
-      unit++;
-    }
-    return String.format(Locale.ROOT, size < 10 ? "%.1f %s" : "%.0f %s", size, UNITS.get(unit));
+    return ByteSize.text(bytes, 10);
   }
 
   /** A duration by its two largest units, such as {@code 1.48s} or {@code 2m23s}. */

@@ -2,25 +2,18 @@
 package io.tapdb.tools.backup;
 
 import io.tapdb.replica.backup.BackupManifest;
+import io.tapdb.shell.print.ByteSize;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 
 /** Sizes, counts and times as the tools print them. */
 public final class Sizes {
-  private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB");
 
   private Sizes() {}
 
   /** Such as {@code 813 MiB} or {@code 13.4 MiB}. */
   public static String bytes(long bytes) {
-    if (bytes < 1024) {
-      return bytes + " B";
-    }
-    int unit = Math.min((63 - Long.numberOfLeadingZeros(bytes)) / 10, UNITS.size());
-    double size = bytes / Math.pow(1024, unit);
-    return String.format(
-        Locale.ROOT, size < 100 ? "%.1f %s" : "%.0f %s", size, UNITS.get(unit - 1));
+    return ByteSize.text(bytes, 100);
   }
 
   /** Such as {@code 0.56 s}. */
