@@ -105,12 +105,12 @@ public final class LoginOptions {
   }
 
   private TapUri withOptions(TapUri uri) {
-    TapUri all = uri;
+    boolean encrypts = tls || caFile != null || keyFile != null || anyHost || anyCertificate;
+    TapUri all = encrypts ? uri.withOption("ssl", null) : uri;
     for (Map.Entry<String, String> option : asUriOptions().entrySet()) {
-      TapUri other = option.getKey().equals("tls") ? all.withOption("ssl", null) : all;
-      all = other.withOption(option.getKey(), option.getValue());
+      all = all.withOption(option.getKey(), option.getValue());
     }
-    return all;
+    return encrypts ? all.withOption("tls", "true") : all;
   }
 
   /** The options that are given, except user and password, by their names in a URI. */
@@ -123,8 +123,7 @@ public final class LoginOptions {
     all.put("tlsCertificateKeyFilePassword", keyPassword);
     all.put("tlsAllowInvalidHostnames", anyHost ? "true" : null);
     all.put("tlsAllowInvalidCertificates", anyCertificate ? "true" : null);
-    boolean encrypts = tls || caFile != null || keyFile != null || anyHost || anyCertificate;
-    all.put("tls", encrypts ? "true" : null);
+    all.put("tls", tls ? "true" : null);
     all.values().removeIf(Objects::isNull);
     return all;
   }
