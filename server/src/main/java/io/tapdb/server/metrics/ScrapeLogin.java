@@ -4,13 +4,10 @@ package io.tapdb.server.metrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Value;
 import io.tapdb.replica.auth.access.AccessControl;
+import io.tapdb.replica.auth.scram.SaslConversation;
 import io.tapdb.replica.auth.scram.Scram;
-import io.tapdb.replica.auth.scram.ScramProof;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.Connection;
@@ -96,29 +93,20 @@ public final class ScrapeLogin implements MetricsEndpoint.Guard {
   private boolean byPassword(Connection connection, String user, String password) {
     int at = user.lastIndexOf('@');
     String database = at < 0 ? "admin" : user.substring(at + 1);
-    ScramProof proof =
-        new ScramProof(Scram.SHA_256, at < 0 ? user : user.substring(0, at), access.random());
-    DocWriter start = new DocWriter().put("saslStart", 1).put("mechanism", "SCRAM-SHA-256");
-    start.open("options").put("skipEmptyExchange", true).close();
-    Doc challenge = send(connection, database, start, proof.first());
-    if (challenge.get("payload").type() != BsonTypes.BINARY) {
-      return false;
-    }
-    DocWriter next =
-        new DocWriter()
-            .put("saslContinue", 1)
-            .put("conversationId", challenge.get("conversationId"));
-    String asked = new String(challenge.get("payload").binaryData(), UTF_8);
-    return send(connection, database, next, answer(proof, asked, password)).has("payload");
+    SaslConversation conversation =
+        new SaslConversation(
+            at < 0 ? user : user.substring(0, at),
+            "password",
+            (iterations, salt) -> salted(password, iterations, salt),
+            access.random());
+    Doc challenge = StatusSource.run(dispatcher, connection, database, conversation.start());
+    return challenge.has("payload")
+        && StatusSource.run(dispatcher, connection, database, conversation.next(challenge))
+            .has("payload");
   }
 
   /** One at a time: anybody can make the node derive a key here. */
-  private synchronized String answer(ScramProof proof, String challenge, String password) {
-    return proof.answer(challenge, password);
-  }
-
-  private Doc send(Connection connection, String database, DocWriter command, String payload) {
-    command.put("payload", Value.binary(0, payload.getBytes(UTF_8)));
-    return StatusSource.run(dispatcher, connection, database, command.build());
+  private synchronized byte[] salted(String password, int iterations, byte[] salt) {
+    return Scram.SHA_256.salted(password, iterations, salt);
   }
 }

@@ -64,6 +64,10 @@ final class ScramExchange {
   }
 
   private ServerFirstMessage parse(String serverFirst) {
+    // the library only asserts that nonce, salt and iteration count are there
+    if (serverFirst.split(",", -1).length < 3) {
+      throw new TapException("The server's SCRAM challenge is incomplete.");
+    }
     try {
       return ServerFirstMessage.parseFrom(serverFirst, nonce);
     } catch (ScramParseException | IllegalArgumentException malformed) {

@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.ongres.scram.common.ScramMechanism;
 import io.tapdb.driver.TapException;
+import io.tapdb.testkit.ScramCases;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The messages of SCRAM, compared with the examples of the drivers' specification. */
 class ScramExchangeTest {
@@ -20,27 +24,23 @@ class ScramExchangeTest {
     return credential("user", password).keys(ScramMechanism.SCRAM_SHA_256, SALT, 4096).client;
   }
 
-  @Test
-  void sha256() {
+  @ParameterizedTest
+  @MethodSource("io.tapdb.testkit.ScramCases#exchanges")
+  void answersAsInTheExamples(ScramCases.Exchange example) {
+    Mechanism mechanism = Mechanism.valueOf("SCRAM_" + example.mechanism());
     ScramExchange exchange =
-        new ScramExchange(
-            credential("user", "pencil"), Mechanism.SCRAM_SHA_256, "rOprNGfwEbeRWgbNEkqO");
-    String nonce = "r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0";
-    assertThat(exchange.first()).isEqualTo("n,,n=user,r=rOprNGfwEbeRWgbNEkqO");
-    assertThat(exchange.proof(nonce + ",s=" + SALT + ",i=4096"))
-        .isEqualTo("c=biws," + nonce + ",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=");
-    exchange.verify("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=");
+        new ScramExchange(credential("user", "pencil"), mechanism, example.nonce());
+    assertThat(exchange.first()).isEqualTo("n,,n=user,r=" + example.nonce());
+    assertThat(exchange.proof(example.challenge())).isEqualTo(example.answer());
+    exchange.verify(example.signature());
   }
 
-  @Test
-  void sha1TakesADigestOfThePassword() {
+  @ParameterizedTest
+  @MethodSource("io.tapdb.testkit.ScramCases#refusedChallenges")
+  void aWeakOrEndlessChallengeIsRefused(String challenge) {
     ScramExchange exchange =
-        new ScramExchange(
-            credential("user", "pencil"), Mechanism.SCRAM_SHA_1, "fyko+d2lbbFgONRv9qkxdawL");
-    String nonce = "r=fyko+d2lbbFgONRv9qkxdawLHo+Vgk7qvUOKUwuWLIWg4l/9SraGMHEE";
-    assertThat(exchange.proof(nonce + ",s=rQ9ZY3MntBeuP3E1TDVC4w==,i=10000"))
-        .isEqualTo("c=biws," + nonce + ",p=MC2T8BvbmWRckDw8oWl5IVghwCY=");
-    exchange.verify("v=UMWeI25JD1yNYZRMpZ4VHvhZ9e0=");
+        new ScramExchange(credential("user", "pencil"), Mechanism.SCRAM_SHA_256, ScramCases.NONCE);
+    assertThatThrownBy(() -> exchange.proof(challenge)).isInstanceOf(TapException.class);
   }
 
   @Test
@@ -60,18 +60,23 @@ class ScramExchangeTest {
         .isNotEqualTo(first.client);
   }
 
-  @Test
-  void passwordsAreNormalisedAsInUnicode32() {
-    assertThat(key("a" + Character.toString(0x2F868)))
-        .isEqualTo(key("a" + Character.toString(0x2136A)));
-    assertThatThrownBy(() -> key("\u00ad")).isInstanceOf(TapException.class);
+  @ParameterizedTest
+  @MethodSource("io.tapdb.testkit.ScramCases#equalPasswords")
+  void passwordsArePrepared(List<String> pair) {
+    assertThat(key(pair.getFirst())).isEqualTo(key(pair.getLast()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.tapdb.testkit.ScramCases#forbiddenPasswords")
+  void forbiddenPasswordsAreRefused(String password) {
+    assertThatThrownBy(() -> key(password)).isInstanceOf(TapException.class);
   }
 
   @Test
-  void anEndlessChallengeIsRefused() {
+  void theLimitOfIterationsIsTheMostThatANodeStores() {
     ScramExchange exchange =
         new ScramExchange(credential("user", "pencil"), Mechanism.SCRAM_SHA_256, "abc");
     assertThatThrownBy(() -> exchange.proof("r=abcdef,s=" + SALT + ",i=10000001"))
-        .hasMessageContaining("at most 10000000");
+        .hasMessageContaining("at most " + ScramCases.MAX_ITERATIONS + ".");
   }
 }

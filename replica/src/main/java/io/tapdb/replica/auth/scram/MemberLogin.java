@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.auth.scram;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.tapdb.replica.auth.scram.SaslConversation.failure;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Value;
 import io.tapdb.replica.identity.Identity;
 import java.util.Iterator;
 import java.util.List;
@@ -53,9 +51,7 @@ public final class MemberLogin {
    */
   public final class Attempt {
     private final Iterator<String> untried;
-    private String key;
-    private ScramProof proof;
-    private boolean answered;
+    private SaslConversation conversation;
 
     private Attempt(Iterator<String> untried) {
       this.untried = untried;
@@ -66,53 +62,25 @@ public final class MemberLogin {
       if (!untried.hasNext()) {
         throw failure("the other member accepts none of this member's keys");
       }
-      key = untried.next();
-      proof = new ScramProof(Scram.SHA_256, Identity.MEMBER.name().name(), random);
-      answered = false;
-      return new DocWriter()
-          .put("saslStart", 1)
-          .put("mechanism", Scram.SHA_256.mechanism().toString())
-          .put("payload", Value.binary(0, proof.first().getBytes(UTF_8)))
-          .open("options")
-          .put("skipEmptyExchange", true)
-          .close()
-          .build();
+      String key = untried.next();
+      conversation =
+          new SaslConversation(
+              Identity.MEMBER.name().name(),
+              "key",
+              (iterations, salt) -> salted(key, iterations, salt),
+              random);
+      return conversation.start();
     }
 
     /** The command that follows a reply, or null when both sides have proved a key. */
     public Doc next(Doc reply) {
-      Value payload = reply.get("payload");
-      if (payload.type() != BsonTypes.BINARY) {
-        if (answered) {
-          return first();
-        }
-        throw failure("the other member takes no login by key: " + reply.get("errmsg"));
+      if (reply.get("payload").type() == BsonTypes.BINARY) {
+        return conversation.next(reply);
       }
-      String message = new String(payload.binaryData(), UTF_8);
-      if (answered) {
-        if (!proof.isSigned(message)) {
-          throw failure("the other side has not proved that it knows the key");
-        }
-        return null;
+      if (conversation.hasAnswered()) {
+        return first();
       }
-      answered = true;
-      return new DocWriter()
-          .put("saslContinue", 1)
-          .put("conversationId", reply.get("conversationId"))
-          .put("payload", Value.binary(0, answer(message).getBytes(UTF_8)))
-          .build();
+      throw failure("the other member takes no login by key: " + reply.get("errmsg"));
     }
-
-    private String answer(String challenge) {
-      try {
-        return proof.answer(challenge, (iterations, salt) -> salted(key, iterations, salt));
-      } catch (TapdbException malformed) {
-        throw failure(malformed.getMessage());
-      }
-    }
-  }
-
-  private static TapdbException failure(String why) {
-    return new TapdbException(ErrorCode.AUTHENTICATION_FAILED, why);
   }
 }

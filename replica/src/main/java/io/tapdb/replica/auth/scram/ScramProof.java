@@ -28,8 +28,12 @@ public final class ScramProof {
   }
 
   public ScramProof(Scram scram, String user, RandomGenerator random) {
+    this(scram, user, ScramText.nonce(random));
+  }
+
+  ScramProof(Scram scram, String user, String nonce) {
     this.scram = scram;
-    this.nonce = ScramText.nonce(random);
+    this.nonce = nonce;
     this.bare = "n=" + ScramText.escape(user) + ",r=" + nonce;
   }
 

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.testkit.ScramCases;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** SCRAM against the published examples, and with malformed messages. */
@@ -102,15 +104,26 @@ class ScramTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"I\u00adX, IX", "\u2168, IX", "a\u00a0b, a b", "\u00aa, a"})
-  void passwordsArePrepared(String typed, String prepared) {
-    byte[] salt = {1};
-    assertThat(Scram.SHA_256.salted(typed, 2, salt))
-        .isEqualTo(Scram.SHA_256.salted(prepared, 2, salt));
+  @MethodSource("io.tapdb.testkit.ScramCases#exchanges")
+  void aClientAnswersAsInTheExamples(ScramCases.Exchange example) {
+    Scram scram = Scram.valueOf(example.mechanism());
+    ScramProof proof = new ScramProof(scram, "user", example.nonce());
+    assertThat(proof.first()).isEqualTo("n,,n=user,r=" + example.nonce());
+    assertThat(proof.answer(example.challenge(), scram.secret("user", "pencil")))
+        .isEqualTo(example.answer());
+    assertThat(proof.isSigned(example.signature())).isTrue();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bell\u0007", "\u06271", "\u00ad", "a\ud800"})
+  @MethodSource("io.tapdb.testkit.ScramCases#equalPasswords")
+  void passwordsArePrepared(List<String> pair) {
+    byte[] salt = {1};
+    assertThat(Scram.SHA_256.salted(pair.getFirst(), 2, salt))
+        .isEqualTo(Scram.SHA_256.salted(pair.getLast(), 2, salt));
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.tapdb.testkit.ScramCases#forbiddenPasswords")
   void forbiddenPasswordsAreRefusedWithoutBeingShown(String password) {
     assertThatThrownBy(() -> Scram.SHA_256.salted(password, 2, new byte[] {1}))
         .isInstanceOf(TapdbException.class)
@@ -119,34 +132,20 @@ class ScramTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "r=other,s=AQ==,i=4096",
-        "%s,s=AQ==,i=1",
-        "%s,s=AQ==,i=999999999",
-        "%s,s=,i=4096",
-        "%s"
-      })
+  @MethodSource("io.tapdb.testkit.ScramCases#refusedChallenges")
   void aClientRefusesAWeakOrEndlessChallenge(String challenge) {
-    ScramProof proof = new ScramProof(Scram.SHA_256, "u", new Random(1));
-    String nonce = proof.first().substring(proof.first().indexOf("r="));
-    assertThatThrownBy(() -> proof.answer(challenge.replace("%s", nonce), "pw"))
-        .isInstanceOf(TapdbException.class);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"2F868, 2136A", "2F874, 5F33", "2F91F, 43AB", "2F95F, 7AAE", "2F9BF, 4D57"})
-  void ideographsAreNormalisedAsInUnicode32(String typed, String prepared) {
-    passwordsArePrepared(
-        Character.toString(Integer.parseInt(typed, 16)),
-        Character.toString(Integer.parseInt(prepared, 16)));
+    ScramProof proof = new ScramProof(Scram.SHA_256, "u", ScramCases.NONCE);
+    assertThatThrownBy(() -> proof.answer(challenge, "pw")).isInstanceOf(TapdbException.class);
   }
 
   @Test
   void aClientAnswersForAsManyIterationsAsANodeMayStore() {
     ScramProof proof = new ScramProof(Scram.SHA_256, "u", new Random(1));
     String nonce = proof.first().substring(proof.first().indexOf("r="));
-    assertThat(proof.answer(nonce + ",s=AQ==,i=10000000", (iterations, salt) -> new byte[32]))
+    assertThat(
+            proof.answer(
+                nonce + ",s=AQ==,i=" + ScramCases.MAX_ITERATIONS,
+                (iterations, salt) -> new byte[32]))
         .contains(",p=");
   }
 }
