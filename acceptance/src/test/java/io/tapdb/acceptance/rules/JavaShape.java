@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.rules;
 
+import java.util.Set;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
@@ -25,7 +26,9 @@ import javax.tools.ToolProvider;
 
 /** What the compiler's parser sees in one Java file. */
 record JavaShape(
-    Source source, List<Type> types, List<Method> methods, List<Name> names, List<Use> uses) {
+    Source source, List<Type> types, List<Method> methods, List<Use> uses) {
+  private static final Set<String> SLEEPING = Set.of("sleep", "parkNanos", "parkUntil");
+
   /** A type; it counts as public only if all enclosing types are public. */
   record Type(String name, boolean isPublic, String doc) {}
 
@@ -33,12 +36,13 @@ record JavaShape(
    * A method or constructor with the lines from its first annotation to its closing brace. A text
    * block is data and counts as one line.
    */
-  record Method(String name, int lines, int parameters) {}
+  record Method(String name, int lines, int parameters) {
+    boolean isConstructor() {
+      return name.equals("<init>");
+    }
+  }
 
-  /** The declared name of a type, method, field or record component, and its line. */
-  record Name(String text, long line) {}
-
-  /** An annotation or a selected member, as it is written, and its line. */
+  /** An annotation or a call that sleeps, as it is written, and its line. */
   record Use(String text, long line) {}
 
   static List<JavaShape> of(List<Source> sources) throws IOException {
@@ -52,7 +56,6 @@ record JavaShape(
       JavaShape shape =
           new JavaShape(
               origin.next().source,
-              new ArrayList<>(),
               new ArrayList<>(),
               new ArrayList<>(),
               new ArrayList<>());
@@ -100,7 +103,6 @@ record JavaShape(
       isWithinInterface =
           type.getKind() == Tree.Kind.INTERFACE || type.getKind() == Tree.Kind.ANNOTATION_TYPE;
       if (!isAnonymous) {
-        name(type, type.getSimpleName());
         String doc = trees.getDocComment(getCurrentPath());
         types.add(
             new Type(type.getSimpleName().toString(), isWithinPublic, doc == null ? "" : doc));
@@ -113,7 +115,6 @@ record JavaShape(
 
     @Override
     public Void visitMethod(MethodTree method, Void none) {
-      name(method, method.getName());
       long first = line(trees.getSourcePositions().getStartPosition(unit, method));
       long last = line(trees.getSourcePositions().getEndPosition(unit, method));
       long dataBefore = linesOfData;
@@ -121,20 +122,6 @@ record JavaShape(
       int lines = (int) (last - first + 1 - (linesOfData - dataBefore));
       methods.add(new Method(method.getName().toString(), lines, method.getParameters().size()));
       return null;
-    }
-
-    @Override
-    public Void visitVariable(VariableTree variable, Void none) {
-      if (getCurrentPath().getParentPath().getLeaf() instanceof ClassTree) {
-        name(variable, variable.getName());
-      }
-      return super.visitVariable(variable, null);
-    }
-
-    private void name(Tree tree, CharSequence name) {
-      names.add(
-          new JavaShape.Name(
-              name.toString(), line(trees.getSourcePositions().getStartPosition(unit, tree))));
     }
 
     @Override
@@ -153,7 +140,7 @@ record JavaShape(
 
     @Override
     public Void visitMemberSelect(MemberSelectTree member, Void none) {
-      if (member.getIdentifier().contentEquals("sleep")) {
+      if (SLEEPING.contains(member.getIdentifier().toString())) {
         use(member, member.toString());
       }
       return super.visitMemberSelect(member, null);

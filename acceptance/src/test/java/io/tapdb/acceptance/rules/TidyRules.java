@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
  * violation: where it is, what is wrong, and what to do.
  *
  * <p>Forbidden words are put together from halves, so that this file does not break its own rules.
- * {@link PlainWords} checks the language.
  */
 final class TidyRules {
   static final int MAIN_LINES = 500;
@@ -46,7 +45,7 @@ final class TidyRules {
       List.of("/wo" + "rk/", "/ro" + "ot/", "/ho" + "me/", "/Us" + "ers/", "/tmp" + "/wt");
 
   static final List<String> REGISTRIES =
-      List.of("nex" + "us.", "arti" + "factory", "jf" + "rog", "repo1." + "maven", "mirror" + "s.");
+      List.of("nex" + "us.", "arti" + "factory", "jf" + "rog", "repo1." + "maven");
 
   private static final String LICENSE_LINE = "// SPDX-License-Identifier: Apache-2.0";
 
@@ -71,7 +70,7 @@ final class TidyRules {
       String line = source.lines().get(i);
       String where = source.path() + ":" + (i + 1) + " ";
       for (String mark : UNFINISHED) {
-        if (Pattern.compile("\\b" + mark + "\\b").matcher(line).find()) {
+        if (line.contains(mark) && Pattern.compile("\\b" + mark + "\\b").matcher(line).find()) {
           found.add(where + "says \"" + mark + "\": finish the work or remove the remark");
         }
       }
@@ -136,7 +135,7 @@ final class TidyRules {
       if (method.lines() > METHOD_LINES) {
         found.add(where + method.lines() + " lines, the limit is " + METHOD_LINES + ": split it");
       }
-      if (method.parameters() > PARAMETERS) {
+      if (method.parameters() > PARAMETERS && !method.isConstructor()) {
         found.add(
             where
                 + method.parameters()
@@ -148,8 +147,8 @@ final class TidyRules {
     shape.types().forEach(type -> found.addAll(type(shape.source(), type)));
     for (JavaShape.Use use : shape.uses()) {
       String where = path + ":" + use.line() + " ";
-      if (shape.source().isTest() && use.text().endsWith(".sleep")) {
-        found.add(where + "sleeps: wait for a condition instead");
+      if (shape.source().isTest() && !use.text().startsWith("@")) {
+        found.add(where + "sleeps: wait for a condition with Eventually instead");
       }
       if (use.text().matches("@(.*\\.)?(Disabled|Ignore)\\w*")) {
         found.add(where + "disables a test with " + use.text() + ": repair or delete the test");

@@ -81,10 +81,11 @@ class TidyRulesTest {
     assertThat(shape(main(tooLong))).singleElement().asString().contains("f has 61 lines");
     String text = "\"\"\"\n" + "x++\n".repeat(TidyRules.METHOD_LINES) + "\"\"\"";
     assertThat(shape(main("class A {\nvoid f() {\nString s = " + text + ";\n}\n}\n"))).isEmpty();
-    String six = "class A { A(int a, int b, int c, int d, int e, int f) {} }";
+    String six = "class A { void a(int a, int b, int c, int d, int e, int f) {} }";
     assertThat(shape(main(six))).isEmpty();
-    String seven = "class A { A(int a, int b, int c, int d, int e, int f, int g) {} }";
+    String seven = "class A { void a(int a, int b, int c, int d, int e, int f, int g) {} }";
     assertThat(shape(main(seven))).singleElement().asString().contains("7 parameters");
+    assertThat(shape(main(seven.replace("void a", "A")))).as("a constructor").isEmpty();
   }
 
   @Test
@@ -114,6 +115,7 @@ class TidyRulesTest {
     String sleeping = "class A { void f() { Thread.sleep(1); TimeUnit.DAYS.sleep(1); } }";
     assertThat(shape(test(sleeping))).hasSize(2);
     assertThat(shape(main(sleeping))).isEmpty();
+    assertThat(shape(test("class A { void f() { LockSupport.parkNanos(1); } }"))).hasSize(1);
     assertThat(shape(test("class A { @Disabled @Test void f() {} }"))).hasSize(1);
     assertThat(shape(test("@org.junit.jupiter.api.DisabledOnOs(MAC) class A {}"))).hasSize(1);
   }
@@ -157,13 +159,5 @@ class TidyRulesTest {
             "scratch.txt does not belong in the root directory: move it, or add it to"
                 + " TidyRules.MODULES",
             "LICENSE is missing in the root directory: restore it");
-  }
-
-  @Test
-  void sizesAreSpreadAsCounted() {
-    assertThat(Sizes.of(List.of())).isEqualTo(new Sizes(0, 0, 0, 0));
-    assertThat(Sizes.of(List.of(7))).isEqualTo(new Sizes(1, 7, 7, 7));
-    List<Integer> hundred = IntStream.rangeClosed(1, 100).boxed().toList();
-    assertThat(Sizes.of(hundred)).isEqualTo(new Sizes(100, 50, 95, 100));
   }
 }
