@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.rules;
 
+import io.tapdb.testkit.JavaShape;
+import io.tapdb.testkit.Source;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

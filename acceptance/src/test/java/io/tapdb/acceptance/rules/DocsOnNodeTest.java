@@ -9,6 +9,7 @@ import io.tapdb.driver.TapDatabase;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
+import io.tapdb.testkit.Source;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

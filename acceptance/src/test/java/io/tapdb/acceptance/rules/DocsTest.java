@@ -3,6 +3,8 @@ package io.tapdb.acceptance.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.testkit.JavaShape;
+import io.tapdb.testkit.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Rules for the whole project that no compiler checks. {@code LayersTest} checks the dependencies
- * between modules and packages, {@code TidyTest} the size, shape and language of every file, {@code
- * DocsTest} that the docs match the code. They are in this module because it depends on all others.
+ * Rules for the whole project that need its classes. {@code LayersTest} checks the dependencies
+ * between modules and packages, {@code DocsTest} that the docs match the code. The rules that only
+ * read sources are in {@code testkit}, the first module, so that they fail early.
  */
 package io.tapdb.acceptance.rules;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.acceptance.rules;
+package io.tapdb.testkit;
 
-import java.util.Set;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
@@ -9,7 +8,6 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.tree.VariableTree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePathScanner;
@@ -18,6 +16,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -25,27 +24,26 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /** What the compiler's parser sees in one Java file. */
-record JavaShape(
-    Source source, List<Type> types, List<Method> methods, List<Use> uses) {
+public record JavaShape(Source source, List<Type> types, List<Method> methods, List<Use> uses) {
   private static final Set<String> SLEEPING = Set.of("sleep", "parkNanos", "parkUntil");
 
-  /** A type; it counts as public only if all enclosing types are public. */
-  record Type(String name, boolean isPublic, String doc) {}
+  /** A declared type; it counts as public only if all enclosing types are public. */
+  public record Type(String name, boolean isPublic, String doc) {}
 
   /**
    * A method or constructor with the lines from its first annotation to its closing brace. A text
    * block is data and counts as one line.
    */
-  record Method(String name, int lines, int parameters) {
+  public record Method(String name, int lines, int parameters) {
     boolean isConstructor() {
       return name.equals("<init>");
     }
   }
 
   /** An annotation or a call that sleeps, as it is written, and its line. */
-  record Use(String text, long line) {}
+  public record Use(String text, long line) {}
 
-  static List<JavaShape> of(List<Source> sources) throws IOException {
+  public static List<JavaShape> of(List<Source> sources) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     List<InMemory> files = sources.stream().map(InMemory::new).toList();
     JavacTask task = (JavacTask) compiler.getTask(null, null, null, List.of(), null, files);
@@ -55,10 +53,7 @@ record JavaShape(
     for (CompilationUnitTree unit : task.parse()) {
       JavaShape shape =
           new JavaShape(
-              origin.next().source,
-              new ArrayList<>(),
-              new ArrayList<>(),
-              new ArrayList<>());
+              origin.next().source, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
       shape.new Reader(unit, trees).scan(unit, null);
       shapes.add(shape);
     }

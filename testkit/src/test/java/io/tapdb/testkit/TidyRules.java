@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.acceptance.rules;
+package io.tapdb.testkit;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.acceptance.rules;
+package io.tapdb.testkit;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A text file of the project: its lines, and its path from the root directory with slashes. */
-record Source(String path, List<String> lines) {
+public record Source(String path, List<String> lines) {
   private static final Set<String> SKIPPED_DIRECTORIES =
       Set.of("target", ".git", ".idea", ".vscode");
   private static final Set<String> TEXTS =
@@ -20,7 +20,7 @@ record Source(String path, List<String> lines) {
           "java", "xml", "md", "proto", "sh", "txt", "yml", "yaml", "js", "properties", "config");
 
   /** All text files below a directory, except generated ones. */
-  static List<Source> under(Path root) throws IOException {
+  public static List<Source> under(Path root) throws IOException {
     List<Source> found = new ArrayList<>();
     Files.walkFileTree(
         root,
@@ -51,28 +51,28 @@ record Source(String path, List<String> lines) {
     return isScript || TEXTS.contains(name.substring(name.lastIndexOf('.') + 1));
   }
 
-  boolean isJava() {
+  public boolean isJava() {
     return path.endsWith(".java");
   }
 
-  boolean isTest() {
+  public boolean isTest() {
     return path.contains("/src/test/");
   }
 
-  boolean isMain() {
+  public boolean isMain() {
     return isJava() && !isTest();
   }
 
-  String module() {
+  public String module() {
     return path.substring(0, Math.max(0, path.indexOf('/')));
   }
 
   /** The directory of the file. */
-  String directory() {
+  public String directory() {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
 
-  String text() {
+  public String text() {
     return String.join("\n", lines) + "\n";
   }
 }
