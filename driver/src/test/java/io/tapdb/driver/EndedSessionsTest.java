@@ -3,9 +3,9 @@ package io.tapdb.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.driver.fake.Eventually;
 import io.tapdb.driver.fake.FakeCommand;
 import io.tapdb.driver.fake.FakeSet;
+import io.tapdb.testkit.Eventually;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.tapdb.driver.fake.Eventually;
 import io.tapdb.driver.fake.FakeCommand;
 import io.tapdb.driver.fake.FakeServer;
 import io.tapdb.driver.fake.FakeSet;
+import io.tapdb.testkit.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

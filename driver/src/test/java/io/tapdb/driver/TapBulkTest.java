@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tapdb.driver.TapWriteException.WriteError;
-import io.tapdb.driver.fake.Eventually;
 import io.tapdb.driver.fake.FakeCommand;
 import io.tapdb.driver.fake.FakeServer;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,8 +3,8 @@ package io.tapdb.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.driver.fake.Eventually;
 import io.tapdb.driver.fake.FakeServer;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grpc.Status;
-import io.tapdb.driver.fake.Eventually;
 import io.tapdb.driver.fake.FakeCommand;
 import io.tapdb.driver.fake.FakeSet;
+import io.tapdb.testkit.Eventually;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

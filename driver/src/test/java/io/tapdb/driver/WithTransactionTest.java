@@ -4,8 +4,8 @@ package io.tapdb.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tapdb.driver.fake.Eventually;
 import io.tapdb.driver.fake.FakeSet;
+import io.tapdb.testkit.Eventually;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

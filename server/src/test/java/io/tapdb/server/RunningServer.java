@@ -10,12 +10,11 @@ import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.process.NodeProcess;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** A node on a free port, in the test's process. */
 public final class RunningServer implements AutoCloseable {
@@ -65,12 +64,8 @@ public final class RunningServer implements AutoCloseable {
 
   /** Waits until that field of the reply to {@code hello} is true. */
   public void awaitRole(String field) {
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
     try (RawClient client = client()) {
-      while (!client.ok("{hello: 1}").get(field).bool()) {
-        assertThat(end - System.nanoTime()).as("time for %s", field).isPositive();
-        LockSupport.parkNanos(10_000_000);
-      }
+      Eventually.until(field, () -> client.ok("{hello: 1}").get(field).bool());
     }
   }
 

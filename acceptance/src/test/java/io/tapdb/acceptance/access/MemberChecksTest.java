@@ -10,16 +10,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import io.tapdb.perf.set.TestCluster;
+import io.tapdb.testkit.Delays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,7 +75,7 @@ class MemberChecksTest {
         orders.insertOne(new Document("_id", written.get()));
         written.incrementAndGet();
         // leaves the processors to members that start
-        LockSupport.parkNanos(50_000_000);
+        Delays.inject(Duration.ofMillis(50));
       }
     }
 

@@ -6,12 +6,13 @@ import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapOptions;
 import io.tapdb.driver.TapSession;
+import io.tapdb.testkit.Delays;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.random.RandomGenerator;
@@ -71,7 +72,7 @@ final class ChangingLoad implements AutoCloseable {
       try {
         write(random);
       } catch (TapException sourceIsDown) {
-        LockSupport.parkNanos(20_000_000);
+        Delays.inject(Duration.ofMillis(20));
       } finally {
         running.readLock().unlock();
       }

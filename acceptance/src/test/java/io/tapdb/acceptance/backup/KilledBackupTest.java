@@ -10,6 +10,7 @@ import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
+import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Seeds;
 import io.tapdb.tools.backup.DirectoryDisk;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -209,7 +209,7 @@ class KilledBackupTest {
   private void pauseAfter(BooleanSupplier begun, int maxMillis) {
     TestCluster.await("the tool", Duration.ofMinutes(5), begun);
     // short pauses are more likely, since small backups are over soon
-    LockSupport.parkNanos(random.nextLong(1 + random.nextLong(maxMillis * 1_000_000L)));
+    Delays.inject(Duration.ofNanos(random.nextLong(1 + random.nextLong(maxMillis * 1_000_000L))));
   }
 
   private static List<String> names(Path dir) {

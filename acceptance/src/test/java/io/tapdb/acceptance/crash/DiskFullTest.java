@@ -9,13 +9,12 @@ import io.tapdb.driver.TapCommandException;
 import io.tapdb.perf.node.SmallDisk;
 import io.tapdb.sim.model.Ledger;
 import io.tapdb.sim.model.StampedDocuments;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.junit.jupiter.api.Assumptions;
@@ -105,11 +104,7 @@ class DiskFullTest {
   }
 
   private void awaitWrite(TapClient client) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
-    while (!insert(client)) {
-      assertThat(System.nanoTime()).as("healed in time").isLessThan(end);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-    }
+    Eventually.until("a write", () -> insert(client));
   }
 
   /** Inserts a document; false if the node reports a full disk. */

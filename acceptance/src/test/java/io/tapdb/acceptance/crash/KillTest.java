@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.driver.TapClient;
 import io.tapdb.sim.model.Ledger;
 import io.tapdb.sim.model.StampedDocuments;
+import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -113,7 +113,7 @@ class KillTest {
         RandomGenerator own = Seeds.random(random.nextLong());
         ends.add(threads.submit(new WritingClient(client, STAMPED, ledger, own, number)));
       }
-      LockSupport.parkNanos(Duration.ofMillis(afterMillis).toNanos());
+      Delays.inject(Duration.ofMillis(afterMillis));
       node.kill();
       for (Future<?> end : ends) {
         end.get();
@@ -123,7 +123,7 @@ class KillTest {
 
   private void killWhileStarting(NodeInChild.Setup setup) throws IOException {
     try (NodeInChild node = NodeInChild.begin(setup)) {
-      LockSupport.parkNanos(Duration.ofMillis(random.nextInt(200, 1500)).toNanos());
+      Delays.inject(Duration.ofMillis(random.nextInt(200, 1500)));
       node.kill();
     }
   }

@@ -162,7 +162,7 @@ class LayersTest {
     }
 
     static void park() {
-      java.util.concurrent.locks.LockSupport.parkNanos(1);
+      java.util.concurrent.locks.LockSupport.park();
     }
   }
 }

@@ -9,6 +9,7 @@ import io.grpc.stub.StreamObserver;
 import io.tapdb.proto.v1.SessionReply;
 import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

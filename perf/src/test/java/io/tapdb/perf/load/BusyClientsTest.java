@@ -4,9 +4,10 @@ package io.tapdb.perf.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.testkit.Delays;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class BusyClientsTest {
@@ -20,7 +21,7 @@ class BusyClientsTest {
             2,
             () -> {
               begun.incrementAndGet();
-              LockSupport.parkNanos(1_000_000);
+              Delays.inject(Duration.ofMillis(1));
             })) {
       assertThat(clients.rate(0.35)).isPositive();
       slots = clients.slots();
@@ -41,7 +42,7 @@ class BusyClientsTest {
         new BusyClients(
             2,
             () -> {
-              LockSupport.parkNanos(100_000);
+              Delays.inject(Duration.ofNanos(100_000));
               if (calls.incrementAndGet() == 20) {
                 throw new IllegalStateException("refused");
               }

@@ -4,10 +4,11 @@ package io.tapdb.perf.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.tapdb.testkit.Delays;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class OnOffComparisonTest {
@@ -60,7 +61,7 @@ class OnOffComparisonTest {
   @Test
   void spellsOfBothKindsTakeTurns() {
     List<Boolean> switched = new ArrayList<>();
-    try (BusyClients clients = new BusyClients(1, () -> LockSupport.parkNanos(100_000))) {
+    try (BusyClients clients = new BusyClients(1, () -> Delays.inject(Duration.ofNanos(100_000)))) {
       OnOffComparison load = new OnOffComparison().measure(clients, 2, 0.02, switched::add);
       assertThat(load.toString()).contains("costs");
     }

@@ -4,8 +4,9 @@ package io.tapdb.perf.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.testkit.Delays;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class PacedLoadTest {
     // 32 threads at 50 ms per operation complete 640 per second, so the last of 1000 is half a
     // second late
     Histogram latencies =
-        new PacedLoad(1000, 1).run(() -> LockSupport.parkNanos(50_000_000)).get(0);
+        new PacedLoad(1000, 1).run(() -> Delays.inject(Duration.ofMillis(50))).get(0);
     assertThat(latencies.getMaxValue()).isGreaterThan(400_000_000);
   }
 

@@ -18,6 +18,7 @@ import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -254,17 +255,10 @@ class BadInputTest {
         good.kill(collection, List.of(id));
       }
     }
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    Object nobody = new Object();
-    while (server.node().openCursors() + server.node().requestsInFlight() > 0) {
-      assertThat(System.nanoTime())
-          .as(
-              "%d cursors, %d requests are left",
-              server.node().openCursors(), server.node().requestsInFlight())
-          .isLessThan(deadline);
-      synchronized (nobody) {
-        nobody.wait(2);
-      }
-    }
+    Eventually.passes(
+        () -> {
+          assertThat(server.node().openCursors()).as("cursors").isZero();
+          assertThat(server.node().requestsInFlight()).as("requests").isZero();
+        });
   }
 }

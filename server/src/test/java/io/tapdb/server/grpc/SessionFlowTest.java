@@ -16,13 +16,15 @@ import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Delays;
+import io.tapdb.testkit.Eventually;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,17 +55,6 @@ class SessionFlowTest {
   static void stop() throws Exception {
     other.close();
     server.close();
-  }
-
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    Object nobody = new Object();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("waited too long").isLessThan(deadline);
-      synchronized (nobody) {
-        nobody.wait(5);
-      }
-    }
   }
 
   /** A session that reads replies only on request. */
@@ -168,17 +159,14 @@ class SessionFlowTest {
       }
       assertThat(dropped).as("of " + inAll).isLessThan(inAll / 10);
     }
-    await(() -> server.node().requestsInFlight() == 0);
+    Eventually.until(() -> server.node().requestsInFlight() == 0);
   }
 
   /** Whether the server reads what was sent; a short pause does not count as a refusal. */
   private static boolean becomesReady(LazySession session) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
-    Object nobody = new Object();
     while (!session.requests.isReady() && System.nanoTime() < deadline) {
-      synchronized (nobody) {
-        nobody.wait(1);
-      }
+      Delays.inject(Duration.ofMillis(1));
     }
     return session.requests.isReady();
   }
@@ -213,7 +201,7 @@ class SessionFlowTest {
         }
       }
     }
-    await(() -> server.node().requestsInFlight() == 0);
+    Eventually.until(() -> server.node().requestsInFlight() == 0);
     other.ok("{ping: 1}");
   }
 
@@ -229,7 +217,8 @@ class SessionFlowTest {
         }
       }
     }
-    await(() -> server.node().openCursors() == 0 && server.node().requestsInFlight() == 0);
+    Eventually.until(
+        () -> server.node().openCursors() == 0 && server.node().requestsInFlight() == 0);
   }
 
   @Test
@@ -245,7 +234,7 @@ class SessionFlowTest {
           RawClient.document(client.stub().run(RawClient.request("test", new byte[48_000_001])));
       assertThat(justTooLong.get("code").int32()).isEqualTo(10334);
       neighbour.send(1, "{ping: 1}");
-      await(() -> neighbour.replies.size() == 1);
+      Eventually.until(() -> neighbour.replies.size() == 1);
       client.ok("{ping: 1}");
     }
   }

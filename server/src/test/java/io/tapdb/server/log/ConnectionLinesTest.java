@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,11 +26,7 @@ class ConnectionLinesTest {
   }
 
   private void await(String message, long count) throws IOException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (lines(message) != count) {
-      assertThat(System.nanoTime()).as("%s of '%s'", count, message).isLessThan(deadline);
-      Thread.onSpinWait();
-    }
+    Eventually.passes(() -> assertThat(lines(message)).as(message).isEqualTo(count));
   }
 
   private static void level(RawClient client, int level) {

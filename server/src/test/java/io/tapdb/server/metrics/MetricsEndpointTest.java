@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.ServerProcess;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -94,25 +95,31 @@ final class MetricsEndpointTest {
                 + number
                 + "'}}");
       }
-      Doc before = status(client);
+      // a gauge may leave its value and return to it between the two looks at the status
+      Eventually.passes(() -> assertScrapeIsStatus(client, port));
       Map<String, Double> scraped = figures(scrape(port));
-      Doc after = status(client);
-      for (MetricDefinition each : MetricDefinitions.all()) {
-        if (each.path().matches("security\\.\\w+DaysLeft")) {
-          // only a node with TLS has them
-          continue;
-        }
-        double low = figure(before, each);
-        double high = figure(after, each);
-        assertThat(scraped.get(name(each)))
-            .as(name(each))
-            .isBetween(Math.min(low, high) - 1e-9, Math.max(low, high) + 1e-9);
-      }
       assertThat(scraped.get("tapdb_operations_total/insert")).isEqualTo(2);
       assertThat(scraped)
           .containsEntry("tapdb_transactions_open", 1.0)
           .containsEntry("tapdb_transactions_aborted_total/bySession", 1.0);
       assertThat(scraped).containsKeys("process_uptime_seconds", "jvm_threads_live_threads");
+    }
+  }
+
+  private static void assertScrapeIsStatus(RawClient client, int port) throws Exception {
+    Doc before = status(client);
+    Map<String, Double> scraped = figures(scrape(port));
+    Doc after = status(client);
+    for (MetricDefinition each : MetricDefinitions.all()) {
+      if (each.path().matches("security\\.\\w+DaysLeft")) {
+        // only a node with TLS has them
+        continue;
+      }
+      double low = figure(before, each);
+      double high = figure(after, each);
+      assertThat(scraped.get(name(each)))
+          .as(name(each))
+          .isBetween(Math.min(low, high) - 1e-9, Math.max(low, high) + 1e-9);
     }
   }
 
@@ -159,10 +166,7 @@ final class MetricsEndpointTest {
                 "{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '127.0.0.1:%d'}]}}"
                     .formatted(port)));
     assertThat(begun.get("ok").float64()).as("%s", begun).isEqualTo(1.0);
-    long deadline = System.nanoTime() + 60_000_000_000L;
-    while (!client.ok("{hello: 1}").get("isWritablePrimary").bool()) {
-      assertThat(System.nanoTime()).isLessThan(deadline);
-    }
+    Eventually.until("a primary", () -> client.ok("{hello: 1}").get("isWritablePrimary").bool());
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.server.grpc.GrpcFrontEnd;
 import io.tapdb.server.port.PortListener;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.AfterEach;
@@ -118,9 +118,7 @@ class OutgoingLoginTest {
   @Timeout(60)
   void duringATransitionTheNextConnectionGoesWithoutALogin() {
     connect(false);
-    while (!call().isEmpty()) {
-      LockSupport.parkNanos(10_000_000);
-    }
+    Eventually.until("a call that succeeds", () -> call().isEmpty());
     assertThat(port.acceptedConnections()).isEqualTo(2);
   }
 
@@ -128,10 +126,12 @@ class OutgoingLoginTest {
   @Timeout(60)
   void afterItNoCallIsSentAndTheMemberDoesNotCountAsDead() {
     connect(true);
-    while (port.acceptedConnections() < 3) {
-      assertThat(call()).contains("older than 0.5.0");
-      LockSupport.parkNanos(10_000_000);
-    }
+    Eventually.until(
+        "three connections",
+        () -> {
+          assertThat(call()).contains("older than 0.5.0");
+          return port.acceptedConnections() >= 3;
+        });
     assertThat(calls).hasValue(0);
   }
 

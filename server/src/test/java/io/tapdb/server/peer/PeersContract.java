@@ -10,6 +10,7 @@ import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.Peers.Probe;
 import io.tapdb.replica.peer.StreamListener;
+import io.tapdb.testkit.Eventually;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +21,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -127,11 +127,7 @@ abstract class PeersContract {
   }
 
   static void await(BooleanSupplier condition, String what) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as(what).isLessThan(deadline);
-      LockSupport.parkNanos(2_000_000);
-    }
+    Eventually.until(what, condition);
   }
 
   private static Doc ping(int number) {
@@ -146,11 +142,7 @@ abstract class PeersContract {
   }
 
   private static void awaitReply(Member from, Member to) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!(call(from, to, ping(1), TIMEOUT_MILLIS) instanceof Doc)) {
-      assertThat(System.nanoTime()).as("a reply").isLessThan(deadline);
-      LockSupport.parkNanos(10_000_000L);
-    }
+    Eventually.until("a reply", () -> call(from, to, ping(1), TIMEOUT_MILLIS) instanceof Doc);
   }
 
   private static Received open(Member from, Member to, String about) {

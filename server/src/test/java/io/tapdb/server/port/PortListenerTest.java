@@ -14,6 +14,7 @@ import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.grpc.GrpcFrontEnd;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,7 +29,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -101,17 +101,6 @@ class PortListenerTest {
     return socket;
   }
 
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    Object nobody = new Object();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("waited too long").isLessThan(deadline);
-      synchronized (nobody) {
-        nobody.wait(5);
-      }
-    }
-  }
-
   private static boolean isClosedByServer(Socket socket) throws IOException {
     try {
       InputStream in = socket.getInputStream();
@@ -155,10 +144,10 @@ class PortListenerTest {
       assertThat(isClosedByServer(silent)).isTrue();
       assertThat(isClosedByServer(slow)).isTrue();
       client.ok("{ping: 1}");
-      await(() -> listener.openConnections() == 1);
+      Eventually.until(() -> listener.openConnections() == 1);
       assertThat(listener.acceptedConnections()).as("the client has not come again").isEqualTo(3);
     }
-    await(() -> listener.openConnections() == 0);
+    Eventually.until(() -> listener.openConnections() == 0);
   }
 
   @Test
@@ -179,7 +168,7 @@ class PortListenerTest {
       assertThat(isClosedByServer(socket)).isTrue();
     }
     assertThat(strangers.poll(20, TimeUnit.SECONDS)).isEqualTo(0x47455420);
-    await(() -> listener.openConnections() == 0);
+    Eventually.until(() -> listener.openConnections() == 0);
   }
 
   @Test
@@ -190,7 +179,7 @@ class PortListenerTest {
       for (int i = 0; i < 20; i++) {
         sockets.add(connect());
       }
-      await(() -> listener.openConnections() + listener.rejectedConnections() == 20);
+      Eventually.until(() -> listener.openConnections() + listener.rejectedConnections() == 20);
       assertThat(listener.openConnections()).isEqualTo(5);
       assertThat(listener.rejectedConnections()).isEqualTo(15);
     } finally {
@@ -198,7 +187,7 @@ class PortListenerTest {
         each.close();
       }
     }
-    await(() -> listener.openConnections() == 0);
+    Eventually.until(() -> listener.openConnections() == 0);
     try (RawClient client = new RawClient(port)) {
       client.ok("{ping: 1}");
     }
@@ -211,11 +200,11 @@ class PortListenerTest {
     Socket first = connect();
     try (Socket second = connect();
         RawClient client = new RawClient(port)) {
-      await(() -> listener.openConnections() == 2);
+      Eventually.until(() -> listener.openConnections() == 2);
       assertThatThrownBy(() -> client.ok("{ping: 1}"))
           .hasMessageContaining("UNAVAILABLE")
           .hasMessageContaining("too many connections");
-      await(() -> listener.openConnections() == 2);
+      Eventually.until(() -> listener.openConnections() == 2);
       try (Socket wire = connect()) {
         wire.getOutputStream().write(new byte[] {0x10, 0x01, 0, 0});
         assertThat(isClosedByServer(wire)).isTrue();
@@ -223,7 +212,7 @@ class PortListenerTest {
       assertThat(strangers).as("nobody has to look at it").isEmpty();
       assertThat(listener.rejectedConnections()).isEqualTo(2);
       first.close();
-      await(() -> listener.openConnections() == 1);
+      Eventually.until(() -> listener.openConnections() == 1);
       client.ok("{ping: 1}");
       assertThat(second.isConnected()).isTrue();
     }
@@ -283,7 +272,8 @@ class PortListenerTest {
         }
       }
     }
-    await(() -> listener.acceptedConnections() == 200 && listener.openConnections() == 0);
+    Eventually.until(
+        () -> listener.acceptedConnections() == 200 && listener.openConnections() == 0);
     assertThat(strangers).isEmpty();
   }
 }

@@ -2,10 +2,11 @@
 package io.tapdb.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapCommandException;
-import io.tapdb.driver.TapException;
+import io.tapdb.testkit.Eventually;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,16 +128,8 @@ class MemoryEngineTest {
   }
 
   private static void insertWhenThereIsRoom(ChildNode node, String text) {
-    long deadline = System.nanoTime() + 20_000_000_000L;
-    boolean done = false;
-    while (!done) {
-      try {
-        insert(node, 500_000, 1, text);
-        done = true;
-      } catch (TapException full) {
-        assertThat(System.nanoTime()).isLessThan(deadline);
-      }
-    }
+    Eventually.passes(
+        () -> assertThatCode(() -> insert(node, 500_000, 1, text)).doesNotThrowAnyException());
   }
 
   @Test

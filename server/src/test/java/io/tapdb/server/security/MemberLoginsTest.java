@@ -21,6 +21,7 @@ import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.process.NodeProcess;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,14 +124,6 @@ class MemberLoginsTest {
     return reply;
   }
 
-  private static void await(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as(what).isLessThan(end);
-      LockSupport.parkNanos(5_000_000);
-    }
-  }
-
   private static String config(int version, NodeProcess first, NodeProcess... others) {
     StringBuilder members = new StringBuilder("{_id: 0, host: '127.0.0.1:" + first.port() + "'}");
     for (NodeProcess each : others) {
@@ -147,7 +138,7 @@ class MemberLoginsTest {
 
   private static void initiate(NodeProcess first) {
     ok(first, "{replSetInitiate: " + config(1, first) + "}");
-    await("a primary", () -> ok(first, "{hello: 1}").get("isWritablePrimary").bool());
+    Eventually.until("a primary", () -> ok(first, "{hello: 1}").get("isWritablePrimary").bool());
   }
 
   private static void assertReplicates(NodeProcess primary) {
@@ -207,7 +198,7 @@ class MemberLoginsTest {
     assertThat(whyNot(theirs, ours)).contains("does not take this node's certificate");
     ok(ours, "{setParameter: 1, tlsClusterAuthX509Override: {attributes: 'O=Other'}}");
     initiate(ours);
-    await(
+    Eventually.until(
         "the other member",
         () ->
             run(ours, "admin", "{replSetReconfig: " + config(2, ours, theirs) + "}")
@@ -233,7 +224,7 @@ class MemberLoginsTest {
     assertThat(run(alone, "admin", grow).get("errmsg").string()).contains("--keyFile");
 
     NodeProcess first = start("a", Map.of(KEY_FILE, keyFile()));
-    await("a primary", () -> ok(first, "{hello: 1}").get("isWritablePrimary").bool());
+    Eventually.until("a primary", () -> ok(first, "{hello: 1}").get("isWritablePrimary").bool());
     ok(first, grow);
     assertReplicates(first);
     assertThatThrownBy(() -> start("b", Map.of(AUTH, "enabled")))

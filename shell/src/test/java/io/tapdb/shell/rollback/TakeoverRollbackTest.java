@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.driver.TapClient;
 import io.tapdb.shell.ToolRun;
 import io.tapdb.shell.demo.TestNode;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -51,14 +49,6 @@ class TakeoverRollbackTest {
         .toList();
   }
 
-  private static void await(BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - end).as("time is up").isNegative();
-      LockSupport.parkNanos(20_000_000);
-    }
-  }
-
   private static void follow(TapClient replica, TestNode origin, TapClient atOrigin) {
     run(
         atOrigin,
@@ -69,7 +59,7 @@ class TakeoverRollbackTest {
         replica,
         "admin",
         "{setParameter: 1, clusterReplicationMasterCtl: '" + origin.host() + "'}");
-    await(() -> content(replica).equals(content(atOrigin)) && isAtRest(replica));
+    Eventually.until(() -> content(replica).equals(content(atOrigin)) && isAtRest(replica));
   }
 
   private static boolean isAtRest(TapClient replica) {
@@ -91,7 +81,7 @@ class TakeoverRollbackTest {
             atB,
             "admin",
             "{replSetInitiate: {_id: 'b', members: [{_id: 0, host: '" + b.host() + "'}]}}");
-        await(() -> run(atB, "admin", "{hello: 1}").getBoolean("isWritablePrimary"));
+        Eventually.until(() -> run(atB, "admin", "{hello: 1}").getBoolean("isWritablePrimary"));
         IntStream.rangeClosed(1, 8)
             .forEach(id -> run(atA, "shop", "{insert: 'o', documents: [{_id: " + id + "}]}"));
         follow(atB, a, atA);

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.driver.TapClient;
 import io.tapdb.shell.ToolRun;
 import io.tapdb.shell.demo.TestNode;
+import io.tapdb.testkit.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The monitoring tools, on a set whose secondary receives entries but hardly applies them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class WatchingToolsTest {
-  private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
   @TempDir private static Path directory;
   private static TestNode first;
@@ -45,7 +44,7 @@ final class WatchingToolsTest {
                   {_id: 0, host: '%s', priority: 2}, {_id: 1, host: '%s', priority: 0}]}
                 """
                     .formatted(first.host(), second.host()))));
-    await(() -> run(new Document("hello", 1)).getBoolean("isWritablePrimary"));
+    Eventually.until(() -> run(new Document("hello", 1)).getBoolean("isWritablePrimary"));
     insert(3);
     try (TapClient slow = second.client("admin")) {
       slow.database("admin")
@@ -56,12 +55,12 @@ final class WatchingToolsTest {
                    data: {opsPerSecond: 1}}
                   """));
     }
-    await(
+    Eventually.until(
         () -> {
           insert(1);
           return behind("lastAppliedWallTime") > 2000;
         });
-    await(() -> behind("lastDurableWallTime") == 0);
+    Eventually.until(() -> behind("lastDurableWallTime") == 0);
   }
 
   private static TestNode node(String name) throws Exception {
@@ -88,13 +87,6 @@ final class WatchingToolsTest {
   private static void insert(int more) {
     for (int i = 0; i < more; i++) {
       primary.database("test").collection("things").insertOne(new Document("n", i));
-    }
-  }
-
-  private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TIMEOUT_NANOS;
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).isLessThan(deadline);
     }
   }
 

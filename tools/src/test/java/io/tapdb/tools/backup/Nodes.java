@@ -7,9 +7,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Eventually;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** What the tests of the tools ask of running nodes. */
 final class Nodes {
@@ -43,17 +42,6 @@ final class Nodes {
 
   /** Repeats assertions until they hold. */
   static void eventually(Runnable assertions) {
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    while (true) {
-      try {
-        assertions.run();
-        return;
-      } catch (AssertionError notYet) {
-        if (System.nanoTime() - end > 0) {
-          throw notYet;
-        }
-        LockSupport.parkNanos(10_000_000);
-      }
-    }
+    Eventually.passes(assertions::run);
   }
 }

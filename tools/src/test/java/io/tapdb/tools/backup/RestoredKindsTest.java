@@ -8,12 +8,12 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,11 +81,9 @@ class RestoredKindsTest {
   }
 
   private static void awaitReport(RawClient client, int documents) {
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    while (client.run("local", Json.parse("{count: 'report'}")).get("n").int32() != documents) {
-      assertThat(end - System.nanoTime()).as("time for the mirror").isPositive();
-      java.util.concurrent.locks.LockSupport.parkNanos(10_000_000);
-    }
+    Eventually.until(
+        "the mirror",
+        () -> client.run("local", Json.parse("{count: 'report'}")).get("n").int32() == documents);
   }
 
   private List<String> restore(String... options) {

@@ -9,13 +9,13 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.tools.definitions.Endpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,9 +143,7 @@ class RestoredReadersTest {
   private static void beginReaders(RawClient client) {
     insert(client, "{_id: 'old'}");
     long secondOfOld = System.currentTimeMillis() / 1000;
-    while (System.currentTimeMillis() / 1000 <= secondOfOld) {
-      LockSupport.parkNanos(10_000_000);
-    }
+    Eventually.until("the next second", () -> System.currentTimeMillis() / 1000 > secondOfOld);
     long behind = watch(client, "NEW");
     long done = watch(client, "DONE");
     insert(client, "{_id: 1}");

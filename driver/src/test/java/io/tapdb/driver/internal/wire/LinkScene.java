@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapNetworkException;
-import io.tapdb.driver.fake.Eventually;
 import io.tapdb.driver.fake.FakeCommand;
 import io.tapdb.driver.fake.FakeServer;
 import io.tapdb.driver.internal.bson.BsonBuffer;
 import io.tapdb.driver.internal.bson.CommandWriter;
 import io.tapdb.driver.internal.bson.FieldWalk;
+import io.tapdb.testkit.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

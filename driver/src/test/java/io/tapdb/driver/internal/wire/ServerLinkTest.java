@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.driver.TapException;
-import io.tapdb.driver.fake.Eventually;
 import io.tapdb.driver.fake.FakeCommand;
 import io.tapdb.driver.fake.FakeServer;
 import io.tapdb.driver.internal.bson.BsonBuffer;
 import io.tapdb.driver.internal.bson.CommandWriter;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
