@@ -4,6 +4,7 @@ package io.tapdb.server;
 import io.grpc.StatusRuntimeException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.testkit.TestLauncher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -13,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** A node as users run it: in its own process, with the launcher's flags. */
+/** A node as users run it: in its own process, through the launcher. */
 public final class ServerProcess implements AutoCloseable {
   private static final int SECONDS = 60;
 
@@ -40,17 +42,9 @@ public final class ServerProcess implements AutoCloseable {
    * @param heap value of {@code -Xmx}
    */
   public static ServerProcess launch(String heap, List<String> arguments) throws IOException {
-    List<String> command = command(heap);
+    List<String> command = TestLauncher.command("start", List.of("-Xmx" + heap));
     command.addAll(arguments);
     return new ServerProcess(new ProcessBuilder(command).start());
-  }
-
-  private static List<String> command(String heap) {
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of("env", "JAVA_HOME=" + System.getProperty("java.home")));
-    command.addAll(List.of(System.getProperty("tapdb.root") + "/tapdb", "java", "-Xmx" + heap));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-    return command;
   }
 
   /** Starts a node with this limit of open files, on a free port, and waits until it serves. */
@@ -68,8 +62,9 @@ public final class ServerProcess implements AutoCloseable {
 
   private static ServerProcess start(List<String> starter, List<String> flags, Path dbpath)
       throws IOException, InterruptedException {
-    List<String> command = command("512m");
-    command.addAll(command.indexOf("-cp"), flags);
+    List<String> command =
+        TestLauncher.command(
+            "start", Stream.concat(Stream.of("-Xmx512m"), flags.stream()).toList());
     command.addAll(0, starter);
     command.addAll(List.of("--dbpath", dbpath.toString(), "--port", "0", "--oplogSize", "512"));
     ServerProcess started = new ServerProcess(new ProcessBuilder(command).start());

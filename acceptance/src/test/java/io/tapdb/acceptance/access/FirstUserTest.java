@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.node.JvmFlags;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.TestCluster;
+import io.tapdb.testkit.TestLauncher;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -76,15 +76,9 @@ class FirstUserTest {
   }
 
   private void reset(String password) throws IOException, InterruptedException {
-    List<String> command = JvmFlags.java(List.of());
-    command.addAll(
-        List.of(
-            "io.tapdb.tools.Main",
-            "user",
-            "reset",
-            "--dbpath",
-            directory.resolve("data").toString(),
-            "boss"));
+    List<String> command = TestLauncher.command("user", List.of());
+    command.addAll(List.of("reset", "--dbpath", directory.resolve("data").toString(), "boss"));
+
     Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (OutputStream in = tool.getOutputStream()) {
       in.write((password + "\n").getBytes(UTF_8));

@@ -3,10 +3,10 @@ package io.tapdb.acceptance.copying;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.acceptance.machines.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -20,19 +20,7 @@ final class Tools {
   Tools(Path directory) throws IOException {
     launcher = Files.createDirectories(directory).resolve("tapdb");
     output = directory.resolve("output");
-    Files.writeString(
-        launcher,
-        String.format(
-            Locale.ROOT,
-            """
-            #!/bin/sh
-            case $1 in backup | restore) main=tools.Main ;; *) main=shell.Main ;; esac
-            JAVA_HOME='%s' exec '%s/tapdb' java -Xmx256m -XX:TieredStopAtLevel=1 -cp '%s' io.tapdb.$main "$@"
-            """,
-            System.getProperty("java.home"),
-            ROOT,
-            System.getProperty("java.class.path")));
-    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+    Launcher.write(launcher);
   }
 
   /** Starts a script that finds the launcher in {@code TAPDB}. */

@@ -2,8 +2,7 @@
 package io.tapdb.acceptance.crash;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.node.JvmFlags;
-import io.tapdb.server.Main;
+import io.tapdb.testkit.TestLauncher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -56,8 +55,8 @@ final class NodeInChild implements AutoCloseable {
 
   /** Starts a node without waiting; its output is appended to a file. */
   static NodeInChild begin(Setup setup) throws IOException {
-    List<String> command = JvmFlags.java(List.of("-Xmx" + setup.heapMegabytes() + "m"));
-    command.add(Main.class.getName());
+    List<String> command =
+        TestLauncher.command("start", List.of("-Xmx" + setup.heapMegabytes() + "m"));
     command.addAll(List.of("--dbpath", setup.dataDirectory().toString(), "--port", "0"));
     command.addAll(setup.options());
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

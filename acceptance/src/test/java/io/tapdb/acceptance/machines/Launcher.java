@@ -34,17 +34,13 @@ public final class Launcher {
 
   private static String ofClasses() {
     return """
-        case $1 in
-          start) shift; main=io.tapdb.server.Main ;;
-          backup | restore) main=io.tapdb.tools.Main ;;
-          *) main=io.tapdb.shell.Main ;;
-        esac
-        JAVA_HOME='%s' exec '%s/tapdb' java -Xmx256m -XX:TieredStopAtLevel=1 -Dtapdb.launcher="$0" -cp '%s' $main "$@"
+        export JAVA_HOME='%s' TAPDB_CLASS_PATH='%s'
+        TAPDB_JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -Dtapdb.launcher=$0" exec '%s/tapdb' "$@"
         """
         .formatted(
             System.getProperty("java.home"),
-            System.getProperty("tapdb.root"),
-            absolute(System.getProperty("java.class.path")));
+            absolute(System.getProperty("java.class.path")),
+            System.getProperty("tapdb.root"));
   }
 
   /** The class path may be relative to the directory of this test. */

@@ -3,11 +3,9 @@ package io.tapdb.perf.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tapdb.perf.node.JvmFlags;
 import io.tapdb.perf.node.NodeUnderTest;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -31,16 +29,12 @@ public final class BackupTool implements AutoCloseable {
     this.reader = Thread.ofPlatform().daemon().start(this::read);
   }
 
-  /** Starts a tool through the launcher of the benchmarks, or else from this class path. */
+  /**
+   * Starts a tool through the launcher of the benchmarks, or else through that of this checkout.
+   */
   public static BackupTool start(Object... arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    if (NodeUnderTest.launcher().isEmpty()) {
-      command.addAll(JvmFlags.java(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1")));
-      command.add(io.tapdb.tools.Main.class.getName());
-    } else {
-      command.add(NodeUnderTest.launcher());
-    }
-    Stream.of(arguments).map(String::valueOf).forEach(command::add);
+    List<String> command = NodeUnderTest.command(NodeUnderTest.launcher(), arguments[0].toString());
+    Stream.of(arguments).skip(1).map(String::valueOf).forEach(command::add);
     return new BackupTool(new ProcessBuilder(command).redirectErrorStream(true).start());
   }
 

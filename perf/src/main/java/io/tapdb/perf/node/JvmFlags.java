@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -14,21 +13,6 @@ public final class JvmFlags {
   private static final String OF_LAUNCHER = "TAPDB_JAVA_OPTS";
 
   private JvmFlags() {}
-
-  /**
-   * The start of a command that runs this process's Java with its class path and the flags that the
-   * launcher gives to a user's node.
-   *
-   * @param more additional flags, which take precedence
-   */
-  public static List<String> java(List<String> more) {
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of("env", "JAVA_HOME=" + System.getProperty("java.home")));
-    command.addAll(List.of(System.getProperty("tapdb.root") + "/tapdb", "java"));
-    command.addAll(more);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    return command;
-  }
 
   /** An environment in which the launcher adds these flags to its own and the user's. */
   static Map<String, String> forLauncher(List<String> flags) {

@@ -2,7 +2,6 @@
 package io.tapdb.perf.node;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.server.Main;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,7 @@ public final class NodeUnderTest implements AutoCloseable {
 
   /**
    * Starts a node on a directory with additional options: through the launcher named by {@code
-   * -Dperf.launcher}, else from this process's class path with the same flags.
+   * -Dperf.launcher}, else through that of this checkout.
    */
   public static NodeUnderTest start(Path dbpath, String... options) throws IOException {
     return start(launcher(), dbpath, options);
@@ -56,11 +55,10 @@ public final class NodeUnderTest implements AutoCloseable {
     return process(launcher(), arguments, jvmFlags);
   }
 
-  /** Starts a node process from this class path, with additional environment variables. */
+  /** Starts a node process of this checkout, with additional environment variables. */
   public static ChildProcess process(Map<String, String> variables, List<String> arguments)
       throws IOException {
-    List<String> command = JvmFlags.java(List.of());
-    command.add(Main.class.getName());
+    List<String> command = command("", "start");
     command.addAll(arguments);
     return ChildProcess.start(command, variables, READY);
   }
@@ -73,19 +71,31 @@ public final class NodeUnderTest implements AutoCloseable {
   /**
    * As above, through the launcher of another build.
    *
-   * @param launcher path of the launcher, or an empty string for this process's class path
+   * @param launcher path of the launcher, or an empty string for that of this checkout
    */
   public static ChildProcess process(String launcher, List<String> arguments, List<String> jvmFlags)
       throws IOException {
-    if (launcher.isEmpty()) {
-      List<String> command = JvmFlags.java(jvmFlags);
-      command.add(Main.class.getName());
-      command.addAll(arguments);
-      return ChildProcess.start(command, Map.of(), READY);
-    }
-    List<String> command = new ArrayList<>(List.of(launcher, "start"));
+    List<String> command = command(launcher, "start");
     command.addAll(arguments);
     return ChildProcess.start(command, JvmFlags.forLauncher(jvmFlags), READY);
+  }
+
+  /**
+   * The beginning of a command line for a node or a tool.
+   *
+   * @param launcher path of a launcher, or an empty string for that of this checkout, which then
+   *     builds nothing: without a current build, it runs this process's classes
+   */
+  public static List<String> command(String launcher, String name) {
+    return new ArrayList<>(
+        launcher.isEmpty()
+            ? List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "TAPDB_CLASS_PATH=" + System.getProperty("java.class.path"),
+                System.getProperty("tapdb.root") + "/tapdb",
+                name)
+            : List.of(launcher, name));
   }
 
   /** The JVM flags of the node, for processes to compare it with. */

@@ -3,9 +3,9 @@ package io.tapdb.shell.demo;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
+import io.tapdb.testkit.TestLauncher;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.bson.Document;
 
@@ -25,15 +25,9 @@ public final class TestNode {
     return new TestNode(DemoNode.start(command, directory, 0));
   }
 
-  /** The command that the launcher would run. */
+  /** The command that starts a node. */
   static List<String> command() {
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of("env", "JAVA_HOME=" + System.getProperty("java.home")));
-    command.addAll(List.of(System.getProperty("tapdb.root") + "/tapdb", "java"));
-    command.addAll(List.of("-Xmx512m", "-cp"));
-    command.add(System.getProperty("java.class.path"));
-    command.add("io.tapdb.server.Main");
-    return command;
+    return TestLauncher.command("start", List.of("-Xmx512m"));
   }
 
   /** Its address, as in a replica set configuration. */
