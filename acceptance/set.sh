@@ -9,8 +9,8 @@ start_set() {
   set_root=$root
   set_directory=$(mktemp -d)
   trap stop_set EXIT
-  # below the ephemeral port range
-  base=${TAPDB_TEST_PORT:-$((20000 + RANDOM % 12000))}
+  # below the ephemeral range, and above the ports of the Java tests, which may run at the same time
+  base=${TAPDB_TEST_PORT:-$((30100 + RANDOM % 2500))}
   "$root/tapdb" cluster start --dir "$set_directory/set" --base-port "$base" --setParameter enableTestCommands=1 "${@:2}"
   set_uri="mongodb://127.0.0.1:$base,127.0.0.1:$((base + 1)),127.0.0.1:$((base + 2))/?replicaSet=rs0"
 }

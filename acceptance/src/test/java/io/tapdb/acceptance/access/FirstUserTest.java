@@ -10,6 +10,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.tapdb.perf.node.ChildProcess;
 import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.perf.set.Ports;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.testkit.TestLauncher;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class FirstUserTest {
 
   @BeforeEach
   void choosePort() throws IOException {
-    port = TestCluster.freePort(List.of());
+    port = Ports.next();
   }
 
   private ChildProcess start(Map<String, String> variables, String... options) throws IOException {

@@ -9,6 +9,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.tapdb.perf.node.ChildProcess;
 import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.perf.set.Ports;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
@@ -113,7 +114,7 @@ public final class SecuredNodes implements AutoCloseable {
 
   /** Reserves a port for a node that is not started yet; returns its index. */
   public int newMember() throws IOException {
-    ports.add(TestCluster.freePort(ports));
+    ports.add(Ports.next());
     return ports.size() - 1;
   }
 

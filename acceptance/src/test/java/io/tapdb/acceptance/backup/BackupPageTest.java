@@ -4,16 +4,12 @@ package io.tapdb.acceptance.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.acceptance.machines.Launcher;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.perf.set.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,7 +42,7 @@ class BackupPageTest {
     assertThat(recipes).startsWith("Recipes");
     String blocks =
         BLOCK.matcher(recipes).results().map(block -> block.group(1)).collect(Collectors.joining());
-    int first = freePorts();
+    int first = Ports.next(PORTS);
     String script =
         PORT.matcher(blocks).replaceAll(port -> "" + (first + Integer.parseInt(port.group(1))));
     Launcher.write(directory.resolve("tapdb"));
@@ -70,23 +66,5 @@ class BackupPageTest {
             "1000 orders after the drill",
             "1000 orders before the mistake",
             "1 order in the new set");
-  }
-
-  /** The first of some consecutive ones. */
-  private static int freePorts() throws IOException {
-    while (true) {
-      int first = TestCluster.freePort(List.of());
-      if (IntStream.range(first, first + PORTS).allMatch(BackupPageTest::isFree)) {
-        return first;
-      }
-    }
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
   }
 }

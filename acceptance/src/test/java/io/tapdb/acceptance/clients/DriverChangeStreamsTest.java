@@ -3,14 +3,13 @@ package io.tapdb.acceptance.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.driver.TapChange;
 import io.tapdb.driver.TapChangeStream;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapReadPreference;
-import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -20,19 +19,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.bson.Document;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Goal: change streams of TapDB's driver show each change once although the primary is killed. */
+@ExtendWith(SharedSet.class)
 class DriverChangeStreamsTest {
   private static final int BEFORE = 200;
   private static final int CHANGES = 1000;
 
-  @TempDir private static Path directory;
-
   @Test
-  void eachChangeIsShownOnceInOrderAlthoughThePrimaryIsKilled() throws Exception {
-    try (TestCluster set = TestCluster.start(directory, SetShape.of(3));
-        TapClient client = set.connect("&w=majority");
+  void eachChangeIsShownOnceInOrderAlthoughThePrimaryIsKilled(TestCluster set) throws Exception {
+    try (TapClient client = set.connect("&w=majority");
         ExecutorService threads = Executors.newFixedThreadPool(4)) {
       TapCollection<Document> stock = client.database().collection("stock");
       List<Future<List<Integer>>> readers = new ArrayList<>();

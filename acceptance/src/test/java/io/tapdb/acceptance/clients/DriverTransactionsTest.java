@@ -4,6 +4,7 @@ package io.tapdb.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapCommandException;
@@ -12,10 +13,7 @@ import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapSession;
 import io.tapdb.driver.TapTransactionOptions;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -28,23 +26,23 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Goal: transactions of TapDB's driver keep their promises on a set of three processes. */
+@ExtendWith(SharedSet.class)
 class DriverTransactionsTest {
   private static final int CLERKS = 4;
   private static final int TRANSFERS = 25;
   private static final int ACCOUNTS = 5;
   private static final int BALANCE = 100;
 
-  @TempDir private static Path directory;
   private static TestCluster set;
   private static TapClient client;
   private static TapCollection<Document> accounts;
 
   @BeforeAll
-  static void start() throws IOException {
-    set = TestCluster.start(directory, SetShape.of(3));
+  static void start(TestCluster shared) {
+    set = shared;
     client = set.connect("&w=majority");
     accounts = client.database().collection("accounts");
   }
@@ -52,7 +50,6 @@ class DriverTransactionsTest {
   @AfterAll
   static void stop() {
     client.close();
-    set.close();
   }
 
   @BeforeEach

@@ -29,10 +29,8 @@ import com.mongodb.client.model.Sorts;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.connection.ClusterType;
-import io.tapdb.perf.set.SetShape;
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.perf.set.TestCluster;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,35 +41,28 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The official Java driver against a set of three processes. */
+@ExtendWith(SharedSet.class)
 class OfficialDriverTest {
   private static final int LESS_THAN_ELECTION = 30;
-
-  @TempDir private static Path directory;
 
   private static TestCluster set;
   private static MongoClient client;
   private MongoCollection<Document> books;
 
   @BeforeAll
-  static void start() throws IOException {
-    set =
-        TestCluster.start(
-            directory.resolve("set"),
-            SetShape.of(3)
-                .withSetting("electionTimeoutMillis", 2000)
-                .withSetting("heartbeatIntervalMillis", 500));
+  static void start(TestCluster shared) {
+    set = shared;
     client = connect("");
   }
 
   @AfterAll
   static void stop() {
     client.close();
-    set.close();
   }
 
   private static MongoClient connect(String options) {

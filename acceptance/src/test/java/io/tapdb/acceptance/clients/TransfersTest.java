@@ -3,12 +3,10 @@ package io.tapdb.acceptance.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapDatabase;
-import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,37 +14,25 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bson.Document;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Goal: the sum of all accounts is always right, and each transfer happens once, although the
  * primary is killed. Method: clients transfer money between accounts in two collections and record
  * each transfer in a third one, as an application would, while others read all accounts.
  */
+@ExtendWith(SharedSet.class)
 class TransfersTest {
   private static final int TRANSFERRING = 4;
   private static final int MORE = 50;
 
-  @TempDir private static Path directory;
-
   private static TestCluster set;
 
   @BeforeAll
-  static void start() throws IOException {
-    set =
-        TestCluster.start(
-            directory.resolve("set"),
-            SetShape.of(3)
-                .withSetting("electionTimeoutMillis", 2000)
-                .withSetting("heartbeatIntervalMillis", 500));
-  }
-
-  @AfterAll
-  static void stop() {
-    set.close();
+  static void start(TestCluster shared) {
+    set = shared;
   }
 
   @Test

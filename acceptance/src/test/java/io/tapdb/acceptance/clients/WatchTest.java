@@ -12,9 +12,8 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Aggregates;
 import com.mongodb.client.model.changestream.ChangeStreamDocument;
-import io.tapdb.perf.set.SetShape;
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.perf.set.TestCluster;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,27 +21,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.bson.Document;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Goal: {@code watch} of the official Java driver shows each document once and in order, although
  * the primary is killed.
  */
+@ExtendWith(SharedSet.class)
 class WatchTest {
   private static final int PART = 100;
   private static final int ALL = 3 * PART;
 
-  @TempDir private Path directory;
-
   @Test
-  void eachScopeShowsEachDocumentOnceAlthoughThePrimaryIsKilled() throws Exception {
-    SetShape shape =
-        SetShape.of(3)
-            .withSetting("electionTimeoutMillis", 2000)
-            .withSetting("heartbeatIntervalMillis", 500);
-    try (TestCluster set = TestCluster.start(directory, shape);
-        MongoClient client = MongoClients.create(set.uri("").replace("tapdb:", "mongodb:"))) {
-      set.awaitHealthy();
+  void eachScopeShowsEachDocumentOnceAlthoughThePrimaryIsKilled(TestCluster set) throws Exception {
+    try (MongoClient client = MongoClients.create(set.uri("").replace("tapdb:", "mongodb:"))) {
       MongoDatabase database = client.getDatabase("watched");
       MongoCollection<Document> numbers = database.getCollection("numbers");
       List<CompletableFuture<List<Integer>>> shown =

@@ -3,45 +3,39 @@ package io.tapdb.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapReadConcern;
-import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Goal: during failovers clients see no errors, and every write takes effect exactly once. Method:
  * three processes; one client inserts consecutive numbers and another counts by {@code $inc}, while
  * primaries are killed, stopped or asked to step down.
  */
+@ExtendWith(SharedSet.class)
 class ExactlyOnceTest {
-  private static final SetShape SHAPE =
-      SetShape.of(3)
-          .withSetting("electionTimeoutMillis", 2000)
-          .withSetting("heartbeatIntervalMillis", 500);
-
-  @TempDir private Path directory;
 
   @Test
-  void twoFailoversAreNotNoticed() throws Exception {
-    failOver(2);
+  void twoFailoversAreNotNoticed(TestCluster set) throws Exception {
+    failOver(set, 2);
   }
 
   @Test
   @Tag("soak")
-  void twentyFailoversAreNotNoticed() throws Exception {
-    failOver(20);
+  void twentyFailoversAreNotNoticed(TestCluster set) throws Exception {
+    failOver(set, 20);
   }
 
-  private void failOver(int rounds) throws Exception {
-    try (TestCluster set = TestCluster.start(directory, SHAPE);
-        TapClient client = set.connect("");
+  private static void failOver(TestCluster set, int rounds) throws Exception {
+    SharedSet.electQuickly(set);
+    try (TapClient client = set.connect("");
         Loop inserts = new Loop("inserts", new Inserts(client));
         Loop counts = new Loop("counts", new Counts(client))) {
       for (int round = 0; round < rounds; round++) {

@@ -4,6 +4,7 @@ package io.tapdb.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.acceptance.released.ToolRun;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
@@ -30,10 +31,10 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,13 +44,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * write, and never reports other writes as acknowledged. Method: three processes; the primary is
  * killed, frozen, partitioned or asked to step down while a client writes.
  */
+@ExtendWith(SharedSet.class)
 class LostPrimaryTest {
   private static final List<Integer> ALL = List.of(0, 1, 2);
-  private static final SetShape SHAPE =
-      SetShape.of(3)
-          .withSetting("electionTimeoutMillis", 2000)
-          .withSetting("heartbeatIntervalMillis", 500)
-          .withParameter("enableTestCommands", 1);
   private static final SetShape DEFAULT = SetShape.of(3);
   private static final int ALREADY_INITIALIZED = 23;
   private static final int INVALID_CONFIG = 93;
@@ -60,15 +57,9 @@ class LostPrimaryTest {
   private static TestCluster set;
 
   @BeforeAll
-  static void start() throws IOException {
-    set = TestCluster.start(directory.resolve("set"), SHAPE);
-  }
-
-  @AfterAll
-  static void stop() {
-    if (set != null) {
-      set.close();
-    }
+  static void start(TestCluster shared) {
+    set = shared;
+    SharedSet.electQuickly(set);
   }
 
   @Test

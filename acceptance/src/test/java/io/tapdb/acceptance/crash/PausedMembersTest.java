@@ -3,16 +3,15 @@ package io.tapdb.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.driver.TapAsyncCollection;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapOptions;
 import io.tapdb.driver.TapWriteConcern;
 import io.tapdb.perf.load.ClosedLoop;
 import io.tapdb.perf.load.LoadResult;
-import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.testkit.Seeds;
-import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -21,13 +20,14 @@ import java.util.random.RandomGenerator;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Goal: members that pause for half a second, as for garbage collection or a slow disk, cause no
  * election. Method: three processes with default settings under maximum write load; a random member
  * is frozen and resumed, again and again. Any new term would be visible on all members in the end.
  */
+@ExtendWith(SharedSet.class)
 class PausedMembersTest {
   private static final long PAUSE_MILLIS = 500;
   private static final long LONGEST_PEACE_MILLIS = 1000;
@@ -35,27 +35,23 @@ class PausedMembersTest {
   private static final int DOCUMENTS = 20_000;
   private static final String PADDING = "x".repeat(400);
 
-  @TempDir private Path directory;
-
   private final RandomGenerator random = Seeds.random();
   private final CountDownLatch over = new CountDownLatch(1);
   private final AtomicInteger written = new AtomicInteger();
 
   @Test
-  void halfASecondCostsNoElection() throws Exception {
-    pause(8);
+  void halfASecondCostsNoElection(TestCluster set) throws Exception {
+    pause(set, 8);
   }
 
   @Test
   @Tag("soak")
-  void halfASecondCostsNoElectionInTenMinutes() throws Exception {
-    pause(600);
+  void halfASecondCostsNoElectionInTenMinutes(TestCluster set) throws Exception {
+    pause(set, 600);
   }
 
-  private void pause(int seconds) throws Exception {
-    try (TestCluster set = TestCluster.start(directory, SetShape.of(3));
-        TapClient client = set.connect("")) {
-      set.awaitHealthy();
+  private void pause(TestCluster set, int seconds) throws Exception {
+    try (TapClient client = set.connect("")) {
       int primary = set.primary();
       long term = term(set, primary);
       FutureTask<Integer> pauses = new FutureTask<>(() -> pauseMembers(set));

@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import io.tapdb.perf.set.Ports;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
@@ -287,7 +286,7 @@ class EveryCommandTest {
 
   /** A set with a key file and another collector, on a system with hardly any programs. */
   private void cluster() throws Exception {
-    shell.define("port", Integer.toString(freePort()));
+    shell.define("port", Integer.toString(Ports.next()));
     String output =
         shell.run(
             """
@@ -352,11 +351,5 @@ class EveryCommandTest {
     assertThat(LISTED.matcher(help).results().map(command -> command.group(1)))
         .contains("start", "sim")
         .isSubsetOf(shell.commands());
-  }
-
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

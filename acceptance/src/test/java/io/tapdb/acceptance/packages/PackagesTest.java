@@ -4,6 +4,7 @@ package io.tapdb.acceptance.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.acceptance.packages.Packages.Run;
+import io.tapdb.perf.set.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +101,7 @@ class PackagesTest {
       throws Exception {
     Path scripts = Build.PROJECT.resolve("acceptance/src/test/resources/packages");
     String deb = packages.file(".deb").toString();
-    String port = Integer.toString(EveryCommandTest.freePort());
+    String port = Integer.toString(Ports.next());
 
     Run run =
         Run.of(

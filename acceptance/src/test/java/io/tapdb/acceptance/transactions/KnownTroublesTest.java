@@ -4,6 +4,7 @@ package io.tapdb.acceptance.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tapdb.acceptance.SharedSet;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapOptions;
@@ -29,12 +30,14 @@ import org.bson.types.Binary;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Goal: what users of transactions suffer from elsewhere does not happen here. Each test counts
  * attempts, errors or bytes; {@code perf/bench transactions} measures the same under full load.
  */
+@ExtendWith(SharedSet.class)
 class KnownTroublesTest {
   private static final int LOCK_TIMEOUT = 24;
   private static final int NO_SUCH_TRANSACTION = 251;
@@ -179,11 +182,8 @@ class KnownTroublesTest {
   }
 
   @Test
-  void aTransactionThatIsTooLargeFailsAtTheStatement() throws IOException {
-    try (TestCluster three =
-            TestCluster.start(directory.resolve("three"), SetShape.of(3).withHeap(1024));
-        TapClient large = three.connect("")) {
-      three.awaitHealthy();
+  void aTransactionThatIsTooLargeFailsAtTheStatement(TestCluster three) {
+    try (TapClient large = three.connect("")) {
       CommandSession session = new CommandSession(large);
       CommandTransaction fits = session.begin();
       insertMegabytes(fits, 0, 40);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.backup;
 
+import io.tapdb.perf.set.Ports;
 import io.tapdb.perf.set.TestCluster;
 import java.io.File;
 import java.io.IOException;
@@ -34,7 +35,7 @@ final class NatsCluster implements AutoCloseable {
   /** Starts the servers, and waits until JetStream has a leader. */
   NatsCluster(Path program, Path directory) throws IOException {
     while (ports.size() < 3 * SERVERS) {
-      ports.add(TestCluster.freePort(ports));
+      ports.add(Ports.next());
     }
     try {
       for (int server = 0; server < SERVERS; server++) {

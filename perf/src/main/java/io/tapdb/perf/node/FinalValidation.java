@@ -10,7 +10,8 @@ import org.bson.Document;
 public final class FinalValidation {
   private FinalValidation() {}
 
-  private static boolean isWanted() {
+  /** Whether this process runs tests rather than a benchmark. */
+  public static boolean isWanted() {
     return Boolean.getBoolean("tapdb.finalChecks");
   }
 

@@ -7,10 +7,6 @@ import io.tapdb.perf.node.ChildProcess;
 import io.tapdb.perf.node.FinalValidation;
 import io.tapdb.perf.node.NodeUnderTest;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +17,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.bson.BsonTimestamp;
@@ -37,8 +32,6 @@ public final class TestCluster implements AutoCloseable {
 
   private static final Duration EQUAL = Duration.ofMinutes(5);
 
-  private static final int MIN_PORT = 20_000;
-  private static final int FIRST_OF_CONNECTIONS = 32_768;
   private static final String SET_NAME = "rs0";
 
   private final Path directory;
@@ -108,13 +101,13 @@ public final class TestCluster implements AutoCloseable {
 
   /** Adds a member whose process is not started yet; returns its index. */
   public int newMember() throws IOException {
-    ports.add(freePort(ports));
+    ports.add(Ports.next());
     processes.add(null);
     direct.add(null);
     return ports.size() - 1;
   }
 
-  /** Starts all processes concurrently, because a start mostly consists of waiting. */
+  /** Starts all processes concurrently, which uses all cores. */
   private void startAll() throws IOException {
     List<Future<?>> starts = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -133,29 +126,6 @@ public final class TestCluster implements AutoCloseable {
         throw new IOException("a member does not start", start.exceptionNow());
       }
     }
-  }
-
-  /**
-   * A free port below the ephemeral range, so that no outgoing connection takes it while its member
-   * is down.
-   *
-   * @param ports those that are reserved already
-   */
-  public static int freePort(List<Integer> ports) throws IOException {
-    for (int attempt = 0; attempt < 1000; attempt++) {
-      int port = ThreadLocalRandom.current().nextInt(MIN_PORT, FIRST_OF_CONNECTIONS);
-      if (ports.contains(port)) {
-        continue;
-      }
-      try (ServerSocket socket = new ServerSocket()) {
-        socket.setReuseAddress(true);
-        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        return port;
-      } catch (BindException taken) {
-        // try the next one
-      }
-    }
-    throw new IOException("no port is free");
   }
 
   /** Initiates the set and waits for a writable primary. */
@@ -379,12 +349,17 @@ public final class TestCluster implements AutoCloseable {
     Waiting.until(what, timeout, condition);
   }
 
+  /** In a test, throws if a running member has a damaged collection. */
+  public void validate() {
+    IntStream.range(0, size())
+        .filter(member -> isAlive(member) && !frozen.contains(member))
+        .forEach(member -> FinalValidation.of(() -> direct(member)));
+  }
+
   @Override
   public void close() {
     try {
-      IntStream.range(0, size())
-          .filter(member -> isAlive(member) && !frozen.contains(member))
-          .forEach(member -> FinalValidation.of(() -> direct(member)));
+      validate();
     } finally {
       kill();
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
+import io.tapdb.perf.node.FinalValidation;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -12,7 +13,8 @@ import java.util.function.Supplier;
 final class Waiting {
   static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private static final long LOOK_NANOS = 5_000_000;
+  /** Benchmarks measure how long they wait; tests leave the CPU to the processes instead. */
+  private static final long LOOK_NANOS = FinalValidation.isWanted() ? 25_000_000 : 5_000_000;
 
   private Waiting() {}
 
