@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # its caller reads variables
 #
 # To be sourced: fetch_clients ROOT has npm download mongosh and the Node driver, once, and sets modules to the
 # directory from which scripts can import them. Fails with the reason in missing if that is not possible.

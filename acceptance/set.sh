@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # its caller reads variables
 #
 # To be sourced: start_set ROOT [OPTION]... starts a set of three members, which is stopped when the script exits, and
 # sets set_uri to its URI. TAPDB_TEST_PORT chooses the first port.

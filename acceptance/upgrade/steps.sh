@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # its caller sets variables
 #
 # To be sourced by the upgrade from one release, which sets release to its commit and may set set_options to further
 # options of "cluster start". Builds the release, once, into target/, starts a set of it, and defines the steps of an

@@ -17,6 +17,7 @@ mkdir -p "$directory"/{changes,work,root}
 # its name may have characters that mount would misread
 cd "$directory"
 
+# shellcheck disable=SC2016 # another shell runs it
 copy='
   set -euo pipefail
   mount -t overlay overlay -o lowerdir=/,upperdir=changes,workdir=work root || exit 77
