@@ -142,7 +142,8 @@ abstract class PeersContract {
   }
 
   private static void awaitReply(Member from, Member to) throws InterruptedException {
-    Eventually.until("a reply", () -> call(from, to, ping(1), TIMEOUT_MILLIS) instanceof Doc);
+    Eventually.passes(
+        () -> assertThat(call(from, to, ping(1), TIMEOUT_MILLIS)).isInstanceOf(Doc.class));
   }
 
   private static Received open(Member from, Member to, String about) {

@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The compressors of a node whose process cannot use the system's temporary directory. */
 @Timeout(120)
+@Tag("full")
 class CompressorsTest {
   private static final String NOWHERE = "-Djava.io.tmpdir=/proc/nowhere";
   private static final String HELLO = "{hello: 1, compression: ['snappy', 'zstd', 'zlib']}";

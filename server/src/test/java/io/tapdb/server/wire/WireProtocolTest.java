@@ -15,12 +15,15 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Delays;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -183,13 +186,7 @@ class WireProtocolTest {
             "{insert: 'c', documents: [{_id: " + i + "}], writeConcern: {w: 0}}");
       }
     }
-    Object nobody = new Object();
-    for (int i = 0; i < 2000 && count() < 500; i++) {
-      synchronized (nobody) {
-        nobody.wait(5);
-      }
-    }
-    assertThat(count()).isEqualTo(500);
+    Eventually.passes(() -> assertThat(count()).isEqualTo(500));
   }
 
   @Test
@@ -399,13 +396,10 @@ class WireProtocolTest {
 
   /** Number of queries run since then, once it has stopped increasing. */
   private static long settled(long before) throws InterruptedException {
-    Object nobody = new Object();
     long last = queries();
     int same = 0;
     while (same < 20) {
-      synchronized (nobody) {
-        nobody.wait(10);
-      }
+      Delays.inject(Duration.ofMillis(10));
       long now = queries();
       same = now == last && now > before ? same + 1 : 0;
       last = now;
