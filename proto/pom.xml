@@ -104,7 +104,6 @@
         <configuration>
           <!-- nearly all of it is generated -->
           <compilerArgs combine.self="override"/>
-          <annotationProcessorPaths combine.self="override"/>
         </configuration>
       </plugin>
       <plugin>

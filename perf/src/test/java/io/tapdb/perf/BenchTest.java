@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each benchmark in its shortest form. */
+@Tag("full")
 class BenchTest {
   @TempDir private Path directory;
 

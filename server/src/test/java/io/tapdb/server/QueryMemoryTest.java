@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * when its heap is full, so it has to be alive in the end.
  */
 @Timeout(7200)
+@Tag("full")
 class QueryMemoryTest {
   private static final int EXCEEDED_MEMORY_LIMIT = 146;
   private static final int GROUPS = 1000;

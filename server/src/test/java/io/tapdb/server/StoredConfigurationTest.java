@@ -14,12 +14,14 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member starts with any configuration that it has stored. */
 @Timeout(120)
+@Tag("full")
 class StoredConfigurationTest {
   private static final List<String> HOSTS =
       List.of("127.0.0.256:1", "127.0.0.1_:1", "127.b\u00fccher%/:65535", "localhost:1", "[::1]:1");

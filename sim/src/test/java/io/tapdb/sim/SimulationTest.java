@@ -109,6 +109,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("full")
   void aSeedRunsTheSameWayInTwoProcesses() throws Exception {
     String first = output("--seed", "7", "--seeds", "2", "--steps", "1000");
     String second = output("--seed", "7", "--seeds", "2", "--steps", "1000");
@@ -117,6 +118,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("full")
   void aSeedOfASetRunsTheSameWayInTwoProcesses() throws Exception {
     String first = output("--seed", "7", "--seeds", "2", "--members", "0");
     String second = output("--seed", "7", "--seeds", "2", "--members", "0");

@@ -21,12 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How an operator gets into a node: the first user, and a lost password. */
 @Timeout(300)
+@Tag("full")
 class FirstUserTest {
   @TempDir private Path directory;
   private int port;

@@ -42,10 +42,12 @@ import javax.net.ssl.SSLSocket;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: TLS works as MongoDB's drivers and operators expect. Method: two real nodes. */
+@Tag("full")
 class TlsChecksTest {
   private static final String IMPATIENT = "&serverSelectionTimeoutMS=300";
   private static final String BY_CERTIFICATE = "&authMechanism=MONGODB-X509";

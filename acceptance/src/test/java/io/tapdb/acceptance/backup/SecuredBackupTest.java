@@ -8,10 +8,12 @@ import io.tapdb.acceptance.access.SecuredNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: a backup needs the role backup, works over TLS, and brings users and roles along. */
+@Tag("full")
 class SecuredBackupTest {
   @TempDir private Path directory;
 

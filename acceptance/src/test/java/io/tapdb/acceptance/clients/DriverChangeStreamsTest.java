@@ -18,11 +18,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Goal: change streams of TapDB's driver show each change once although the primary is killed. */
 @ExtendWith(SharedSet.class)
+@Tag("full")
 class DriverChangeStreamsTest {
   private static final int BEFORE = 200;
   private static final int CHANGES = 1000;

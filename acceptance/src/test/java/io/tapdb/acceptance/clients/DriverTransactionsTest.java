@@ -25,11 +25,13 @@ import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Goal: transactions of TapDB's driver keep their promises on a set of three processes. */
 @ExtendWith(SharedSet.class)
+@Tag("full")
 class DriverTransactionsTest {
   private static final int CLERKS = 4;
   private static final int TRANSFERS = 25;

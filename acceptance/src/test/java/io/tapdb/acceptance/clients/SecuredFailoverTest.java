@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import javax.net.ssl.SSLContext;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: the official driver and TapDB's log in to a set with TLS, and notice nothing of a failover.
  * Method: both count up in documents while the primary is killed; any error fails the test.
  */
+@Tag("full")
 class SecuredFailoverTest {
   private static final int WRITERS = 3;
   private static final int MORE = 50;

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * each transfer in a third one, as an application would, while others read all accounts.
  */
 @ExtendWith(SharedSet.class)
+@Tag("full")
 class TransfersTest {
   private static final int TRANSFERRING = 4;
   private static final int MORE = 50;

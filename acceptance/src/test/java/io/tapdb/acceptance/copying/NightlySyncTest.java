@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import org.bson.BsonDateTime;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code examples/nightly-sync} from a node in Shanghai to one in New York. */
+@Tag("full")
 class NightlySyncTest {
   private static final Path EXAMPLE = Tools.ROOT.resolve("examples/nightly-sync");
   private static final ZoneId SHANGHAI = ZoneId.of("Asia/Shanghai");

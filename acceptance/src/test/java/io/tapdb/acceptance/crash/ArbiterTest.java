@@ -10,6 +10,7 @@ import io.tapdb.perf.set.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * arbiter stores no data. Method: three processes; the arbiter is finally started as a standalone
  * node to inspect its data.
  */
+@Tag("full")
 class ArbiterTest {
   private static final int ARBITER = 2;
   private static final List<Integer> WITH_DATA = List.of(0, 1);

@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tmpfs that is filled up. Where mounting is not permitted, only the test with the simulated disk
  * covers this.
  */
+@Tag("full")
 class DiskFullTest {
   private static final int OUT_OF_DISK_SPACE = 14031;
   private static final int SIZE_MEGABYTES = 384;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * primaries are killed, stopped or asked to step down.
  */
 @ExtendWith(SharedSet.class)
+@Tag("full")
 class ExactlyOnceTest {
 
   @Test

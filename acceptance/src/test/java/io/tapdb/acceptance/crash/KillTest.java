@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 256 KB with three secondary indexes while the process is killed at random moments, also during
  * its start; after each restart everything is compared with the clients' ledger.
  */
+@Tag("full")
 class KillTest {
   private static final int CLIENTS = 6;
 

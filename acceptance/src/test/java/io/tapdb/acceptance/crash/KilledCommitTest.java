@@ -22,6 +22,7 @@ import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Goal: a transaction whose commit is sent until it is answered is done once, wherever the primary
  * dies. Method: a debugger stops the primary on its way through the commit, and it is killed there.
  */
+@Tag("full")
 class KilledCommitTest {
   private static final SetShape SHAPE =
       SetShape.of(3)

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * killed, frozen, partitioned or asked to step down while a client writes.
  */
 @ExtendWith(SharedSet.class)
+@Tag("full")
 class LostPrimaryTest {
   private static final List<Integer> ALL = List.of(0, 1, 2);
   private static final SetShape DEFAULT = SetShape.of(3);

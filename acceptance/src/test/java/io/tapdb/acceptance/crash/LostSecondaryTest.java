@@ -14,6 +14,7 @@ import io.tapdb.perf.set.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and errors of those that do name the missing member. Method: three processes, one of which is
  * killed. The benchmark {@code replication} measures the throughput.
  */
+@Tag("full")
 class LostSecondaryTest {
   private static final List<Integer> WITH_DATA = List.of(0, 1);
   private static final int WRITE_CONCERN_FAILED = 64;

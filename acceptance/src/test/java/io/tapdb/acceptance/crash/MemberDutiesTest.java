@@ -9,6 +9,7 @@ import io.tapdb.perf.set.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: members follow their configuration: priority, hidden, delay. Method: four processes with
  * different roles; the preferred primary is killed and restarted.
  */
+@Tag("full")
 class MemberDutiesTest {
   private static final int ORDINARY = 0;
   private static final int PREFERRED = 1;

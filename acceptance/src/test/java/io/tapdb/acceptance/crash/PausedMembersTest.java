@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * is frozen and resumed, again and again. Any new term would be visible on all members in the end.
  */
 @ExtendWith(SharedSet.class)
+@Tag("full")
 class PausedMembersTest {
   private static final long PAUSE_MILLIS = 500;
   private static final long LONGEST_PEACE_MILLIS = 1000;

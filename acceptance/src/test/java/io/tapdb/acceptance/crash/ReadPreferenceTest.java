@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * client of three processes that count their queries; one of them lags behind, and finally it is
  * the only one left.
  */
+@Tag("full")
 class ReadPreferenceTest {
   private static final int LEADING = 0;
   private static final int REPORTING = 1;

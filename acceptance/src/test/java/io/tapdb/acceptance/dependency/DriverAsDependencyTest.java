@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Goal: somebody who has a clone of this repository and the README uses the driver in a project of
  * their own. The clone has what was committed, not what was changed since.
  */
+@Tag("full")
 class DriverAsDependencyTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
   private static final String SAMPLE = "driver/sample";

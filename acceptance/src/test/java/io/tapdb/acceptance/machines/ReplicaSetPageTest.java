@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: who follows docs/replica-set.md gets a set, and can change it. Method: every line of the
  * page is typed, in its order, on machines with the addresses of the page.
  */
+@Tag("full")
 class ReplicaSetPageTest {
   private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/replica-set.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A data directory in which 0.6.0 has restored the users ann, bob and eve and the roles clerk and
  * payroll, granted eve a role, created dan, and was killed before it had flushed any of that.
  */
+@Tag("full")
 class DamagedUsersTest {
   private static final Path DIRECTORY =
       Path.of("src/test/resources/released/damaged-users" + Packed.ENDING);

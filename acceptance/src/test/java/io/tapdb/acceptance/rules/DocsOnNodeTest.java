@@ -28,10 +28,12 @@ import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: the code in the docs works on a real set of one node in its own process. */
+@Tag("full")
 class DocsOnNodeTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
 

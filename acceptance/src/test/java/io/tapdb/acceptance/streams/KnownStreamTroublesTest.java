@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: what users of change streams suffer from elsewhere does not happen here. Each test counts
  * events, threads or bytes; {@code perf/bench streams} measures the times.
  */
+@Tag("full")
 class KnownStreamTroublesTest {
   private static final int MANY = 1000;
   private static final int FEW = 100;

@@ -29,6 +29,7 @@ import org.bson.Document;
 import org.bson.types.Binary;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * attempts, errors or bytes; {@code perf/bench transactions} measures the same under full load.
  */
 @ExtendWith(SharedSet.class)
+@Tag("full")
 class KnownTroublesTest {
   private static final int LOCK_TIMEOUT = 24;
   private static final int NO_SUCH_TRANSACTION = 251;

@@ -16,6 +16,7 @@ import org.bson.Document;
 import org.bson.types.Binary;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import site.ycsb.StringByteIterator;
 import site.ycsb.workloads.CoreWorkload;
 
 @SuppressWarnings("JdkObsolete") // YCSB's API requires vectors
+@Tag("full")
 class TapDbBindingTest {
   private static final int DOCUMENTS = 1000;
 

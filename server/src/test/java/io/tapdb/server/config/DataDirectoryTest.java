@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ class DataDirectoryTest {
   }
 
   @Test
+  @Tag("full")
   void aDirectoryInUseStaysSoForOtherProcessesWhateverThisOneTries() throws Exception {
     try (DataDirectory first = DataDirectory.open(directory, "rocksdb")) {
       Path other = directory.resolve("../" + directory.getFileName());

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -234,6 +235,7 @@ class ParametersTest {
   }
 
   @Test
+  @Tag("full")
   void eachCanBeSetOnTheCommandLine() throws Exception {
     List<String> options = new ArrayList<>();
     for (Row row : settable()) {
@@ -246,6 +248,7 @@ class ParametersTest {
   }
 
   @Test
+  @Tag("full")
   void eachCanBeSetInTheConfigurationFile() throws Exception {
     Path file = directory.resolve("tapdb.conf");
     String lines =

@@ -15,12 +15,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests that together exceed the memory of the node. */
 @Timeout(300)
+@Tag("full")
 class LargeRequestsTest {
   private static final int CLIENTS = 16;
   private static final int BYTES = 40_000_000;

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ final class MetricsEndpointTest {
   }
 
   @Test
+  @Tag("full")
   void whatIsScrapedFromTheMemberOfASetIsWhatServerStatusTells() throws Exception {
     try (ServerProcess node =
             ServerProcess.start("256m", directory, "--replSet", "rs0", "--metricsPort", "0");

@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reported state of a real process, and its shutdown. */
 @Timeout(120)
+@Tag("full")
 class AdministrationTest {
   @TempDir private Path directory;
 

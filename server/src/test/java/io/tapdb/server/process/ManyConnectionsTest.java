@@ -12,12 +12,14 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More connections than the limit of open files. */
 @Timeout(180)
+@Tag("full")
 class ManyConnectionsTest {
   private static final int FILES = 1300;
 

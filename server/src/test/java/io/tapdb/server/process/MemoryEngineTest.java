@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bson.BsonDocument;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real process with {@code --storageEngine memory}. */
 @Timeout(120)
+@Tag("full")
 class MemoryEngineTest {
   private static final String[] MEMORY = {"--storageEngine", "memory", "--oplogSize", "990"};
 

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools on a node with access control that accepts connections with and without TLS. */
+@Tag("full")
 class LoginOptionsTest {
   private static final String PASSWORD = "p@ss:w/ord";
   private static final String WHO =

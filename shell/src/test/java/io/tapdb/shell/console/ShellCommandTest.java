@@ -16,9 +16,11 @@ import org.bson.BsonType;
 import org.bson.codecs.BsonDocumentCodec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class ShellCommandTest {
   @TempDir private static Path directory;
   private static TestNode node;

@@ -18,11 +18,13 @@ import org.graalvm.polyglot.PolyglotException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Change streams of scripts on a real set of one node. */
+@Tag("full")
 class ChangeStreamScriptsTest {
   @TempDir private static Path directory;
   private static final Lines OUTPUT = new Lines();

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import org.graalvm.polyglot.PolyglotException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sessions in scripts, and what their transactions do on the side of the client. */
+@Tag("full")
 class SessionScriptsTest {
   @TempDir private static Path directory;
   private static TestNode node;

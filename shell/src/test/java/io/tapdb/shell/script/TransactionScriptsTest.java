@@ -16,10 +16,12 @@ import org.graalvm.polyglot.PolyglotException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions of scripts on a real set of one node. */
+@Tag("full")
 class TransactionScriptsTest {
   @TempDir private static Path directory;
   private static TestNode node;

@@ -21,12 +21,14 @@ import java.util.stream.IntStream;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Import and export that are ended from outside, as by Ctrl-C. */
 @Timeout(120)
+@Tag("full")
 class InterruptedTransferTest {
   private static final int DOCUMENTS = 5000;
   private static final String TEXT = "x".repeat(300);

@@ -37,10 +37,12 @@ import org.bson.codecs.BsonDocumentCodec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class TransferTest {
   /** Real documents, if they are in a directory next to the project. */
   private static final Path SAMPLES = Path.of(System.getProperty("tapdb.root"), "../shared/data");

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The monitoring tools, on a set whose secondary receives entries but hardly applies them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 final class WatchingToolsTest {
 
   @TempDir private static Path directory;

@@ -29,6 +29,7 @@ class LinkSimulationTest {
   }
 
   @Test
+  @Tag("full")
   void copiesAreTheHistoryOfTheirOrigins() throws Exception {
     Coverage total = new Coverage();
     run(LongStream.rangeClosed(1, SEEDS).boxed().toList(), total);

@@ -8,9 +8,11 @@ import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.report.Violation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Goal: the simulator notices a member on which a revoked right goes on counting. */
+@Tag("full")
 class PlantedAccessBugTest {
   /** Members whose connections keep the privileges that they had at their login. */
   private static Dispatcher neverLookingAgain(Dispatcher node) {

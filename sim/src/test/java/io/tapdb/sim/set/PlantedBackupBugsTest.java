@@ -3,12 +3,14 @@ package io.tapdb.sim.set;
 
 import io.tapdb.replica.backup.client.BackupRules;
 import io.tapdb.sim.member.Strategies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Goal: the simulator finds bugs of backups. Method: that of {@link PlantedBugsTest}, with one rule
  * of the tool broken.
  */
+@Tag("full")
 class PlantedBackupBugsTest {
   private static void assertFound(BackupRules rules) {
     PlantedBugsTest.assertFound(

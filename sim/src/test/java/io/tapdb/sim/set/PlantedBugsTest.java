@@ -24,12 +24,14 @@ import io.tapdb.sim.report.Violation;
 import java.io.IOException;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Goal: the simulator finds bugs. Method: one rule is broken in all members, and the invariant that
  * this rule serves has to fail within a few seeds.
  */
+@Tag("full")
 class PlantedBugsTest {
   private static final int SEEDS = Integer.getInteger("planted", 60);
   private static final int SECONDS = 120;

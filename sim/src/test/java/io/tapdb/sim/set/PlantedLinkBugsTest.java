@@ -7,12 +7,14 @@ import io.tapdb.replica.SafetyRules;
 import io.tapdb.replica.changestream.StreamRules;
 import io.tapdb.replica.link.feed.FeedRules;
 import io.tapdb.sim.member.Strategies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Goal: the simulator finds bugs of links. Method: that of {@link PlantedBugsTest}, with one rule
  * broken in all members of two sets.
  */
+@Tag("full")
 class PlantedLinkBugsTest {
   private static final int SECONDS = 30;
 

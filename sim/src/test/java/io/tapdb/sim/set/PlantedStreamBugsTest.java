@@ -11,12 +11,14 @@ import io.tapdb.sim.member.Strategies;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Goal: the simulator finds bugs of change streams. Method: that of {@link PlantedBugsTest}, with
  * one rule of streams broken in all members.
  */
+@Tag("full")
 class PlantedStreamBugsTest {
   private static final Pattern RESUMED =
       Pattern.compile("\"resumeAfter\": \\{\"_data\": \"(.{8})(.{8})[^\"]*\"}");

@@ -3,12 +3,14 @@ package io.tapdb.sim.set;
 
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.sim.member.Strategies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Goal: the simulator finds bugs in transactions. Method: one rule is broken in all members, as in
  * {@link PlantedBugsTest}.
  */
+@Tag("full")
 class PlantedTransactionBugsTest {
   private static void assertFound(TransactionRules rules, String... invariants) {
     assertFound(reader -> rules, invariants);

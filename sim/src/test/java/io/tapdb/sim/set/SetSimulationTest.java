@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * many seeds of sixty seconds of faults.
  */
 class SetSimulationTest {
+  private static final int FIRST_SEEDS = 20;
   private static final int SEEDS = 200;
   private static final int MIN_OPERATIONS = 100;
   private static final int MIN_FAULTS = 5;
@@ -32,9 +34,18 @@ class SetSimulationTest {
   @Test
   void aSetKeepsItsPromises() throws Exception {
     List<Long> seeds = new ArrayList<>(seedsThatOnceFailed());
-    for (long seed = 1; seed <= SEEDS; seed++) {
-      seeds.add(seed);
-    }
+    LongStream.rangeClosed(1, FIRST_SEEDS).forEach(seeds::add);
+    check(seeds);
+  }
+
+  @Test
+  @Tag("full")
+  void aSetKeepsThemInEverySituationThatTheSimulatorCanBringAbout() throws Exception {
+    Coverage total = check(LongStream.rangeClosed(1, SEEDS).boxed().toList());
+    assertThat(total.missing(Coverage.Event.OF_SET)).as("what never happened").isEmpty();
+  }
+
+  private static Coverage check(List<Long> seeds) throws InterruptedException {
     Coverage total = new Coverage();
     for (SetSimulation.Outcome outcome : run(seeds, SetSimulationTest::settings)) {
       assertThat(outcome.millis()).isGreaterThanOrEqualTo(60_000);
@@ -45,7 +56,7 @@ class SetSimulationTest {
       total.add(outcome.coverage());
     }
     System.out.printf("sim: %d seeds of a set: %s%n", seeds.size(), total);
-    assertThat(total.missing(Coverage.Event.OF_SET)).as("what never happened").isEmpty();
+    return total;
   }
 
   @Test

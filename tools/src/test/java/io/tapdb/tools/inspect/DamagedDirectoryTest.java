@@ -20,10 +20,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The directory of a node that was killed, whole and damaged. */
+@Tag("full")
 class DamagedDirectoryTest {
   private static final int DOCUMENTS = 500;
   private static final int HEADER_BYTES = 4096;
