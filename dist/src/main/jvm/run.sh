@@ -193,9 +193,9 @@ hide_passwords() {
 # Tells a tool which of its standard streams are terminals.
 with_terminals() {
   local streams=''
-  [[ -t 0 ]] && streams+=0
-  [[ -t 1 ]] && streams+=1
-  [[ -t 2 ]] && streams+=2
+  [[ -t 0 ]] && streams+='0'
+  [[ -t 1 ]] && streams+='1'
+  [[ -t 2 ]] && streams+='2'
   flags+=("-Dtapdb.terminals=$streams")
 }
 
