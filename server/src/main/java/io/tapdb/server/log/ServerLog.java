@@ -87,7 +87,10 @@ public final class ServerLog implements NodeLog {
   /** Drops what libraries log, in a tool that reports failures itself. */
   public static void silence() {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
-    ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+    // the launcher gives some tools a provider that logs nothing anyway
+    if (LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
+      root.setLevel(Level.OFF);
+    }
   }
 
   /**
