@@ -10,24 +10,20 @@ import java.io.IOException;
  * <p><b>Threads.</b> One thread at a time appends (the commit lane) and one at a time commits (the
  * committer). They meet only when the committer takes over the pending bytes under this object's
  * lock, which neither holds during I/O. Any thread may read: a cursor sees what has been written.
- * {@link #prepareSpare} and {@link #retire} may run on any thread, {@link #truncateAfter} only
+ * Any thread may prepare and drop segments, in {@link #space}; {@link #truncateAfter} runs only
  * while nobody appends or commits.
  *
  * <p><b>Durability.</b> {@link #durable} advances only after write and fsync. A truncation is on
  * disk, as a new {@code Generation}, before anything overwrites the removed entries.
  */
 public final class Oplog implements Closeable {
-  /** Without a spare segment, 1/256 of the newest one is reserved for first entries of terms. */
-  private static final int TERMS_SHARE = 256;
-
   private final LogDisk disk;
   private final String recoveryMessage;
 
-  private OplogSettings settings;
   private Generation generation;
   private final Segments segments;
+  private final OplogSpace space;
   private final UnwrittenEntries unwritten = new UnwrittenEntries();
-  private SpareSegment spare;
   private long appendPosition;
   private int link;
   private OpTime last;
@@ -38,10 +34,10 @@ public final class Oplog implements Closeable {
 
   private Oplog(LogDisk disk, OplogSettings settings, LogScan.Result found, Generation generation) {
     this.disk = disk;
-    this.settings = settings;
     this.recoveryMessage = found.torn();
     this.generation = generation;
     this.segments = new Segments(disk, found.segments());
+    this.space = new OplogSpace(this, disk, segments, settings);
     this.appendPosition = found.end();
     this.link = found.link();
     this.last = found.last();
@@ -77,7 +73,7 @@ public final class Oplog implements Closeable {
       oplog.eraseAfterEnd();
     }
     try {
-      oplog.prepareSpare();
+      oplog.space.prepareSpare();
     } catch (DiskFullException full) {
       if (oplog.isEmpty()) {
         throw full;
@@ -105,6 +101,11 @@ public final class Oplog implements Closeable {
     return recoveryMessage;
   }
 
+  /** The limits of the log, its next segment, and the dropping of its oldest ones. */
+  public OplogSpace space() {
+    return space;
+  }
+
   /** The oldest entry, or {@link OpTime#NULL} in an empty log. */
   public synchronized OpTime first() {
     return segments.isEmpty() ? OpTime.NULL : segments.oldest().header().first();
@@ -130,27 +131,11 @@ public final class Oplog implements Closeable {
     return segments.hasFullHistory();
   }
 
-  /** The size of the segments on disk, without the spare one. */
-  public synchronized long bytes() {
-    return segments.bytes();
-  }
-
-  /** The size of the entries: {@link #bytes} without the unused end of the newest segment. */
+  /**
+   * The size of the entries: {@link OplogSpace#bytes} without the unused end of the newest segment.
+   */
   public synchronized long usedBytes() {
     return segments.isEmpty() ? 0 : appendPosition - segments.oldest().base();
-  }
-
-  /** The free disk space for the log, without the reserve for the stores on the same disk. */
-  public long freeBytes() throws IOException {
-    return Math.max(0, disk.usableBytes() - settings().reserveBytes());
-  }
-
-  public synchronized OplogSettings settings() {
-    return settings;
-  }
-
-  public synchronized void resize(long maxBytes) {
-    settings = settings.withMaxBytes(maxBytes);
   }
 
   /** How many bytes wait for the next {@link #commit}. */
@@ -161,11 +146,10 @@ public final class Oplog implements Closeable {
   /**
    * Whether entries of that many bytes, including their frames, can be appended now. If not, too
    * much is pending, or the next segment is not ready, as on a full disk, or they exceed {@link
-   * #maxBytesAtOnce}.
+   * OplogSpace#maxBytesAtOnce}.
    */
   public synchronized boolean hasRoomFor(long bytes) {
-    // without a next segment the end of this one is reserved for the first entries of new terms
-    return hasRoomForNewTerm(spare == null ? bytes + settings.segmentBytes() / TERMS_SHARE : bytes);
+    return hasRoomForNewTerm(bytes + space.reservedForTerms());
   }
 
   /**
@@ -174,15 +158,7 @@ public final class Oplog implements Closeable {
    * space.
    */
   public synchronized boolean hasRoomForNewTerm(long bytes) {
-    // what does not fit into this segment fits into the next one as a whole
-    return !stuck
-        && unwritten.size() < settings.pendingBytes()
-        && (bytes <= roomInSegment() || (spare != null && bytes <= maxBytesAtOnce()));
-  }
-
-  /** The upper limit of what {@link #hasRoomFor} can grant. */
-  public synchronized int maxBytesAtOnce() {
-    return settings.segmentBytes() - SegmentHeader.BYTES;
+    return !stuck && space.admits(bytes, unwritten.size(), roomInSegment());
   }
 
   /** Whether the last commit found the disk full: nothing should be appended until one succeeds. */
@@ -190,18 +166,8 @@ public final class Oplog implements Closeable {
     return stuck;
   }
 
-  /** Whether the next segment is ready; without one the log fills up. */
-  public synchronized boolean hasSpare() {
-    return spare != null;
-  }
-
   private long roomInSegment() {
     return segments.isEmpty() ? 0 : segments.newest().limit() - appendPosition;
-  }
-
-  /** The largest entry that can ever be appended. */
-  public synchronized int maxEntryBytes() {
-    return settings.segmentBytes() - SegmentHeader.BYTES - RecordFormat.HEADER_BYTES - 8;
   }
 
   /**
@@ -225,12 +191,11 @@ public final class Oplog implements Closeable {
   }
 
   private void roll(OpTime first) {
-    if (spare == null) {
+    if (!space.hasSpare()) {
       throw new IllegalStateException("no segment is ready for entry " + first);
     }
     RecordFormat.Frame frame = new RecordFormat.Frame(link, generation.number(), written, first);
-    segments.begin(spare.file(), appendPosition, frame);
-    spare = null;
+    segments.begin(space.takeSpare(), appendPosition, frame);
     appendPosition = segments.newest().end();
   }
 
@@ -296,33 +261,6 @@ public final class Oplog implements Closeable {
     } catch (DiskFullException full) {
       // the mark is optional
     }
-  }
-
-  /**
-   * Prepares the next segment if none is ready.
-   *
-   * @throws DiskFullException when the disk has no room for it in addition to the reserve; entries
-   *     can still be appended until the current segment is full
-   */
-  public void prepareSpare() throws IOException {
-    long number;
-    OplogSettings present;
-    synchronized (this) {
-      if (spare != null) {
-        return;
-      }
-      number = segments.nextNumber();
-      present = settings;
-    }
-    SpareSegment created = SpareSegment.create(disk, number, present);
-    synchronized (this) {
-      if (number == segments.nextNumber()) {
-        spare = created;
-        return;
-      }
-    }
-    // the log was truncated meanwhile, and its next segment has another number
-    created.delete();
   }
 
   /** A cursor positioned before the first entry after that optime. */
@@ -392,35 +330,6 @@ public final class Oplog implements Closeable {
     return segments.after(segment, position);
   }
 
-  /** Keeps an entry and all after it until the hold is closed. */
-  public synchronized OplogHold hold(OpTime from) {
-    OplogHold hold = new OplogHold(this, from);
-    segments.hold(hold);
-    return hold;
-  }
-
-  synchronized void release(OplogHold hold) {
-    segments.release(hold);
-  }
-
-  /**
-   * Drops the oldest segments as far as the limits allow.
-   *
-   * @param pin no entry after this one is dropped
-   * @param keepFromSeconds no entry of that second or later is dropped
-   * @return how many segments were deleted
-   * @throws IOException when a file could not be deleted; the next call tries again
-   */
-  public int retire(OpTime pin, long keepFromSeconds) throws IOException {
-    // the remaining files have to be consecutive, so a newer one waits for an older one
-    int gone = segments.deleteDropped();
-    synchronized (this) {
-      segments.retire(
-          new Retention.Limits(settings.maxBytes(), pin, keepFromSeconds, segments.held()), last);
-    }
-    return gone + segments.deleteDropped();
-  }
-
   /**
    * Truncates the log after that entry. Nobody may append or commit meanwhile.
    *
@@ -455,11 +364,8 @@ public final class Oplog implements Closeable {
   }
 
   private void dropAfter(Segment kept, long position) throws IOException {
-    if (spare != null) {
-      // its number follows those of the segments deleted now
-      spare.delete();
-      spare = null;
-    }
+    // the number of the spare follows those of the segments deleted now
+    space.deleteSpare();
     segments.deleteAfter(kept);
     if (kept != null) {
       kept.truncate(position);
@@ -481,8 +387,6 @@ public final class Oplog implements Closeable {
 
   private synchronized void closeFiles() throws IOException {
     segments.close();
-    if (spare != null) {
-      spare.file().close();
-    }
+    space.closeSpare();
   }
 }

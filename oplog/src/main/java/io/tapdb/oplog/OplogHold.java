@@ -6,11 +6,11 @@ package io.tapdb.oplog;
  * copies the data as of that entry. It is ignored while the log exceeds twice its size limit.
  */
 public final class OplogHold implements AutoCloseable {
-  private final Oplog oplog;
+  private final OplogSpace space;
   private final OpTime from;
 
-  OplogHold(Oplog oplog, OpTime from) {
-    this.oplog = oplog;
+  OplogHold(OplogSpace space, OpTime from) {
+    this.space = space;
     this.from = from;
   }
 
@@ -21,6 +21,6 @@ public final class OplogHold implements AutoCloseable {
 
   @Override
   public void close() {
-    oplog.release(this);
+    space.release(this);
   }
 }

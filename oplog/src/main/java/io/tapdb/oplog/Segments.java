@@ -20,7 +20,6 @@ final class Segments {
   /** Dropped from the log, oldest first, but their files have not been deleted yet. */
   private final Queue<Segment> dropped = new ConcurrentLinkedQueue<>();
 
-  private final List<OplogHold> holds = new ArrayList<>();
   private long firstNumber = FIRST_NUMBER;
 
   Segments(LogDisk disk, List<Segment> found) {
@@ -123,20 +122,6 @@ final class Segments {
     }
     boolean newest = at == oldestFirst.size() - 1;
     return newest || position < segment.end() ? null : oldestFirst.get(at + 1);
-  }
-
-  /** Keeps that entry and all after it until the hold is closed. */
-  void hold(OplogHold hold) {
-    holds.add(hold);
-  }
-
-  void release(OplogHold hold) {
-    holds.remove(hold);
-  }
-
-  /** The oldest entry of all holds, or null. */
-  OpTime held() {
-    return holds.stream().map(OplogHold::from).min(OpTime::compareTo).orElse(null);
   }
 
   /**

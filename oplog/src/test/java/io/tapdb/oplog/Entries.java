@@ -26,7 +26,7 @@ final class Entries {
 
   static void append(Oplog oplog, long number, byte[] payload) throws IOException {
     if (!oplog.hasRoomFor(RecordFormat.bytesFor(payload.length))) {
-      oplog.prepareSpare();
+      oplog.space().prepareSpare();
     }
     oplog.append(at(number), payload);
   }

@@ -29,7 +29,7 @@ class OplogCacheTest {
     Entries.append(oplog, 1, new byte[100]);
     Entries.append(oplog, 2, new byte[100]);
     oplog.commit();
-    oplog.prepareSpare();
+    oplog.space().prepareSpare();
     for (int number = 3; number < 8; number++) {
       Entries.append(oplog, number, new byte[16_000]);
     }
@@ -65,7 +65,7 @@ class OplogCacheTest {
   void onlyWhatIsBehindTheLastMarkIsWrittenAgain() throws IOException {
     Oplog oplog = open();
     for (int number = 1; number < 20; number++) {
-      oplog.prepareSpare();
+      oplog.space().prepareSpare();
       Entries.append(oplog, number, new byte[16_000]);
       oplog.commit();
     }

@@ -118,10 +118,10 @@ class OplogEndsTest {
   @Test
   void roomDependsOnWhatWaitsOnTheSegmentAndOnTheSpareOne() throws IOException {
     Oplog oplog = Oplog.open(disk, new OplogSettings(1 << 20, 16 * 1024, 1000, 0), OpTime.NULL);
-    assertThat(oplog.maxEntryBytes()).isEqualTo(16 * 1024 - 4096 - 48);
-    assertThat(oplog.hasSpare()).isTrue();
+    assertThat(oplog.space().maxEntryBytes()).isEqualTo(16 * 1024 - 4096 - 48);
+    assertThat(oplog.space().hasSpare()).isTrue();
     oplog.append(Entries.at(1), new byte[1000]);
-    assertThat(oplog.hasSpare()).isFalse();
+    assertThat(oplog.space().hasSpare()).isFalse();
     assertThat(oplog.pendingBytes()).isEqualTo(1040);
     assertThat(oplog.hasRoomFor(1)).isFalse();
     oplog.commit();
@@ -135,21 +135,21 @@ class OplogEndsTest {
     assertThatThrownBy(() -> oplog.append(Entries.at(2), new byte[left + 100]))
         .isInstanceOf(IllegalStateException.class)
         .hasMessage("no segment is ready for entry " + Entries.at(2));
-    oplog.prepareSpare();
+    oplog.space().prepareSpare();
     assertThat(oplog.hasRoomFor(left + 1)).isTrue();
   }
 
   @Test
   void bytesAreThoseOfTheSegmentsAndUsedBytesThoseUpToTheNewestEntry() throws IOException {
     Oplog oplog = open();
-    assertThat(oplog.bytes()).isZero();
+    assertThat(oplog.space().bytes()).isZero();
     assertThat(oplog.usedBytes()).isZero();
     oplog.append(Entries.at(1), new byte[100]);
-    assertThat(oplog.bytes()).isEqualTo(16 * 1024);
+    assertThat(oplog.space().bytes()).isEqualTo(16 * 1024);
     assertThat(oplog.usedBytes()).isEqualTo(4096 + 144);
-    oplog.prepareSpare();
+    oplog.space().prepareSpare();
     oplog.append(Entries.at(2), new byte[12_200]);
-    assertThat(oplog.bytes()).isEqualTo(32 * 1024);
+    assertThat(oplog.space().bytes()).isEqualTo(32 * 1024);
     assertThat(oplog.usedBytes()).isEqualTo(16 * 1024 + 4096 + 12_240);
   }
 
@@ -157,17 +157,18 @@ class OplogEndsTest {
   void aSmallerSizeDropsOldSegmentsAndALargerOneLetsTheLogGrow() throws IOException {
     Oplog oplog = open();
     append(oplog, 0, 600);
-    long all = oplog.bytes();
-    assertThat(oplog.retire(oplog.last(), Long.MAX_VALUE)).isZero();
-    oplog.resize(40 * 1024);
-    assertThat(oplog.settings()).isEqualTo(new OplogSettings(40 * 1024, 16 * 1024, 1 << 20, 0));
+    long all = oplog.space().bytes();
+    assertThat(oplog.space().retire(oplog.last(), Long.MAX_VALUE)).isZero();
+    oplog.space().resize(40 * 1024);
+    assertThat(oplog.space().settings())
+        .isEqualTo(new OplogSettings(40 * 1024, 16 * 1024, 1 << 20, 0));
     assertThat(oplog.hasFullHistory()).isTrue();
-    int dropped = oplog.retire(oplog.last(), Long.MAX_VALUE);
-    assertThat(oplog.bytes()).isEqualTo(32 * 1024).isEqualTo(all - 16L * 1024 * dropped);
+    int dropped = oplog.space().retire(oplog.last(), Long.MAX_VALUE);
+    assertThat(oplog.space().bytes()).isEqualTo(32 * 1024).isEqualTo(all - 16L * 1024 * dropped);
     assertThat(oplog.hasFullHistory()).isFalse();
-    oplog.resize(1 << 20);
+    oplog.space().resize(1 << 20);
     append(oplog, 600, 1000);
-    assertThat(oplog.retire(oplog.last(), Long.MAX_VALUE)).isZero();
+    assertThat(oplog.space().retire(oplog.last(), Long.MAX_VALUE)).isZero();
     List<String> kept = Entries.read(oplog, OpTime.NULL);
     assertThat(kept).endsWith(Entries.text(999)).hasSizeGreaterThan(400);
     oplog.close();
@@ -181,7 +182,7 @@ class OplogEndsTest {
     OplogCursor cursor = oplog.after(OpTime.NULL);
     Entries.drain(cursor);
     append(oplog, 60, 400);
-    assertThat(oplog.retire(oplog.last(), Long.MAX_VALUE)).isPositive();
+    assertThat(oplog.space().retire(oplog.last(), Long.MAX_VALUE)).isPositive();
     assertThatThrownBy(() -> Entries.drain(cursor)).isInstanceOf(IOException.class);
     OplogCursor fresh = oplog.after(Entries.at(10));
     assertThat(fresh.next()).isTrue();
@@ -195,7 +196,7 @@ class OplogEndsTest {
     OplogCursor cursor = oplog.after(OpTime.NULL);
     assertThat(Entries.drain(cursor)).isEqualTo(texts(0, next));
     append(oplog, next, next + 300);
-    assertThat(oplog.retire(oplog.last(), Long.MAX_VALUE)).isPositive();
+    assertThat(oplog.space().retire(oplog.last(), Long.MAX_VALUE)).isPositive();
     assertThatThrownBy(cursor::next)
         .isInstanceOf(EntriesDroppedException.class)
         .hasMessage(

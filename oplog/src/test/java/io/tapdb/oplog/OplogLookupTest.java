@@ -70,8 +70,8 @@ class OplogLookupTest {
     Oplog oplog = open();
     append(oplog, 0, 600, Seeds.random(1));
     oplog.commit();
-    oplog.resize(30_000);
-    assertThat(oplog.retire(oplog.last(), Long.MAX_VALUE)).isPositive();
+    oplog.space().resize(30_000);
+    assertThat(oplog.space().retire(oplog.last(), Long.MAX_VALUE)).isPositive();
     long first = 0;
     while (!Entries.at(2 * first).equals(oplog.first())) {
       first++;
@@ -86,29 +86,29 @@ class OplogLookupTest {
     append(oplog, 0, 200, Seeds.random(1));
     oplog.commit();
     OpTime wanted = Entries.at(20);
-    oplog.resize(32 * 1024);
+    oplog.space().resize(32 * 1024);
     long grown = 200;
-    try (OplogHold hold = oplog.hold(wanted)) {
+    try (OplogHold hold = oplog.space().hold(wanted)) {
       assertThat(hold.from()).isEqualTo(wanted);
-      try (OplogHold later = oplog.hold(Entries.at(200))) {
-        oplog.retire(oplog.last(), Long.MAX_VALUE);
+      try (OplogHold later = oplog.space().hold(Entries.at(200))) {
+        oplog.space().retire(oplog.last(), Long.MAX_VALUE);
         assertThat(later.from()).isEqualTo(Entries.at(200));
       }
       assertThat(oplog.has(wanted)).isTrue();
-      while (oplog.bytes() <= 64 * 1024) {
+      while (oplog.space().bytes() <= 64 * 1024) {
         assertThat(oplog.has(wanted)).isTrue();
         append(oplog, grown, ++grown, Seeds.random(1));
         oplog.commit();
-        if (oplog.bytes() <= 64 * 1024) {
-          oplog.retire(oplog.last(), Long.MAX_VALUE);
+        if (oplog.space().bytes() <= 64 * 1024) {
+          oplog.space().retire(oplog.last(), Long.MAX_VALUE);
         }
       }
-      oplog.retire(oplog.last(), Long.MAX_VALUE);
+      oplog.space().retire(oplog.last(), Long.MAX_VALUE);
       assertThat(oplog.has(wanted)).isFalse();
-      assertThat(oplog.bytes()).isLessThanOrEqualTo(64 * 1024).isGreaterThan(32 * 1024);
+      assertThat(oplog.space().bytes()).isLessThanOrEqualTo(64 * 1024).isGreaterThan(32 * 1024);
     }
-    oplog.retire(oplog.last(), Long.MAX_VALUE);
-    assertThat(oplog.bytes()).isLessThanOrEqualTo(32 * 1024);
+    oplog.space().retire(oplog.last(), Long.MAX_VALUE);
+    assertThat(oplog.space().bytes()).isLessThanOrEqualTo(32 * 1024);
   }
 
   @Test
@@ -118,7 +118,7 @@ class OplogLookupTest {
     oplog.commit();
     oplog.reset();
     assertThat(oplog.isEmpty()).isTrue();
-    oplog.prepareSpare();
+    oplog.space().prepareSpare();
     oplog.append(OpTime.of(500, 1, 7), Entries.payload(1, 10));
     oplog.commit();
     assertThat(oplog.hasFullHistory()).isFalse();

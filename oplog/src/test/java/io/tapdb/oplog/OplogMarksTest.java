@@ -42,7 +42,7 @@ class OplogMarksTest {
                 last.term() + (random.nextInt(15) == 0 ? 1 : 0));
         byte[] entry = new byte[random.nextInt(1, LONGEST)];
         if (!oplog.hasRoomFor(RecordFormat.bytesFor(entry.length))) {
-          oplog.prepareSpare();
+          oplog.space().prepareSpare();
         }
         oplog.append(next, entry);
         entries.add(next);

@@ -69,7 +69,7 @@ class OplogSpareTest {
 
   private Oplog logOfThreeSegments() throws IOException {
     Oplog oplog = Oplog.open(disk, Entries.SMALL, OpTime.NULL);
-    for (long number = 0; disk.list().size() < 3 || oplog.hasSpare(); number++) {
+    for (long number = 0; disk.list().size() < 3 || oplog.space().hasSpare(); number++) {
       Entries.append(oplog, number);
       oplog.commit();
     }
@@ -80,7 +80,7 @@ class OplogSpareTest {
   void aSpareSegmentMadeDuringACutIsNotUsedUnderAnotherNumber() throws IOException {
     Oplog oplog = logOfThreeSegments();
     disk.meanwhile = () -> oplog.truncateAfter(Entries.at(2));
-    oplog.prepareSpare();
+    oplog.space().prepareSpare();
     assertThat(disk.list()).doesNotContain(SegmentHeader.fileName(4));
     for (long number = 3; number < 200; number++) {
       Entries.append(oplog, number);
@@ -101,7 +101,7 @@ class OplogSpareTest {
     byte[] entry = Entries.payload(0, 10);
     int bytes = RecordFormat.bytesFor(entry.length);
     long number = 0;
-    while (oplog.hasSpare() || oplog.hasRoomFor(bytes)) {
+    while (oplog.space().hasSpare() || oplog.hasRoomFor(bytes)) {
       oplog.append(Entries.at(number++), entry);
     }
     assertThat(oplog.hasRoomForNewTerm(bytes)).isTrue();
@@ -109,7 +109,7 @@ class OplogSpareTest {
     oplog.commit();
     assertThat(oplog.durable()).isEqualTo(Entries.at(number));
     assertThat(oplog.hasRoomForNewTerm(64 << 10)).isFalse();
-    oplog.prepareSpare();
+    oplog.space().prepareSpare();
     assertThat(oplog.hasRoomFor(bytes)).isTrue();
   }
 }

@@ -84,7 +84,7 @@ class OplogTest {
   void aLargeEntryThatFillsASegmentIsKept() throws IOException {
     Oplog oplog = open();
     append(oplog, 0, 3);
-    byte[] large = new byte[oplog.maxEntryBytes()];
+    byte[] large = new byte[oplog.space().maxEntryBytes()];
     Entries.append(oplog, 3, large);
     oplog.commit();
     append(oplog, 4, 6);
@@ -100,15 +100,15 @@ class OplogTest {
     Oplog oplog =
         Oplog.open(disk, new OplogSettings(48 * 1024, 16 * 1024, 1 << 20, 0), OpTime.NULL);
     append(oplog, 0, 1000);
-    assertThat(oplog.retire(OpTime.NULL, Long.MAX_VALUE)).isZero();
+    assertThat(oplog.space().retire(OpTime.NULL, Long.MAX_VALUE)).isZero();
     OplogCursor old = oplog.after(OpTime.NULL);
-    assertThat(oplog.retire(Entries.at(500), Long.MAX_VALUE)).isPositive();
+    assertThat(oplog.space().retire(Entries.at(500), Long.MAX_VALUE)).isPositive();
     assertThat(oplog.first().compareTo(Entries.at(500))).isNotPositive();
     assertThat(Entries.read(oplog, Entries.at(500))).isEqualTo(texts(501, 1000));
-    assertThat(oplog.retire(Entries.at(999), Entries.at(800).seconds())).isPositive();
+    assertThat(oplog.space().retire(Entries.at(999), Entries.at(800).seconds())).isPositive();
     assertThat(oplog.first().compareTo(Entries.at(800))).isNotPositive();
-    assertThat(oplog.retire(Entries.at(999), Long.MAX_VALUE)).isPositive();
-    assertThat(oplog.bytes()).isLessThanOrEqualTo(48 * 1024);
+    assertThat(oplog.space().retire(Entries.at(999), Long.MAX_VALUE)).isPositive();
+    assertThat(oplog.space().bytes()).isLessThanOrEqualTo(48 * 1024);
     assertThatThrownBy(() -> Entries.drain(old)).isInstanceOf(IOException.class);
     oplog.close();
     assertThat(Entries.read(open(), Entries.at(990))).isEqualTo(texts(991, 1000));
@@ -122,13 +122,13 @@ class OplogTest {
     List<String> all = disk.list();
     disk.undeletable(all.get(1));
     for (int attempt = 0; attempt < 2; attempt++) {
-      assertThatThrownBy(() -> oplog.retire(Entries.at(500), Long.MAX_VALUE))
+      assertThatThrownBy(() -> oplog.space().retire(Entries.at(500), Long.MAX_VALUE))
           .hasMessageContaining("does not delete " + all.get(1));
       assertThat(disk.list()).isEqualTo(all.subList(1, all.size()));
     }
     assertThat(open().last()).isEqualTo(Entries.at(999));
     disk.undeletable(null);
-    assertThat(oplog.retire(OpTime.NULL, Long.MAX_VALUE)).isPositive();
+    assertThat(oplog.space().retire(OpTime.NULL, Long.MAX_VALUE)).isPositive();
     assertThat(disk.list()).doesNotContain(all.get(1)).hasSizeLessThan(all.size() - 2);
     assertThat(Entries.read(open(), Entries.at(990))).isEqualTo(texts(991, 1000));
   }
@@ -139,12 +139,12 @@ class OplogTest {
         Oplog.open(disk, new OplogSettings(48 * 1024, 16 * 1024, 1 << 20, 0), OpTime.NULL);
     append(oplog, 0, 1000);
     disk.undeletable(disk.list().getFirst());
-    assertThatThrownBy(() -> oplog.retire(Entries.at(500), Long.MAX_VALUE))
+    assertThatThrownBy(() -> oplog.space().retire(Entries.at(500), Long.MAX_VALUE))
         .hasMessageContaining("does not delete");
     disk.undeletable(null);
     oplog.truncateAfter(OpTime.NULL);
     append(oplog, 2000, 2010);
-    assertThat(oplog.retire(OpTime.NULL, Long.MAX_VALUE)).isZero();
+    assertThat(oplog.space().retire(OpTime.NULL, Long.MAX_VALUE)).isZero();
     assertThat(Entries.read(open(), OpTime.NULL)).isEqualTo(texts(2000, 2010));
   }
 
@@ -218,13 +218,13 @@ class OplogTest {
     oplog.close();
     disk.capacity(0);
     Oplog reopened = open();
-    assertThat(reopened.hasSpare()).isFalse();
+    assertThat(reopened.space().hasSpare()).isFalse();
     append(reopened, 10, 20);
     assertThat(Entries.read(reopened, OpTime.NULL)).isEqualTo(texts(0, 20));
-    assertThatThrownBy(reopened::prepareSpare).isInstanceOf(DiskFullException.class);
+    assertThatThrownBy(reopened.space()::prepareSpare).isInstanceOf(DiskFullException.class);
     disk.capacity(Long.MAX_VALUE);
-    reopened.prepareSpare();
-    assertThat(reopened.hasSpare()).isTrue();
+    reopened.space().prepareSpare();
+    assertThat(reopened.space().hasSpare()).isTrue();
   }
 
   @Test

@@ -66,7 +66,7 @@ class OplogTwinTest {
         String text = "e" + written++ + "x".repeat(random.nextInt(3) * 900);
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (!oplog.hasRoomFor(RecordFormat.bytesFor(bytes.length))) {
-          oplog.prepareSpare();
+          oplog.space().prepareSpare();
         }
         oplog.append(next, bytes);
         entries.add(new Entry(next, text));
@@ -121,24 +121,24 @@ class OplogTwinTest {
 
     private void retire() throws IOException {
       if (durable == 0) {
-        assertThat(oplog.retire(OpTime.NULL, Long.MAX_VALUE)).isZero();
+        assertThat(oplog.space().retire(OpTime.NULL, Long.MAX_VALUE)).isZero();
         return;
       }
       int pin = random.nextInt(durable);
-      int dropped = oplog.retire(entries.get(pin).opTime(), Long.MAX_VALUE);
+      int dropped = oplog.space().retire(entries.get(pin).opTime(), Long.MAX_VALUE);
       int gone = indexOf(oplog.first());
       assertThat(gone).isLessThanOrEqualTo(pin);
       assertThat(gone > 0).isEqualTo(dropped > 0);
       entries.subList(0, gone).clear();
       durable -= gone;
       // everything that could be dropped has been
-      assertThat(oplog.retire(entries.get(pin - gone).opTime(), Long.MAX_VALUE)).isZero();
+      assertThat(oplog.space().retire(entries.get(pin - gone).opTime(), Long.MAX_VALUE)).isZero();
     }
 
     private void resize() {
       maxBytes = random.nextLong(16 * 1024, 200 * 1024);
-      oplog.resize(maxBytes);
-      assertThat(oplog.settings().maxBytes()).isEqualTo(maxBytes);
+      oplog.space().resize(maxBytes);
+      assertThat(oplog.space().settings().maxBytes()).isEqualTo(maxBytes);
     }
 
     private void check() throws IOException {

@@ -43,7 +43,7 @@ class FileDiskTest extends LogDiskContract {
     try (Oplog again = Oplog.open(disk(), settings, OpTime.NULL)) {
       assertThat(again.recoveryMessage()).isNull();
       assertThat(again.last()).isEqualTo(OpTime.of(1000, 1, 1));
-      assertThat(again.hasSpare()).isTrue();
+      assertThat(again.space().hasSpare()).isTrue();
     }
   }
 

@@ -69,9 +69,9 @@ public class OplogAppend {
       oplog.append(new OpTime(++timestamp, TERM), entry);
     }
     oplog.commit();
-    if (!oplog.hasSpare()) {
-      oplog.retire(oplog.durable(), Long.MAX_VALUE);
-      oplog.prepareSpare();
+    if (!oplog.space().hasSpare()) {
+      oplog.space().retire(oplog.durable(), Long.MAX_VALUE);
+      oplog.space().prepareSpare();
     }
   }
 }

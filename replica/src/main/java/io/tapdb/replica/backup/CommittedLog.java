@@ -85,7 +85,7 @@ final class CommittedLog {
     OpTime last = after;
     long written = 0;
     Oplog log = node.oplog();
-    try (OplogHold held = log.hold(after)) {
+    try (OplogHold held = log.space().hold(after)) {
       // a member that lags has nothing to say yet
       if (!LogBatch.isLater(held.from(), committed)) {
         OplogCursor cursor = log.after(after);

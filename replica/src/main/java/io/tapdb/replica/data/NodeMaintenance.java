@@ -79,12 +79,12 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
 
   /** Sets the limits of the oplog. */
   public void oplogLimits(OplogLimits limits) {
-    oplog.resize(limits.maxBytes());
+    oplog.space().resize(limits.maxBytes());
     minRetentionHours = limits.minRetentionHours();
   }
 
   public OplogLimits oplogLimits() {
-    return new OplogLimits(oplog.settings().maxBytes(), minRetentionHours);
+    return new OplogLimits(oplog.space().settings().maxBytes(), minRetentionHours);
   }
 
   /**
@@ -168,7 +168,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
 
   private boolean retire(long keepFrom) throws IOException {
     boolean wasWhole = oplog.hasFullHistory();
-    int dropped = oplog.retire(engine.flushed(), keepFrom);
+    int dropped = oplog.space().retire(engine.flushed(), keepFrom);
     segmentsDropped.addAndGet(dropped);
     if (dropped > 0) {
       log.debug(
@@ -233,8 +233,8 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   }
 
   private void prepareSpare() throws IOException {
-    if (!oplog.hasSpare()) {
-      oplog.prepareSpare();
+    if (!oplog.space().hasSpare()) {
+      oplog.space().prepareSpare();
       journal.full(false);
       engine.resumeWrites();
     }

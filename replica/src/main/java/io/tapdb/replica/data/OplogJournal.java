@@ -45,15 +45,15 @@ public final class OplogJournal implements Journal {
     if (isThere) {
       return Room.YES;
     }
-    if (bytes > oplog.maxBytesAtOnce()) {
+    if (bytes > oplog.space().maxBytesAtOnce()) {
       return Room.NEVER;
     }
-    return oplog.isDiskFull() || (full && !oplog.hasSpare()) ? Room.FULL : Room.LATER;
+    return oplog.isDiskFull() || (full && !oplog.space().hasSpare()) ? Room.FULL : Room.LATER;
   }
 
   @Override
   public long maxBytesAtOnce() {
-    return oplog.maxBytesAtOnce();
+    return oplog.space().maxBytesAtOnce();
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class OplogJournal implements Journal {
   public void writeCompleted() {
     listener.get().complete();
     onAppended.run();
-    if (!oplog.hasSpare()) {
+    if (!oplog.space().hasSpare()) {
       onSegmentUsed.run();
     }
   }

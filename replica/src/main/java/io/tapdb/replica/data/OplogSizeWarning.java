@@ -39,10 +39,10 @@ final class OplogSizeWarning {
    * @param needed the newest entry that need not be kept
    */
   void look(Oplog oplog, OpTime needed) throws IOException {
-    long bytes = oplog.bytes();
-    long free = oplog.freeBytes();
+    long bytes = oplog.space().bytes();
+    long free = oplog.space().freeBytes();
     double used = bytes / (double) Math.max(1, bytes + free);
-    boolean outgrown = bytes > oplog.settings().maxBytes();
+    boolean outgrown = bytes > oplog.space().settings().maxBytes();
     if (!high && outgrown && used >= HIGH) {
       high = true;
       log.warn(
@@ -67,12 +67,12 @@ final class OplogSizeWarning {
    * its entries and can be many times as large.
    */
   void lookAtImages(Oplog oplog, long imageBytes) throws IOException {
-    long bytes = oplog.bytes() + imageBytes;
-    if (imageBytes == 0 || bytes <= oplog.settings().maxBytes()) {
+    long bytes = oplog.space().bytes() + imageBytes;
+    if (imageBytes == 0 || bytes <= oplog.space().settings().maxBytes()) {
       highWithImages = false;
       return;
     }
-    long free = oplog.freeBytes();
+    long free = oplog.space().freeBytes();
     double used = bytes / ((double) bytes + free);
     if (!highWithImages && used >= HIGH) {
       log.warn(
@@ -87,8 +87,8 @@ final class OplogSizeWarning {
 
   private static DocWriter facts(Oplog oplog, long free) {
     return new DocWriter()
-        .put("oplogBytes", oplog.bytes())
-        .put("oplogMaxBytes", oplog.settings().maxBytes())
+        .put("oplogBytes", oplog.space().bytes())
+        .put("oplogMaxBytes", oplog.space().settings().maxBytes())
         .put("freeBytes", free);
   }
 }

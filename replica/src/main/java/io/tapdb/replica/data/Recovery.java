@@ -129,7 +129,7 @@ public final class Recovery {
             .put("firstOpTime", oplog.first().toString())
             .put("lastOpTime", oplog.last().toString()));
     oplog.truncateAfter(OpTime.NULL);
-    oplog.prepareSpare();
+    oplog.space().prepareSpare();
   }
 
   /** Why oplog and store are inconsistent, or null if they are not. */

@@ -113,7 +113,7 @@ public final class Checkpoints {
   private DocWriter open(List<String> formats, Oplog log) throws IOException {
     // hold the oplog before the checkpoint is created, so that its entry cannot be dropped
     // meanwhile
-    try (OplogHold before = log.hold(data.engine().flushed())) {
+    try (OplogHold before = log.space().hold(data.engine().flushed())) {
       if (before.from().equals(OpTime.NULL)) {
         return nothingYet(log);
       }
@@ -205,7 +205,7 @@ public final class Checkpoints {
     if (held.log != data.oplog()) {
       // the data were reopened, and with them the oplog
       held.log = data.oplog();
-      held.hold = held.log.hold(held.files.at());
+      held.hold = held.log.space().hold(held.files.at());
     }
     return held.files;
   }

@@ -358,7 +358,7 @@ public final class InitialSync implements SyncRepair {
   private static void beginAt(Oplog log, CheckpointRequests.Opened opened) throws IOException {
     if (!log.has(opened.at())) {
       log.reset();
-      log.prepareSpare();
+      log.space().prepareSpare();
       log.append(opened.at(), opened.entry());
       log.commit();
     }

@@ -124,7 +124,7 @@ final class LocalOplog implements AppendListener {
 
   /** Whether an entry is too large for the oplog. */
   boolean isTooLarge(RawEntry entry) {
-    return entry.bytes().length > data.oplog().maxEntryBytes();
+    return entry.bytes().length > data.oplog().space().maxEntryBytes();
   }
 
   /** Appends an entry of another member. */

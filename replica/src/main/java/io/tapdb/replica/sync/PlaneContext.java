@@ -170,7 +170,8 @@ final class PlaneContext {
    * they are applied. A delayed member keeps all of them in its oplog.
    */
   boolean canAcceptMore() {
-    long most = Math.min(DataMetrics.MAX_UNAPPLIED, data().oplog().settings().maxBytes() / 4);
+    long most =
+        Math.min(DataMetrics.MAX_UNAPPLIED, data().oplog().space().settings().maxBytes() / 4);
     return metrics.bytesUnapplied.sum() <= most || delaySecs() > 0;
   }
 

@@ -27,8 +27,8 @@ class OplogSizeWarningTest {
   }
 
   private void grow(Oplog oplog, int segments) throws IOException {
-    while (oplog.bytes() < (long) segments * SEGMENT) {
-      oplog.prepareSpare();
+    while (oplog.space().bytes() < (long) segments * SEGMENT) {
+      oplog.space().prepareSpare();
       oplog.append(OpTime.of(++entries, 1, 1), new byte[10_000]);
       oplog.commit();
     }
@@ -74,7 +74,7 @@ class OplogSizeWarningTest {
                   .contains("\"oplogBytes\": " + 17 * SEGMENT)
                   .contains("(1:1, t1)");
             });
-    oplog.retire(oplog.last(), Long.MAX_VALUE);
+    oplog.space().retire(oplog.last(), Long.MAX_VALUE);
     watermark.look(oplog, oplog.last());
     assertThat(logged).hasSize(2);
     assertThat(logged.getLast().severity()).isEqualTo(NodeLog.Severity.INFO);

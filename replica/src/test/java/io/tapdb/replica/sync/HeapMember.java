@@ -360,7 +360,7 @@ final class HeapMember implements DirectPeers.Party {
       while (entries.next() && (upTo == null || !entries.opTime().isAfter(upTo))) {
         while (!log.hasRoomFor(entries.entry().length + 200)) {
           log.commit();
-          log.prepareSpare();
+          log.space().prepareSpare();
         }
         log.append(entries.opTime(), entries.entry());
         if (!(again && entries.opTime().equals(flushed))) {

@@ -200,7 +200,7 @@ class SecondarySideTest {
       // power fails between the two last steps of a copy
       try (Oplog log = Oplog.open(follower.disk, follower.oplog, OpTime.NULL)) {
         log.reset();
-        log.prepareSpare();
+        log.space().prepareSpare();
         log.append(first, new byte[] {5, 0, 0, 0, 0});
       }
       follower.files().storeSync(new SyncMarker("m0:27017", first, OpTime.NULL, 0));

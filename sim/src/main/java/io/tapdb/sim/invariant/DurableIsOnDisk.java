@@ -26,7 +26,7 @@ public final class DurableIsOnDisk implements Invariant {
     }
     OpTime durable = member.log().durable();
     MemoryDisk disk = member.diskAfterPowerLoss();
-    try (Oplog left = Oplog.open(disk, member.log().settings(), OpTime.NULL)) {
+    try (Oplog left = Oplog.open(disk, member.log().space().settings(), OpTime.NULL)) {
       return durable.isAfter(left.last())
           ? List.of(member + " regards " + durable + " as durable, and its disk has " + left.last())
           : List.of();

@@ -124,11 +124,11 @@ public final class HoldReaches implements Invariant, MessageObserver {
   }
 
   private void checkDrop(SimMember member, Watch watch) {
-    OplogSettings size = watch.log.settings();
+    OplogSettings size = watch.log.space().settings();
     if (watch.log.usedBytes() > size.maxBytes() + 2L * size.segmentBytes()) {
       world.coverage().count(Coverage.Event.LOG_HELD);
     }
-    if (watch.log.bytes() + 2L * size.segmentBytes() >= 2 * size.maxBytes()) {
+    if (watch.log.space().bytes() + 2L * size.segmentBytes() >= 2 * size.maxBytes()) {
       return;
     }
     OpTime dropped = origin.book().committedBefore(watch.log.first());

@@ -229,7 +229,7 @@ public final class Restoration {
     }
     try (Oplog log = Oplog.open(target.oplogDisk(), FIRST_SEGMENT, OpTime.NULL)) {
       log.reset();
-      log.prepareSpare();
+      log.space().prepareSpare();
       log.append(first, note(first, now));
     }
     if (target.readOnly()) {

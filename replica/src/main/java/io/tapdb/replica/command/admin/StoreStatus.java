@@ -48,8 +48,8 @@ public final class StoreStatus {
         .putTimestamp("ts", latest.timestamp())
         .put("t", latest.term())
         .close()
-        .put("sizeBytes", data.oplog().bytes())
+        .put("sizeBytes", data.oplog().space().bytes())
         .put("usedBytes", data.oplog().usedBytes())
-        .put("maxBytes", data.oplog().settings().maxBytes());
+        .put("maxBytes", data.oplog().space().settings().maxBytes());
   }
 }

@@ -88,15 +88,15 @@ public final class CollStatsCommand extends Command {
     Oplog oplog = data.oplog();
     reply
         .putCount("size", oplog.usedBytes() / scale)
-        .putCount("storageSize", oplog.bytes() / scale)
+        .putCount("storageSize", oplog.space().bytes() / scale)
         .put("totalIndexSize", 0)
-        .putCount("totalSize", oplog.bytes() / scale)
+        .putCount("totalSize", oplog.space().bytes() / scale)
         .open("indexSizes")
         .close()
         .put("nindexes", 0)
         .put("capped", true)
         .put("max", 0)
-        .putCount("maxSize", oplog.settings().maxBytes() / scale);
+        .putCount("maxSize", oplog.space().settings().maxBytes() / scale);
   }
 
   private static void capped(Doc options, int scale, DocWriter reply) {

@@ -105,7 +105,7 @@ public final class ListCollectionsCommand extends Command {
             .put("type", "collection")
             .open("options")
             .put("capped", true)
-            .put("size", data.oplog().settings().maxBytes())
+            .put("size", data.oplog().space().settings().maxBytes())
             .put("autoIndexId", false)
             .close()
             .open("info")

@@ -317,7 +317,7 @@ public final class FeedHolds {
     OplogHold before = hold;
     if (present != oplog || !Objects.equals(oldest, before == null ? null : before.from())) {
       oplog = present;
-      hold = oldest == null ? null : present.hold(oldest);
+      hold = oldest == null ? null : present.space().hold(oldest);
       if (before != null) {
         before.close();
       }
