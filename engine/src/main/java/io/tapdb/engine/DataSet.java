@@ -110,7 +110,7 @@ final class DataSet implements AutoCloseable {
       return readView();
     }
     if (at.isPinned()) {
-      store.historyRequested();
+      store.maintenance().historyRequested();
     }
     long timestamp = at.timestamp();
     Snapshot snapshot = at.hasBegun() ? store.openAt(timestamp) : store.openNear(timestamp);

@@ -284,7 +284,7 @@ public final class Engine implements AutoCloseable {
 
   /** Entries up to this one can never be rolled back, so they may be flushed. */
   public void advanceStable(OpTime opTime) {
-    replicated.store().advanceStable(opTime);
+    replicated.store().maintenance().advanceStable(opTime);
   }
 
   /** Whether writes, or entries from another member, wait until something is flushed or spilled. */
@@ -306,7 +306,7 @@ public final class Engine implements AutoCloseable {
     if (localJournal.isBehind()) {
       local.lane().runBetweenWrites(localJournal::catchUp);
     }
-    boolean worked = replicated.store().maintain(nowMillis);
+    boolean worked = replicated.store().maintenance().maintain(nowMillis);
     replicated.lane().resume();
     return worked;
   }
@@ -317,7 +317,7 @@ public final class Engine implements AutoCloseable {
    * @return whether there was any
    */
   public boolean dropHistory() {
-    return replicated.store().dropHistory();
+    return replicated.store().maintenance().dropHistory();
   }
 
   /** Earlier states of the replicated data. */
@@ -395,7 +395,7 @@ public final class Engine implements AutoCloseable {
 
   /** Sets how long history is kept for snapshot reads, as far as memory allows. */
   public void keepHistory(long millis) {
-    replicated.store().keepHistory(millis);
+    replicated.store().maintenance().keepHistory(millis);
   }
 
   /** Refuses writes from now on, before the stores are closed; waiting ones fail. */

@@ -52,7 +52,7 @@ final class LocalJournal implements Journal {
   @Override
   public void writeCompleted() {
     store.seal();
-    store.advanceStable(store.published());
+    store.maintenance().advanceStable(store.published());
     var unused = writeThrough();
   }
 
@@ -73,7 +73,7 @@ final class LocalJournal implements Journal {
     try {
       boolean more = true;
       while (more) {
-        more = store.maintain(clock.millis());
+        more = store.maintenance().maintain(clock.millis());
       }
       behind = false;
     } catch (DiskFullException full) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
-import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -14,23 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * node, which are derived from its log.
  *
  * <p><b>Threads.</b> Only the commit lane puts and publishes; only one maintenance thread flushes
- * and spills; any thread reads through {@link Snapshot}. Lane and maintenance meet when they
- * replace the {@link View}, under this object's lock, which is never held during I/O.
- *
- * <p><b>A flush</b> takes the oldest sealed layer once everything in it is stable, in this order:
- *
- * <ol>
- *   <li>the layer's entries and its last optime are written atomically and durably to the stable
- *       store;
- *   <li>the number of the flush is incremented: from now on values read before must not be put into
- *       the cache;
- *   <li>each key of the layer is updated in the cache, or removed from it, and so is its page;
- *   <li>a view without the layer, over the new state, replaces the old one.
- * </ol>
- *
- * Until the last step readers find the layer's keys in the layer, so they do not look them up in
- * the cache; after it the cache is current. A reader of an old view ignores values of a later flush
- * than its own. So a cached value is never too old or too new.
+ * and spills, in {@link StoreMaintenance}; any thread reads through {@link Snapshot}. Lane and
+ * maintenance meet when they replace the {@link View}, under this object's lock, which is never
+ * held during I/O.
  */
 public final class VersionStore implements AutoCloseable {
   private static final long MIN_MEMTABLE_BYTES = 256 << 10;
@@ -47,16 +33,14 @@ public final class VersionStore implements AutoCloseable {
   private final AgeMarks ages = new AgeMarks(this, counters);
   private final AtomicInteger views = new AtomicInteger();
   private final SealedLayers sealed = new SealedLayers();
-  private final DroppedTables droppedTables = new DroppedTables();
+  private final StoreMaintenance maintenance;
 
   private Memtable active;
   private List<Integer> droppedInActive = new ArrayList<>();
   private OpTime lastPut;
   private volatile View view;
   private volatile OpTime published;
-  private volatile OpTime stable;
   private volatile long flush;
-  private volatile boolean historyRequested;
 
   /**
    * Opens a store with the content of the stable store; entries after {@link #flushed} are put
@@ -71,10 +55,11 @@ public final class VersionStore implements AutoCloseable {
     this.history = new History(settings);
     OpTime flushed = base.flushed();
     this.published = flushed;
-    this.stable = flushed;
     this.lastPut = flushed;
     this.active = new Memtable(flushed.timestamp());
     this.view = new View(List.of(active), shareStableStore(flushed), views);
+    this.maintenance =
+        new StoreMaintenance(this, base, scratch, sealed, history, counters, settings.spillBytes());
     readCounters();
   }
 
@@ -87,7 +72,7 @@ public final class VersionStore implements AutoCloseable {
       try (EntryCursor rows = snapshot.scan(Tables.COUNTERS, KeyRange.ALL, false)) {
         while (rows.next()) {
           if (DroppedTables.isNote(rows.key())) {
-            droppedTables.load(rows.key());
+            maintenance.droppedTables().load(rows.key());
           } else {
             counters.load(
                 Tables.table(rows.key()),
@@ -104,6 +89,10 @@ public final class VersionStore implements AutoCloseable {
 
   public AgeMarks ages() {
     return ages;
+  }
+
+  public StoreMaintenance maintenance() {
+    return maintenance;
   }
 
   long currentFlush() {
@@ -191,14 +180,6 @@ public final class VersionStore implements AutoCloseable {
     }
   }
 
-  /**
-   * Called for each snapshot read, which will open the same state again with {@link #openAt}: for a
-   * while, history that does not fit into memory is then kept on disk.
-   */
-  public void historyRequested() {
-    historyRequested = true;
-  }
-
   /** Permanently empties tables of the stable store, before anything has been put or read. */
   public synchronized void clear(List<Integer> tables) throws IOException {
     stableStore.dropTables(tables);
@@ -251,7 +232,7 @@ public final class VersionStore implements AutoCloseable {
     return room == Long.MAX_VALUE || room > unflushedBytes();
   }
 
-  private synchronized long unflushedBytes() {
+  synchronized long unflushedBytes() {
     return active.heapBytes() + sealed.heapBytes();
   }
 
@@ -307,14 +288,14 @@ public final class VersionStore implements AutoCloseable {
     if (active.tables().isEmpty()) {
       return;
     }
-    Map<Integer, CollectionTotals> changed = new java.util.TreeMap<>();
+    Map<Integer, CollectionTotals> changed = new TreeMap<>();
     for (int table : active.countedTables()) {
       changed.put(table, totals(table));
     }
     sealed.add(new SealedLayer(active, lastPut, active.tables(), changed, droppedInActive));
     droppedInActive = new ArrayList<>();
     active = new Memtable(lastPut.timestamp());
-    replaceView(view.sharedBase());
+    renewView();
   }
 
   /** Whether a record changed after that timestamp; true if that is no longer known. */
@@ -331,112 +312,27 @@ public final class VersionStore implements AutoCloseable {
 
   // ---- maintenance ----
 
-  /**
-   * Marks entries up to this one as stable: they can never be rolled back, so they may be flushed.
-   */
-  public void advanceStable(OpTime opTime) {
-    if (opTime.isAfter(stable)) {
-      stable = opTime;
-    }
-  }
-
-  /**
-   * Flushes or spills one layer, or frees dropped tables, if needed.
-   *
-   * @return whether anything was done, so that there may be more
-   * @throws IOException when the disk fails or is full; nothing is lost and the call can be retried
-   */
-  public boolean maintain(long nowMillis) throws IOException {
-    try {
-      return work(nowMillis);
-    } catch (DiskFullException full) {
-      if (dropHistory()) {
-        return true;
-      }
-      throw full;
-    }
-  }
-
-  /**
-   * Drops the history, because writes need its disk space.
-   *
-   * @return whether there was any
-   */
-  public boolean dropHistory() {
-    List<View> past;
-    synchronized (this) {
-      past = history.clear();
-    }
-    past.forEach(View::release);
-    return !past.isEmpty();
-  }
-
-  private boolean work(long nowMillis) throws IOException {
-    SealedLayer oldest;
-    History.Past crowding;
-    trimHistory(nowMillis);
-    synchronized (this) {
-      crowding = history.nextToSpill(unflushedBytes());
-      oldest = sealed.oldest();
-    }
-    if (crowding != null) {
-      SpilledLayer spilled = SpilledLayer.of((Memtable) crowding.layer(), spillStore);
-      synchronized (this) {
-        history.spilled(crowding, spilled);
-      }
-      return true;
-    }
-    if (oldest != null && !oldest.last().isAfter(stable)) {
-      flush(oldest, nowMillis);
-      return true;
-    }
-    return droppedTables.empty(stableStore) || spillOne();
-  }
-
-  private void trimHistory(long nowMillis) {
-    List<View> dropped;
-    synchronized (this) {
-      if (historyRequested) {
-        historyRequested = false;
-        history.noteSnapshotRead(nowMillis);
-      }
-      // history keeps deleted data on disk, so it is dropped when the stable store has no room
-      dropped = stableStoreHasRoom() ? history.trim(nowMillis, unflushedBytes()) : history.clear();
-    }
-    dropped.forEach(View::release);
-  }
-
-  private void flush(SealedLayer oldest, long nowMillis) throws IOException {
-    stableStore.flush(new FlushEntries(oldest, droppedTables.emptied()), oldest.last());
-    droppedTables.flushed(oldest.dropped());
-    counters.forget(oldest.dropped());
+  /** Increments the number of the flush, and returns it. */
+  long nextFlush() {
     long number = flush + 1;
     flush = number;
-    CachedBase.refresh(cache, oldest, number);
-    synchronized (this) {
-      sealed.removeOldest();
-      View before = view;
-      view = new View(sealed.withActive(active), shareStableStore(oldest.last()), views);
-      history.add(before.withOnly(oldest.layer()), nowMillis);
-      before.release();
-    }
-    trimHistory(nowMillis);
+    return number;
   }
 
-  private boolean spillOne() throws IOException {
-    SealedLayer candidate;
-    synchronized (this) {
-      candidate = sealed.oldestOnHeap();
-      if (candidate == null || sealed.heapBytes() <= settings.spillBytes()) {
-        return false;
-      }
-    }
-    SpilledLayer spilled = SpilledLayer.of((Memtable) candidate.layer(), spillStore);
-    synchronized (this) {
-      sealed.replace(candidate, candidate.with(spilled));
-      replaceView(view.sharedBase());
-    }
-    return true;
+  /**
+   * Replaces the view by one over the stable store as flushed up to that entry; under the lock.
+   *
+   * @return the old view, which the caller has to release
+   */
+  View viewAfterFlush(OpTime flushed) {
+    View before = view;
+    view = new View(sealed.withActive(active), shareStableStore(flushed), views);
+    return before;
+  }
+
+  /** Replaces the view after the layers have changed; under the lock. */
+  void renewView() {
+    replaceView(view.sharedBase());
   }
 
   private void replaceView(View.SharedBase sharedBase) {
@@ -456,11 +352,6 @@ public final class VersionStore implements AutoCloseable {
         sealed.spilled(),
         "flushes",
         flush);
-  }
-
-  /** Sets how long history is kept for snapshot reads, as far as memory allows. */
-  public synchronized void keepHistory(long millis) {
-    history.keepFor(millis);
   }
 
   /** Whether no snapshot is open; drops the history to find out. */

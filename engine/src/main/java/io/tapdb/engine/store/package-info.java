@@ -5,8 +5,8 @@
  * <p>{@link io.tapdb.engine.store.VersionStore} is the entry point. Writes go into a {@code
  * Memtable}; sealed ones wait until they are stable and are flushed into the {@link
  * io.tapdb.engine.store.StableStore}, or spilled to {@link io.tapdb.engine.store.SpillStore} when
- * they have to wait too long. Reads see one timestamp through a {@link
- * io.tapdb.engine.store.Snapshot}, over a {@code View} that keeps what it needs alive. {@link
- * io.tapdb.engine.store.RecordCache} caches frequently read values.
+ * they have to wait too long ({@link io.tapdb.engine.store.StoreMaintenance}). Reads see one
+ * timestamp through a {@link io.tapdb.engine.store.Snapshot}, over a {@code View} that keeps what
+ * it needs alive. {@link io.tapdb.engine.store.RecordCache} caches frequently read values.
  */
 package io.tapdb.engine.store;

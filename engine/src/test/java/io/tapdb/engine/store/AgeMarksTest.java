@@ -46,8 +46,8 @@ class AgeMarksTest {
 
   private void flush() throws IOException {
     store.seal();
-    store.advanceStable(store.published());
-    while (store.maintain(0)) {
+    store.maintenance().advanceStable(store.published());
+    while (store.maintenance().maintain(0)) {
       // each call flushes one layer
     }
   }

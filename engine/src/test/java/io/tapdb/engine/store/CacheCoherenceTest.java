@@ -44,8 +44,8 @@ class CacheCoherenceTest {
           threads.submit(
               () -> {
                 while (!done.get()) {
-                  store.advanceStable(store.published());
-                  store.maintain(0);
+                  store.maintenance().advanceStable(store.published());
+                  store.maintenance().maintain(0);
                 }
                 return null;
               });

@@ -50,8 +50,8 @@ class PagedReadsTest {
 
     void flush() throws IOException {
       store.seal();
-      store.advanceStable(store.published());
-      store.maintain(0);
+      store.maintenance().advanceStable(store.published());
+      store.maintenance().maintain(0);
     }
 
     long cachedEntries() {

@@ -146,16 +146,16 @@ class VersionStoreBudgetTest {
       put(store, entry);
     }
     assertThat(statistic(store, "sealedLayers")).isEqualTo(3);
-    store.advanceStable(at(5));
-    assertThat(store.maintain(0)).isTrue();
-    assertThat(store.maintain(0)).isTrue();
-    assertThat(store.maintain(0)).isFalse();
+    store.maintenance().advanceStable(at(5));
+    assertThat(store.maintenance().maintain(0)).isTrue();
+    assertThat(store.maintenance().maintain(0)).isTrue();
+    assertThat(store.maintenance().maintain(0)).isFalse();
     assertThat(flushes).containsExactly(at(2), at(4));
-    store.advanceStable(at(3));
-    assertThat(store.maintain(0)).as("what is stable stays so").isFalse();
-    store.advanceStable(at(7));
-    assertThat(store.maintain(0)).isTrue();
-    assertThat(store.maintain(0)).isFalse();
+    store.maintenance().advanceStable(at(3));
+    assertThat(store.maintenance().maintain(0)).as("what is stable stays so").isFalse();
+    store.maintenance().advanceStable(at(7));
+    assertThat(store.maintenance().maintain(0)).isTrue();
+    assertThat(store.maintenance().maintain(0)).isFalse();
     assertThat(flushes).containsExactly(at(2), at(4), at(6));
     assertThat(statistic(store, "flushes")).isEqualTo(3);
     assertThat(store.currentFlush()).isEqualTo(3);
@@ -171,8 +171,8 @@ class VersionStoreBudgetTest {
     assertThat(store.hasRoom()).isTrue();
     put(store, 8);
     assertThat(store.hasRoom()).isFalse();
-    store.advanceStable(at(4));
-    assertThat(store.maintain(0)).isTrue();
+    store.maintenance().advanceStable(at(4));
+    assertThat(store.maintenance().maintain(0)).isTrue();
     assertThat(store.hasRoom()).isTrue();
   }
 
@@ -182,7 +182,7 @@ class VersionStoreBudgetTest {
     for (int entry = 1; entry <= 400; entry++) {
       assertThat(store.hasRoom()).as("before entry %s", entry).isTrue();
       put(store, entry);
-      while (store.maintain(0)) {
+      while (store.maintenance().maintain(0)) {
         // nothing is stable, so all of it is spilled
       }
     }
@@ -213,15 +213,15 @@ class VersionStoreBudgetTest {
     VersionStore store = store(settings(2 * ENTRY, 1 << 30, 1 << 20));
     put(store, 1);
     put(store, 2);
-    store.advanceStable(at(2));
-    assertThat(store.maintain(0)).isTrue();
+    store.maintenance().advanceStable(at(2));
+    assertThat(store.maintenance().maintain(0)).isTrue();
     put(store, 3);
     Snapshot past = store.openAt(1);
     assertThat(past.record(RECORDS, 1)).hasSize(100);
     assertThat(past.record(RECORDS, 2)).isNull();
     past.close();
     room = 1;
-    store.maintain(0);
+    store.maintenance().maintain(0);
     assertThat(store.openAt(1)).isNull();
     assertThat(store.openAt(3)).isNotNull();
   }
@@ -231,8 +231,8 @@ class VersionStoreBudgetTest {
     VersionStore store = store(settings(2 * ENTRY, 1 << 30, 4 * ENTRY));
     for (int entry = 1; entry <= 8; entry++) {
       put(store, entry);
-      store.advanceStable(at(entry));
-      store.maintain(0);
+      store.maintenance().advanceStable(at(entry));
+      store.maintenance().maintain(0);
     }
     assertThat(flushes).containsExactly(at(2), at(4), at(6), at(8));
     List<Long> readable = new ArrayList<>();
@@ -263,8 +263,8 @@ class VersionStoreBudgetTest {
           at(entry),
           new byte[(int) settings.memtableBytes() / 10]);
       store.publish(at(entry));
-      store.advanceStable(at(entry));
-      store.maintain(0);
+      store.maintenance().advanceStable(at(entry));
+      store.maintenance().maintain(0);
     }
     return entry;
   }
@@ -289,7 +289,7 @@ class VersionStoreBudgetTest {
     VersionStore store = store(settings);
     put(store, 1);
     put(store, 2);
-    store.historyRequested();
+    store.maintenance().historyRequested();
     long last = fillMemtables(store, settings, 20);
     assertThat(scratch.open()).isBetween(12, 19);
     for (long timestamp : new long[] {1, last / 2, last - 1}) {
@@ -299,7 +299,7 @@ class VersionStoreBudgetTest {
       assertThat(past.record(RECORDS, timestamp + 1)).isNull();
       past.close();
     }
-    store.maintain(settings.historyMillis() + 1);
+    store.maintenance().maintain(settings.historyMillis() + 1);
     assertThat(store.openAt(1)).isNull();
     assertThat(scratch.open()).isZero();
   }
@@ -309,20 +309,20 @@ class VersionStoreBudgetTest {
     StoreSettings settings = StoreSettings.ofHeap(1);
     VersionStore store = store(settings);
     put(store, 1);
-    store.historyRequested();
+    store.maintenance().historyRequested();
     fillMemtables(store, settings, 8);
-    while (store.maintain(0)) {
+    while (store.maintenance().maintain(0)) {
       assertThat(scratch.open()).isPositive();
     }
     put(store, store.published().timestamp() + 1);
     store.seal();
-    store.advanceStable(store.published());
+    store.maintenance().advanceStable(store.published());
     heap.full(true);
-    assertThat(store.maintain(0)).as("it is to be tried again").isTrue();
+    assertThat(store.maintenance().maintain(0)).as("it is to be tried again").isTrue();
     assertThat(scratch.open()).isZero();
-    assertThatThrownBy(() -> store.maintain(0)).isInstanceOf(DiskFullException.class);
+    assertThatThrownBy(() -> store.maintenance().maintain(0)).isInstanceOf(DiskFullException.class);
     heap.full(false);
-    assertThat(store.maintain(0)).isTrue();
+    assertThat(store.maintenance().maintain(0)).isTrue();
     assertThat(store.flushed()).isEqualTo(store.published());
   }
 
@@ -350,8 +350,8 @@ class VersionStoreBudgetTest {
     store.seal();
     store.count(RECORDS, 1, 1, 9, 0);
     put(store, 2);
-    store.advanceStable(at(1));
-    assertThat(store.maintain(0)).isTrue();
+    store.maintenance().advanceStable(at(1));
+    assertThat(store.maintenance().maintain(0)).isTrue();
     VersionStore again = store(settings(1 << 20, 1 << 30, 0));
     assertThat(again.published()).isEqualTo(at(1));
     assertThat(again.totals(RECORDS))
@@ -368,8 +368,8 @@ class VersionStoreBudgetTest {
       store.seal();
       put(store, 2);
       assertThat(snapshot.isOutdated()).isFalse();
-      store.advanceStable(at(1));
-      assertThat(store.maintain(0)).isTrue();
+      store.maintenance().advanceStable(at(1));
+      assertThat(store.maintenance().maintain(0)).isTrue();
       assertThat(snapshot.isOutdated()).isTrue();
       assertThat(snapshot.record(RECORDS, 1)).hasSize(100);
       assertThat(snapshot.record(RECORDS, 2)).isNull();
@@ -383,8 +383,8 @@ class VersionStoreBudgetTest {
     store.put(OTHER, Tables.recordKey(1), at(2), new byte[1]);
     store.publish(at(2));
     store.seal();
-    store.advanceStable(at(2));
-    assertThat(store.maintain(0)).isTrue();
+    store.maintenance().advanceStable(at(2));
+    assertThat(store.maintenance().maintain(0)).isTrue();
     VersionStore again = store(settings(1 << 20, 1 << 30, 0));
     again.clear(List.of(RECORDS));
     try (Snapshot snapshot = again.open()) {

@@ -61,8 +61,8 @@ class VersionStoreTest {
     void run() throws IOException {
       for (int step = 0; step < 600; step++) {
         switch (random.nextInt(20)) {
-          case 0, 1 -> store.advanceStable(at(random.nextLong(log.size())));
-          case 2, 3, 4 -> store.maintain(now += 100);
+          case 0, 1 -> store.maintenance().advanceStable(at(random.nextLong(log.size())));
+          case 2, 3, 4 -> store.maintenance().maintain(now += 100);
           case 5 -> store.seal();
           case 6, 7 -> open();
           case 8 -> close();
@@ -122,7 +122,7 @@ class VersionStoreTest {
     private void checkPast() {
       int entry = random.nextInt(states.size());
       if (random.nextBoolean()) {
-        store.historyRequested();
+        store.maintenance().historyRequested();
       }
       Snapshot snapshot = store.openAt(entry);
       if (snapshot != null) {
@@ -196,7 +196,7 @@ class VersionStoreTest {
   }
 
   private static void maintainAll(VersionStore store) throws IOException {
-    while (store.maintain(0)) {
+    while (store.maintenance().maintain(0)) {
       assertThat(store.statistics()).isNotEmpty();
     }
   }
@@ -208,10 +208,10 @@ class VersionStoreTest {
     maintainAll(store);
     assertThat(base.flushed()).isEqualTo(OpTime.NULL);
     assertThat(scratch.open()).isPositive();
-    store.advanceStable(at(100));
+    store.maintenance().advanceStable(at(100));
     maintainAll(store);
     assertThat(base.flushed().timestamp()).isBetween(50L, 100L);
-    store.advanceStable(at(199));
+    store.maintenance().advanceStable(at(199));
     store.seal();
     maintainAll(store);
     assertThat(base.flushed()).isEqualTo(at(199));
@@ -239,9 +239,9 @@ class VersionStoreTest {
     VersionStore store = store();
     fill(store, 1, 100);
     store.seal();
-    store.advanceStable(at(99));
+    store.maintenance().advanceStable(at(99));
     base.full(true);
-    assertThatThrownBy(() -> store.maintain(0)).isInstanceOf(DiskFullException.class);
+    assertThatThrownBy(() -> store.maintenance().maintain(0)).isInstanceOf(DiskFullException.class);
     try (Snapshot snapshot = store.open()) {
       assertThat(snapshot.record(RECORDS, 50)).isNotNull();
     }
@@ -255,13 +255,13 @@ class VersionStoreTest {
     VersionStore store = store();
     fill(store, 1, 10);
     store.seal();
-    store.advanceStable(at(100));
+    store.maintenance().advanceStable(at(100));
     maintainAll(store);
     store.put(Tables.CATALOG, new byte[] {1}, at(10), null);
     store.noteDropped(List.of(RECORDS));
     store.publish(at(10));
     store.seal();
-    assertThat(store.maintain(0)).isTrue();
+    assertThat(store.maintenance().maintain(0)).isTrue();
     assertThat(base.sizeOf(List.of(RECORDS))).isPositive();
     VersionStore again = store();
     maintainAll(again);
@@ -269,7 +269,7 @@ class VersionStoreTest {
     again.put(Tables.CATALOG, new byte[] {2}, at(11), null);
     again.publish(at(11));
     again.seal();
-    again.advanceStable(at(11));
+    again.maintenance().advanceStable(at(11));
     maintainAll(again);
     assertThat(base.sizeOf(List.of(Tables.COUNTERS))).isZero();
   }
@@ -286,7 +286,7 @@ class VersionStoreTest {
     assertThat(store.prefixChangedSince(INDEX, new byte[] {1}, 4)).isFalse();
     store.seal();
     assertThat(store.recordChangedSince(RECORDS, 2, 2)).isFalse();
-    store.advanceStable(at(4));
+    store.maintenance().advanceStable(at(4));
     maintainAll(store);
     assertThat(store.recordChangedSince(RECORDS, 2, 2)).isTrue();
     assertThat(store.recordChangedSince(RECORDS, 2, 4)).isFalse();
@@ -301,7 +301,7 @@ class VersionStoreTest {
       assertThat(snapshot.record(RECORDS, 77)).isNull();
     }
     store.seal();
-    store.advanceStable(at(2));
+    store.maintenance().advanceStable(at(2));
     maintainAll(store);
     try (Snapshot snapshot = store.open().memoryOnly()) {
       assertThatThrownBy(() -> snapshot.record(RECORDS, 1)).isInstanceOf(WouldBlock.class);
@@ -332,13 +332,13 @@ class VersionStoreTest {
     VersionStore store = store();
     fill(store, 1, 20);
     store.seal();
-    store.advanceStable(at(100));
-    store.maintain(1000);
+    store.maintenance().advanceStable(at(100));
+    store.maintenance().maintain(1000);
     Snapshot past = store.openAt(5);
     assertThat(past.record(RECORDS, 5)).isNotNull();
     assertThat(past.record(RECORDS, 6)).isNull();
     past.close();
-    store.maintain(2001);
+    store.maintenance().maintain(2001);
     assertThat(store.openAt(5)).isNull();
     assertThat(store.openAt(20)).isNull();
   }
@@ -366,10 +366,10 @@ class VersionStoreTest {
     store.noteDropped(List.of(RECORDS));
     store.publish(at(3));
     store.seal();
-    store.advanceStable(at(3));
+    store.maintenance().advanceStable(at(3));
     assertThat(store.totals(RECORDS))
         .isEqualTo(new CollectionTotals(2, 20, 2, at(2).timestamp(), 0));
-    assertThat(store.maintain(1)).isTrue();
+    assertThat(store.maintenance().maintain(1)).isTrue();
     assertThat(store.totals(RECORDS)).isEqualTo(CollectionTotals.NONE);
     assertThat(store.published(RECORDS)).isEqualTo(CollectionTotals.NONE);
     store.close();

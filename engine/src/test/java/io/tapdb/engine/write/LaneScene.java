@@ -207,9 +207,9 @@ final class LaneScene {
   /** Flushes everything. */
   void makeRoom() {
     store.seal();
-    store.advanceStable(store.published());
+    store.maintenance().advanceStable(store.published());
     try {
-      while (store.maintain(millis)) {
+      while (store.maintenance().maintain(millis)) {
         // each iteration frees a layer
       }
     } catch (IOException failure) {

@@ -147,8 +147,8 @@ public class PointUpdatePlan {
   private void commit(WriteContext with) throws IOException {
     lane.submit(new UpdateOne(statement(), with), false, PointUpdatePlan.<UpdateResult>done());
     if (!store.hasRoom()) {
-      store.advanceStable(store.published());
-      while (store.maintain(0)) {
+      store.maintenance().advanceStable(store.published());
+      while (store.maintenance().maintain(0)) {
         // each round flushes a layer
       }
     }

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store;
+
+import io.tapdb.oplog.DiskFullException;
+import io.tapdb.oplog.OpTime;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Frees the memory of a {@link VersionStore}: flushes sealed layers that are stable, spills those
+ * that have to wait, trims the history, and empties dropped tables.
+ *
+ * <p><b>Threads.</b> One thread at a time calls {@link #maintain}. The sealed layers and the
+ * history are guarded by the store's lock, which is not held while a layer is written.
+ *
+ * <p><b>A flush</b> takes the oldest sealed layer once everything in it is stable, in this order:
+ *
+ * <ol>
+ *   <li>the layer's entries and its last optime are written atomically and durably to the stable
+ *       store;
+ *   <li>the number of the flush is incremented: from now on values read before must not be put into
+ *       the cache;
+ *   <li>each key of the layer is updated in the cache, or removed from it, and so is its page;
+ *   <li>a view without the layer, over the new state, replaces the old one.
+ * </ol>
+ *
+ * Until the last step readers find the layer's keys in the layer, so they do not look them up in
+ * the cache; after it the cache is current. A reader of an old view ignores values of a later flush
+ * than its own. So a cached value is never too old or too new.
+ */
+public final class StoreMaintenance {
+  private final VersionStore store;
+  private final StableStore stableStore;
+  private final SpillStore spillStore;
+  private final SealedLayers sealed;
+  private final History history;
+  private final Counters counters;
+  private final long spillBytes;
+  private final DroppedTables droppedTables = new DroppedTables();
+  private volatile OpTime stable;
+  private volatile boolean historyRequested;
+
+  StoreMaintenance(
+      VersionStore store,
+      StableStore stableStore,
+      SpillStore spillStore,
+      SealedLayers sealed,
+      History history,
+      Counters counters,
+      long spillBytes) {
+    this.store = store;
+    this.stableStore = stableStore;
+    this.spillStore = spillStore;
+    this.sealed = sealed;
+    this.history = history;
+    this.counters = counters;
+    this.spillBytes = spillBytes;
+    this.stable = store.published();
+  }
+
+  DroppedTables droppedTables() {
+    return droppedTables;
+  }
+
+  /**
+   * Marks entries up to this one as stable: they can never be rolled back, so they may be flushed.
+   */
+  public void advanceStable(OpTime opTime) {
+    if (opTime.isAfter(stable)) {
+      stable = opTime;
+    }
+  }
+
+  /**
+   * Called for each snapshot read, which will open the same state again with {@link
+   * VersionStore#openAt}: for a while, history that does not fit into memory is then kept on disk.
+   */
+  public void historyRequested() {
+    historyRequested = true;
+  }
+
+  /** Sets how long history is kept for snapshot reads, as far as memory allows. */
+  public void keepHistory(long millis) {
+    synchronized (store) {
+      history.keepFor(millis);
+    }
+  }
+
+  /**
+   * Flushes or spills one layer, or frees dropped tables, if needed.
+   *
+   * @return whether anything was done, so that there may be more
+   * @throws IOException when the disk fails or is full; nothing is lost and the call can be retried
+   */
+  public boolean maintain(long nowMillis) throws IOException {
+    try {
+      return work(nowMillis);
+    } catch (DiskFullException full) {
+      if (dropHistory()) {
+        return true;
+      }
+      throw full;
+    }
+  }
+
+  /**
+   * Drops the history, because writes need its disk space.
+   *
+   * @return whether there was any
+   */
+  public boolean dropHistory() {
+    List<View> past;
+    synchronized (store) {
+      past = history.clear();
+    }
+    past.forEach(View::release);
+    return !past.isEmpty();
+  }
+
+  private boolean work(long nowMillis) throws IOException {
+    SealedLayer oldest;
+    History.Past crowding;
+    trimHistory(nowMillis);
+    synchronized (store) {
+      crowding = history.nextToSpill(store.unflushedBytes());
+      oldest = sealed.oldest();
+    }
+    if (crowding != null) {
+      SpilledLayer spilled = SpilledLayer.of((Memtable) crowding.layer(), spillStore);
+      synchronized (store) {
+        history.spilled(crowding, spilled);
+      }
+      return true;
+    }
+    if (oldest != null && !oldest.last().isAfter(stable)) {
+      flush(oldest, nowMillis);
+      return true;
+    }
+    return droppedTables.empty(stableStore) || spillOne();
+  }
+
+  private void trimHistory(long nowMillis) {
+    List<View> dropped;
+    synchronized (store) {
+      if (historyRequested) {
+        historyRequested = false;
+        history.noteSnapshotRead(nowMillis);
+      }
+      // history keeps deleted data on disk, so it is dropped when the stable store has no room
+      dropped =
+          store.stableStoreHasRoom()
+              ? history.trim(nowMillis, store.unflushedBytes())
+              : history.clear();
+    }
+    dropped.forEach(View::release);
+  }
+
+  private void flush(SealedLayer oldest, long nowMillis) throws IOException {
+    stableStore.flush(new FlushEntries(oldest, droppedTables.emptied()), oldest.last());
+    droppedTables.flushed(oldest.dropped());
+    counters.forget(oldest.dropped());
+    long number = store.nextFlush();
+    CachedBase.refresh(store.cache(), oldest, number);
+    synchronized (store) {
+      sealed.removeOldest();
+      View before = store.viewAfterFlush(oldest.last());
+      history.add(before.withOnly(oldest.layer()), nowMillis);
+      before.release();
+    }
+    trimHistory(nowMillis);
+  }
+
+  private boolean spillOne() throws IOException {
+    SealedLayer candidate;
+    synchronized (store) {
+      candidate = sealed.oldestOnHeap();
+      if (candidate == null || sealed.heapBytes() <= spillBytes) {
+        return false;
+      }
+    }
+    SpilledLayer spilled = SpilledLayer.of((Memtable) candidate.layer(), spillStore);
+    synchronized (store) {
+      sealed.replace(candidate, candidate.with(spilled));
+      store.renewView();
+    }
+    return true;
+  }
+}
