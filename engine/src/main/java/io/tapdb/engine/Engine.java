@@ -16,7 +16,6 @@ import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
-import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.engine.write.CommitLane;
@@ -29,8 +28,6 @@ import io.tapdb.engine.write.UnfinishedBuild;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -40,7 +37,7 @@ import java.util.function.Supplier;
  * <p>Life cycle: {@link #open}, then {@link #replay} of every logged entry after {@link #flushed},
  * then {@link #finishRecovery}; from then on reads and writes from any thread through {@link
  * #reads}, {@link #writes}, {@link #catalogChanges} and {@link #listings}, while one thread calls
- * {@link #maintain}.
+ * {@link EngineMaintenance#maintain}.
  */
 public final class Engine implements AutoCloseable {
   /** Budgets for local data. Each local write is flushed immediately, so little is needed. */
@@ -51,7 +48,7 @@ public final class Engine implements AutoCloseable {
   private final EnginePorts ports;
   private final DataSet replicated;
   private final DataSet local;
-  private final LocalJournal localJournal;
+  private final EngineMaintenance maintenance;
   private final Reads reads;
   private final Writes writes;
   private final Outputs outputs;
@@ -75,7 +72,7 @@ public final class Engine implements AutoCloseable {
     this.ports = ports;
     this.replicated = replicated;
     this.local = local;
-    this.localJournal = localJournal;
+    this.maintenance = new EngineMaintenance(ports, replicated, local, localJournal);
     Function<Namespace, DataSet> sets = namespace -> namespace.isLocal() ? local : replicated;
     Queries queries = new Queries(ports.clock(), ports.random(), ports.spills());
     Aggregations aggregations =
@@ -171,28 +168,10 @@ public final class Engine implements AutoCloseable {
       long filledTo = 0;
       while (filledTo != IndexFilling.DONE) {
         filledTo = replicatedBuilds.fill(ended, filledTo);
-        makeRoom();
+        maintenance.makeRoom();
       }
     }
     replicated.lane().replay(entry);
-  }
-
-  /**
-   * Flushes while memory is too full for another write; for recovery, when no thread does that in
-   * the background.
-   */
-  public void makeRoom() throws IOException {
-    if (replicated.store().hasRoom()) {
-      return;
-    }
-    ports.spillStore().useReserve(true);
-    try {
-      while (!replicated.store().hasRoom() && maintain(ports.clock().millis())) {
-        // each iteration frees a layer
-      }
-    } finally {
-      ports.spillStore().useReserve(false);
-    }
   }
 
   /**
@@ -282,42 +261,19 @@ public final class Engine implements AutoCloseable {
     return listings;
   }
 
-  /** Entries up to this one can never be rolled back, so they may be flushed. */
-  public void advanceStable(OpTime opTime) {
-    replicated.store().maintenance().advanceStable(opTime);
+  /** Flushing, and the room for writes. */
+  public EngineMaintenance maintenance() {
+    return maintenance;
   }
 
-  /** Whether writes, or entries from another member, wait until something is flushed or spilled. */
-  public boolean waitsForRoom() {
-    return replicated.lane().isStalled();
+  /** The stable store of the replicated data, for checkpoints, imports and statistics only. */
+  public StableStore stableStore() {
+    return ports.stableStore();
   }
 
-  /**
-   * Flushes, spills or cleans up one unit, if needed.
-   *
-   * @return whether there may be more to do
-   * @throws IOException when the disk is full; nothing is lost, and the call can be retried
-   */
-  public boolean maintain(long nowMillis) throws IOException {
-    if (isShortOfRoom()) {
-      // deletes free space only once they are flushed
-      seal();
-    }
-    if (localJournal.isBehind()) {
-      local.lane().runBetweenWrites(localJournal::catchUp);
-    }
-    boolean worked = replicated.store().maintenance().maintain(nowMillis);
-    replicated.lane().resume();
-    return worked;
-  }
-
-  /**
-   * Drops the history kept for snapshot reads, when the disk has no room for it.
-   *
-   * @return whether there was any
-   */
-  public boolean dropHistory() {
-    return replicated.store().maintenance().dropHistory();
+  /** The store of the data that are not replicated, for the checkpoint of a backup only. */
+  public StableStore localStore() {
+    return ports.localStore();
   }
 
   /** Earlier states of the replicated data. */
@@ -330,72 +286,10 @@ public final class Engine implements AutoCloseable {
     return new StoredImages(replicated, ports.stableStore());
   }
 
-  /** Seals the active memtable, so that everything written so far can be flushed. */
-  public void seal() {
-    replicated.lane().runBetweenWrites(replicated.store()::seal);
-  }
-
-  /**
-   * Seals the active memtable and reports its last entry: once that is flushed, the stable store
-   * contains everything written so far.
-   *
-   * @param hold whether to block further commits until {@link #releaseWrites}
-   * @param sealed called once, soon, on any thread
-   */
-  public void seal(boolean hold, Consumer<OpTime> sealed) {
-    replicated
-        .lane()
-        .runBetweenWrites(
-            () -> {
-              replicated.store().seal();
-              if (hold) {
-                replicated.lane().hold(true);
-                local.lane().hold(true);
-              }
-              sealed.accept(replicated.store().lastPut());
-            });
-  }
-
-  /** Resumes writes that waited for room. */
-  public void resumeWrites() {
-    replicated.lane().resume();
-  }
-
-  /** Whether the stable store is so full that only deletes are accepted. */
-  public boolean isShortOfRoom() {
-    return !replicated.store().stableStoreHasRoom();
-  }
-
-  /** Sets whether the disk is full: writes are then refused rather than kept waiting. */
-  public void diskFull(boolean full) {
-    replicated.lane().diskFull(full);
-  }
-
-  /** Resumes writes that were held when the memtable was sealed. */
-  public void releaseWrites() {
-    replicated.lane().hold(false);
-    local.lane().hold(false);
-  }
-
   /** Ends waiting writes whose requests have been killed. */
   public void failKilledWrites() {
     replicated.lane().failKilledWrites();
     local.lane().failKilledWrites();
-  }
-
-  /** Statistics of the record cache, by name. */
-  public Map<String, Long> cacheStatistics() {
-    return ports.cache().statistics();
-  }
-
-  /** Statistics of memory and files, by name. */
-  public Map<String, Long> statistics() {
-    return replicated.store().statistics();
-  }
-
-  /** Sets how long history is kept for snapshot reads, as far as memory allows. */
-  public void keepHistory(long millis) {
-    replicated.store().maintenance().keepHistory(millis);
   }
 
   /** Refuses writes from now on, before the stores are closed; waiting ones fail. */
@@ -425,41 +319,12 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  /**
-   * The content of the stable store as files for another member to copy.
-   *
-   * @param id identifies the checkpoint, also after a restart
-   * @param accepted the formats that the recipient can read, in order of preference
-   */
-  public Checkpoint checkpoint(long id, List<String> accepted) throws IOException {
-    return ports.stableStore().checkpoint(id, accepted);
-  }
-
-  /** The same for the data that are not replicated, for a backup. */
-  public Checkpoint localCheckpoint(long id, List<String> accepted) throws IOException {
-    return ports.localStore().checkpoint(id, accepted);
-  }
-
   /** The checkpoints that an earlier process had left open; those of local data are deleted. */
   public List<Checkpoint> leftoverCheckpoints() throws IOException {
     for (Checkpoint each : ports.localStore().leftoverCheckpoints()) {
       each.close();
     }
     return ports.stableStore().leftoverCheckpoints();
-  }
-
-  /**
-   * Begins or resumes a copy that is to replace the stable store. It can be completed only after
-   * this engine has been closed.
-   */
-  public StableStoreImport beginImport() throws IOException {
-    return ports.stableStore().beginImport();
-  }
-
-  /** Statistics of the stable store, by name. */
-  public Map<String, Long> stableStoreStatistics() {
-    StableStore base = ports.stableStore();
-    return base.statistics();
   }
 
   /** Closes the stores; cursors must have been closed before. */

@@ -5,8 +5,8 @@
  * io.tapdb.engine.Reads}, {@link io.tapdb.engine.Writes}, {@link io.tapdb.engine.Outputs}, {@link
  * io.tapdb.engine.CatalogChanges} and {@link io.tapdb.engine.Listings}. {@link
  * io.tapdb.engine.ReplicationRole} switches between accepting writes and applying another node's
- * log. Every user error is a {@link io.tapdb.document.TapdbException} with an {@link
- * io.tapdb.document.ErrorCode}.
+ * log, and {@link io.tapdb.engine.EngineMaintenance} flushes. Every user error is a {@link
+ * io.tapdb.document.TapdbException} with an {@link io.tapdb.document.ErrorCode}.
  *
  * <p>The packages, bottom up:
  *

@@ -79,7 +79,7 @@ class FollowerTest {
 
     void maintain() {
       engine.flush(at(committed));
-      engine.engine().resumeWrites();
+      engine.engine().maintenance().resumeWrites();
     }
 
     WriteListener<OpTime> counting() {

@@ -71,7 +71,7 @@ class RecoveryTest {
     private void flush() {
       int from = flushedEntries();
       if (engine.log.size() > from) {
-        engine.engine().seal();
+        engine.engine().maintenance().seal();
         engine.flush(engine.log.get(random.nextInt(from, engine.log.size())).opTime());
       }
     }

@@ -21,9 +21,9 @@ class SpilledEntriesTest {
   private final TestEngine engine = new TestEngine(STORE, background);
 
   private void spill() {
-    engine.engine().seal();
+    engine.engine().maintenance().seal();
     engine.flush(OpTime.NULL);
-    assertThat(engine.engine().statistics().get("spilledLayers")).isPositive();
+    assertThat(engine.engine().maintenance().statistics().get("spilledLayers")).isPositive();
   }
 
   private void checkArrays(int documents) {

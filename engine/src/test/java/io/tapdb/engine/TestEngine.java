@@ -282,11 +282,11 @@ public final class TestEngine {
 
   /** Flushes everything that has been logged up to that entry. */
   public void flush(OpTime upTo) {
-    engine.advanceStable(upTo);
+    engine.maintenance().advanceStable(upTo);
     try {
       boolean more = true;
       while (more) {
-        more = engine.maintain(millis);
+        more = engine.maintenance().maintain(millis);
       }
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
@@ -295,7 +295,7 @@ public final class TestEngine {
 
   /** Seals and flushes everything. */
   public void flushAll() {
-    engine.seal();
+    engine.maintenance().seal();
     flush(engine.published());
   }
 

@@ -90,7 +90,7 @@ class TransactionsTest {
       if (random.nextBoolean()) {
         engine.flushAll();
       } else {
-        engine.engine().seal();
+        engine.engine().maintenance().seal();
       }
     }
 

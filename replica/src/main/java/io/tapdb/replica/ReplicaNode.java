@@ -224,7 +224,7 @@ public final class ReplicaNode implements AutoCloseable {
     long history = context.parameters().historySecs.get() * 1000;
     data.use(
         () -> {
-          context.engine().keepHistory(history);
+          context.engine().maintenance().keepHistory(history);
           context.engine().outputs().dropLeftovers();
         });
   }
@@ -237,7 +237,7 @@ public final class ReplicaNode implements AutoCloseable {
             context.parameters().syncDelaySecs.get() * 1000,
             () -> {
               if (!closing) {
-                data.use(() -> context.engine().seal());
+                data.use(() -> context.engine().maintenance().seal());
                 data.wakeFlusher();
                 sealLater();
               }

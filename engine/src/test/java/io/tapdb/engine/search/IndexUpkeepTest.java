@@ -103,7 +103,7 @@ class IndexUpkeepTest {
         });
     for (int i = 0; i < 100 && outcome.get() == null; i++) {
       follower.engine.flushAll();
-      follower.engine.engine().resumeWrites();
+      follower.engine.engine().maintenance().resumeWrites();
     }
     assertThat(outcome.get()).isEqualTo(leader.engine.engine().published());
     return follower;

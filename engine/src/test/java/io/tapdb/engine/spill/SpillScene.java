@@ -76,7 +76,7 @@ final class SpillScene {
         new Flusher.Listener() {
           @Override
           public void onProgress() {
-            engine.resumeWrites();
+            engine.maintenance().resumeWrites();
           }
 
           @Override
@@ -84,7 +84,7 @@ final class SpillScene {
             fault(problem);
           }
         };
-    flusher = new Flusher(engine::maintain, listener, SpillScene::fault);
+    flusher = new Flusher(engine.maintenance()::maintain, listener, SpillScene::fault);
   }
 
   /** A log that keeps nothing: this is about what the engine keeps. */
@@ -117,7 +117,7 @@ final class SpillScene {
     int megabytes = Integer.parseInt(arguments[1]);
     long begun = System.nanoTime();
     scene.write((int) (((long) megabytes << 20) / PAYLOAD));
-    Map<String, Long> held = scene.engine.statistics();
+    Map<String, Long> held = scene.engine.maintenance().statistics();
     scene.readAll();
     check(held.get("flushes") == 0, "nothing was flushed: " + held);
     check(held.get("spilledLayers") > 1, "layers were spilled: " + held);
@@ -159,7 +159,7 @@ final class SpillScene {
         update(id, version);
       }
       versions.put(id, version);
-      engine.resumeWrites();
+      engine.maintenance().resumeWrites();
       flusher.wake();
       if (i % 20 == 0) {
         readOne(random.nextInt(documents));
@@ -249,14 +249,14 @@ final class SpillScene {
   }
 
   private void flushAll() throws InterruptedException {
-    engine.seal();
-    engine.advanceStable(engine.published());
+    engine.maintenance().seal();
+    engine.maintenance().advanceStable(engine.published());
     flusher.wake();
     long end = System.nanoTime() + 120_000_000_000L;
-    while (engine.statistics().get("sealedLayers") > 0) {
+    while (engine.maintenance().statistics().get("sealedLayers") > 0) {
       check(System.nanoTime() < end, "everything is flushed in time");
       Thread.onSpinWait();
     }
-    check(engine.statistics().get("spilledLayers") == 0, "no spilled layer is left");
+    check(engine.maintenance().statistics().get("spilledLayers") == 0, "no spilled layer is left");
   }
 }

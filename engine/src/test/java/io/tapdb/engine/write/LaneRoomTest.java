@@ -70,10 +70,10 @@ class LaneRoomTest {
               RandomGenerator random = Seeds.random(7);
               while (!done.get()) {
                 open.set(random.nextInt(3) > 0);
-                engine.engine().resumeWrites();
+                engine.engine().maintenance().resumeWrites();
               }
               open.set(true);
-              engine.engine().resumeWrites();
+              engine.engine().maintenance().resumeWrites();
             });
     List<Future<?>> writers = new ArrayList<>();
     for (int writer = 0; writer < 4; writer++) {

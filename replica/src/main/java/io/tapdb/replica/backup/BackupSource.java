@@ -64,7 +64,7 @@ public final class BackupSource {
       RunningOperation operation, Consumer<DocWriter> reply, Consumer<TapdbException> refused) {
     makeRoom();
     Opening opening = new Opening(node.engine().published(), reply, refused);
-    node.engine().seal(false, last -> opening.sealed = last);
+    node.engine().maintenance().seal(false, last -> opening.sealed = last);
     if (opening.leads && node.member().isInSet()) {
       new LeadershipProof(node.data(), node.concerns().waiters(), operation)
           .verifyOrOutlast(node.member(), node.workers(), opening::proofEnded);
@@ -156,10 +156,10 @@ public final class BackupSource {
     OplogHold hold = node.oplog().space().hold(engine.flushed());
     OpenBackup backup = new OpenBackup(parts, hold, node.clock().nanos());
     try {
-      parts.put(StoredFile.LOCAL, engine.localCheckpoint(id, List.of(EntriesFile.FORMAT)));
+      parts.put(StoredFile.LOCAL, engine.localStore().checkpoint(id, List.of(EntriesFile.FORMAT)));
       if (!hold.from().equals(OpTime.NULL)) {
         MemoryImage before = node.data().memoryImage();
-        Checkpoint base = engine.checkpoint(id, BASE_FORMATS);
+        Checkpoint base = engine.stableStore().checkpoint(id, BASE_FORMATS);
         parts.put(StoredFile.BASE, base);
         parts.put(StoredFile.MEMORY, memoryAt(base.at(), before));
       }

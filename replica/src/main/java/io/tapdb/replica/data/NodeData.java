@@ -172,13 +172,13 @@ public final class NodeData {
             () -> new DocWriter().put("upTo", durable.toString()));
     onDurable.accept(durable);
     waiters.advance(durable);
-    now.engine().resumeWrites();
+    now.engine().maintenance().resumeWrites();
   }
 
   /** On a node without other members every durable entry is stable. */
   private void takeForStable(OpTime durable) {
     if (past.isDurableStable()) {
-      now.engine().advanceStable(durable);
+      now.engine().maintenance().advanceStable(durable);
     }
   }
 
@@ -258,8 +258,8 @@ public final class NodeData {
 
   /** Marks entries up to that one as stable, and flushes them if writes wait for room. */
   public void advanceStable(OpTime stable) {
-    now.engine().advanceStable(stable);
-    if (now.engine().waitsForRoom()) {
+    now.engine().maintenance().advanceStable(stable);
+    if (now.engine().maintenance().waitsForRoom()) {
       now.flusher().wake();
     }
   }
@@ -368,7 +368,7 @@ public final class NodeData {
       // a volatile store is lost with the process, so there is no point in flushing to it
       last.flusher().close();
     } else {
-      last.engine().seal();
+      last.engine().maintenance().seal();
       last.flusher().close();
       flushRest(last.engine());
     }
@@ -414,7 +414,7 @@ public final class NodeData {
     try {
       boolean more = true;
       while (more) {
-        more = engine.maintain(ports.clock().millis());
+        more = engine.maintenance().maintain(ports.clock().millis());
       }
     } catch (IOException refused) {
       warn(

@@ -115,7 +115,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       prepareSpare();
     } catch (DiskFullException noRoom) {
       refused = noRoom;
-      worked = engine.dropHistory();
+      worked = engine.maintenance().dropHistory();
     }
     reportShortage();
     // even without a spare segment, flushing may allow old ones to be dropped
@@ -152,7 +152,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private boolean flush(long nowMillis) throws IOException {
     OpTime before = engine.flushed();
     long begun = clock.nanos();
-    boolean worked = engine.maintain(nowMillis);
+    boolean worked = engine.maintenance().maintain(nowMillis);
     if (!engine.flushed().equals(before)) {
       log.debug(
           NodeLog.Component.STORAGE,
@@ -207,7 +207,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   }
 
   private void reportShortage() {
-    boolean isShort = engine.isShortOfRoom();
+    boolean isShort = engine.maintenance().isShortOfRoom();
     if (isShort == shortOfRoom) {
       return;
     }
@@ -228,7 +228,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
 
   private DocWriter baseFacts() {
     DocWriter facts = new DocWriter();
-    new TreeMap<>(engine.stableStoreStatistics()).forEach(facts::put);
+    new TreeMap<>(engine.stableStore().statistics()).forEach(facts::put);
     return facts;
   }
 
@@ -236,7 +236,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     if (!oplog.space().hasSpare()) {
       oplog.space().prepareSpare();
       journal.full(false);
-      engine.resumeWrites();
+      engine.maintenance().resumeWrites();
     }
   }
 
@@ -244,14 +244,14 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     if (full) {
       full = false;
       journal.full(false);
-      engine.diskFull(false);
+      engine.maintenance().diskFull(false);
       log.info(NodeLog.Component.STORAGE, LOG_DISK_HEALED, "The disk has room again; writes go on");
     }
   }
 
   @Override
   public void onProgress() {
-    engine.resumeWrites();
+    engine.maintenance().resumeWrites();
   }
 
   @Override
@@ -261,7 +261,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     if (isFull) {
       full = true;
       journal.full(true);
-      engine.diskFull(true);
+      engine.maintenance().diskFull(true);
       failing = false;
     } else {
       giveUpInTime(refusal);

@@ -104,7 +104,7 @@ public final class Recovery {
   private void refill() throws IOException {
     try {
       replay();
-      engine.seal();
+      engine.maintenance().seal();
       flush();
     } catch (DiskFullException full) {
       throw new IOException(
@@ -180,9 +180,9 @@ public final class Recovery {
       engine.replay(entries.opTime(), entries.entry());
       if (past.isDurableStable()) {
         // a member of a set may have to roll back entries that only it has
-        engine.advanceStable(entries.opTime());
+        engine.maintenance().advanceStable(entries.opTime());
       }
-      engine.makeRoom();
+      engine.maintenance().makeRoom();
       if (++count % MAINTAIN_EVERY == 0) {
         flushIfThereIsRoom();
         if (clock.nanos() - reported > REPORT_NANOS) {
@@ -211,7 +211,7 @@ public final class Recovery {
   private void flush() throws IOException {
     boolean more = true;
     while (more) {
-      more = engine.maintain(clock.millis());
+      more = engine.maintenance().maintain(clock.millis());
     }
   }
 

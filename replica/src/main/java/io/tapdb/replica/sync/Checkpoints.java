@@ -118,7 +118,7 @@ public final class Checkpoints {
         return nothingYet(log);
       }
       long id = random.nextLong() & Long.MAX_VALUE;
-      Checkpoint files = data.engine().checkpoint(id, formats);
+      Checkpoint files = data.engine().stableStore().checkpoint(id, formats);
       try {
         byte[] entry = entry(log, files.at());
         register(files);
@@ -155,7 +155,7 @@ public final class Checkpoints {
       return CheckpointRequests.nothing(log.last());
     }
     // flush what is committed by now, so that the next request finds it
-    data.engine().seal();
+    data.engine().maintenance().seal();
     data.wakeFlusher();
     throw new TapdbException(
         ErrorCode.NOT_YET_INITIALIZED,

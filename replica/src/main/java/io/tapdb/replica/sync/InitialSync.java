@@ -120,7 +120,7 @@ public final class InitialSync implements SyncRepair {
     marker.copyBegins(source, again);
     try {
       if (target == null) {
-        target = parts.data().engine().beginImport();
+        target = parts.data().engine().stableStore().beginImport();
       }
     } catch (IOException refused) {
       failed("an initial sync cannot start: " + refused.getMessage(), done);

@@ -334,8 +334,8 @@ final class HeapMember implements DirectPeers.Party {
   /** Says that entries up to that one are committed, and brings them to the base. */
   void flush(OpTime upTo) {
     progress.learnFromSource(new Position(upTo, 0), new Position(upTo, 0));
-    data.engine().advanceStable(upTo);
-    data.engine().seal();
+    data.engine().maintenance().advanceStable(upTo);
+    data.engine().maintenance().seal();
     data.wakeFlusher();
     network.settle();
   }

@@ -254,8 +254,8 @@ class RollbackTest {
   void nothingIsUndoneThatIsOnDiskForGood() {
     Parted set = new Parted(Seeds.random(4), 5, 10);
     OpTime last = set.old.last();
-    set.old.data.engine().advanceStable(last);
-    set.old.data.engine().seal();
+    set.old.data.engine().maintenance().advanceStable(last);
+    set.old.data.engine().maintenance().seal();
     set.old.data.wakeFlusher();
     set.network.settle();
     set.run();

@@ -112,7 +112,7 @@ class SecondarySideTest {
       TestPlane follower = scene.plane(1);
       write(primary, 0, 1);
       // for a while nothing more is applied there
-      follower.data.engine().seal(true, upTo -> {});
+      follower.data.engine().maintenance().seal(true, upTo -> {});
       scene.settle();
       for (int i = 0; i < 2000; i++) {
         primary.insert("c", "{_id: " + (100 + i) + ", text: '" + TEXT + "'}");
@@ -122,7 +122,7 @@ class SecondarySideTest {
       assertThat(unapplied).isBetween(2L << 20, (2L << 20) + 5000);
       assertThat(follower.plane.metrics().bytesWaiting.sum()).isPositive();
       assertThat(follower.last()).isLessThan(primary.last());
-      follower.data.engine().releaseWrites();
+      follower.data.engine().maintenance().releaseWrites();
       scene.advance(3000);
       assertEqual(scene);
       assertThat(follower.plane.metrics().bytesUnapplied.sum()).isZero();

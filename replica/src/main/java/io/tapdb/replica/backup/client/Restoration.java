@@ -183,8 +183,8 @@ public final class Restoration {
             plan.upTo(),
             (opTime, entry) -> {
               engine.replay(opTime, entry);
-              engine.advanceStable(opTime);
-              engine.makeRoom();
+              engine.maintenance().advanceStable(opTime);
+              engine.maintenance().makeRoom();
               if (++entries % MAINTAIN_EVERY == 0) {
                 flush(engine);
               }
@@ -203,14 +203,14 @@ public final class Restoration {
   private void flush(Engine engine) throws IOException {
     boolean more = true;
     while (more) {
-      more = engine.maintain(target.clock().millis());
+      more = engine.maintenance().maintain(target.clock().millis());
     }
   }
 
   private void flushAll(Engine engine) throws IOException {
     OpTime[] sealed = new OpTime[1];
-    engine.advanceStable(engine.published());
-    engine.seal(false, last -> sealed[0] = last);
+    engine.maintenance().advanceStable(engine.published());
+    engine.maintenance().seal(false, last -> sealed[0] = last);
     flush(engine);
     if (!engine.flushed().equals(sealed[0])) {
       throw new IllegalStateException("flushed up to " + engine.flushed() + ", not " + sealed[0]);

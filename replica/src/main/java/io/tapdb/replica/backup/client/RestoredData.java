@@ -121,8 +121,8 @@ public final class RestoredData {
   }
 
   private <R> void write(Consumer<WriteListener<R>> submit) throws IOException {
-    engine.advanceStable(engine.published());
-    engine.makeRoom();
+    engine.maintenance().advanceStable(engine.published());
+    engine.maintenance().makeRoom();
     RuntimeException[] outcome = {new IllegalStateException("a write of a restore has not ended")};
     submit.accept(
         new WriteListener<>() {

@@ -72,7 +72,7 @@ public final class FsyncCommand extends Command {
 
     void begin() {
       if (!lock) {
-        data.engine().seal(false, this::sealed);
+        data.engine().maintenance().seal(false, this::sealed);
       } else if (!enter()) {
         later(this::begin);
         return;
@@ -83,7 +83,7 @@ public final class FsyncCommand extends Command {
     private boolean enter() {
       WriteLock.Entry entry = writeLock.enter();
       switch (entry) {
-        case TO_BE_TAKEN -> data.engine().seal(true, this::sealed);
+        case TO_BE_TAKEN -> data.engine().maintenance().seal(true, this::sealed);
         case TAKEN -> {
           OpTime newest = writeLock.heldAt();
           synchronized (this) {

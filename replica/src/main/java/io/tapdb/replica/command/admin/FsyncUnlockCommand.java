@@ -48,7 +48,7 @@ public final class FsyncUnlockCommand extends Command {
   static int release(NodeData data, WriteLock writeLock) {
     int left = writeLock.release();
     if (left == 0) {
-      data.engine().releaseWrites();
+      data.engine().maintenance().releaseWrites();
     }
     return left;
   }

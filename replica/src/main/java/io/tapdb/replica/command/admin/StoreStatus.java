@@ -29,9 +29,9 @@ public final class StoreStatus {
   }
 
   public void store(DocWriter into) {
-    facts("versions", data.engine().statistics(), into);
-    facts("base", data.engine().stableStoreStatistics(), into);
-    facts("cache", data.engine().cacheStatistics(), into);
+    facts("versions", data.engine().maintenance().statistics(), into);
+    facts("base", data.engine().stableStore().statistics(), into);
+    facts("cache", data.engine().maintenance().cacheStatistics(), into);
     into.put("preImageBytes", data.engine().images().bytes());
   }
 

@@ -121,6 +121,6 @@ public final class ReplSetHealthCommand extends SetCommand {
 
   private boolean isShortOfRoom() {
     boolean[] isShort = new boolean[1];
-    return data.use(() -> isShort[0] = data.engine().isShortOfRoom()) && isShort[0];
+    return data.use(() -> isShort[0] = data.engine().maintenance().isShortOfRoom()) && isShort[0];
   }
 }

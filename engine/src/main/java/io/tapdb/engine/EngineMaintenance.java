@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine;
+
+import io.tapdb.oplog.OpTime;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Gets the writes of an {@link Engine} from memory into its stable store, and lets further writes
+ * wait or fail while there is no room. One thread at a time calls {@link #maintain} or {@link
+ * #makeRoom}; the rest is thread-safe.
+ */
+public final class EngineMaintenance {
+  private final EnginePorts ports;
+  private final DataSet replicated;
+  private final DataSet local;
+  private final LocalJournal localJournal;
+
+  EngineMaintenance(
+      EnginePorts ports, DataSet replicated, DataSet local, LocalJournal localJournal) {
+    this.ports = ports;
+    this.replicated = replicated;
+    this.local = local;
+    this.localJournal = localJournal;
+  }
+
+  /** Entries up to this one can never be rolled back, so they may be flushed. */
+  public void advanceStable(OpTime opTime) {
+    replicated.store().maintenance().advanceStable(opTime);
+  }
+
+  /**
+   * Flushes, spills or cleans up one unit, if needed.
+   *
+   * @return whether there may be more to do
+   * @throws IOException when the disk is full; nothing is lost, and the call can be retried
+   */
+  public boolean maintain(long nowMillis) throws IOException {
+    if (isShortOfRoom()) {
+      // deletes free space only once they are flushed
+      seal();
+    }
+    if (localJournal.isBehind()) {
+      local.lane().runBetweenWrites(localJournal::catchUp);
+    }
+    boolean worked = replicated.store().maintenance().maintain(nowMillis);
+    replicated.lane().resume();
+    return worked;
+  }
+
+  /**
+   * Flushes while memory is too full for another write; for recovery, when no thread does that in
+   * the background.
+   */
+  public void makeRoom() throws IOException {
+    if (replicated.store().hasRoom()) {
+      return;
+    }
+    ports.spillStore().useReserve(true);
+    try {
+      while (!replicated.store().hasRoom() && maintain(ports.clock().millis())) {
+        // each iteration frees a layer
+      }
+    } finally {
+      ports.spillStore().useReserve(false);
+    }
+  }
+
+  /** Seals the active memtable, so that everything written so far can be flushed. */
+  public void seal() {
+    replicated.lane().runBetweenWrites(replicated.store()::seal);
+  }
+
+  /**
+   * Seals the active memtable and reports its last entry: once that is flushed, the stable store
+   * contains everything written so far.
+   *
+   * @param hold whether to block further commits until {@link #releaseWrites}
+   * @param sealed called once, soon, on any thread
+   */
+  public void seal(boolean hold, Consumer<OpTime> sealed) {
+    replicated
+        .lane()
+        .runBetweenWrites(
+            () -> {
+              replicated.store().seal();
+              if (hold) {
+                replicated.lane().hold(true);
+                local.lane().hold(true);
+              }
+              sealed.accept(replicated.store().lastPut());
+            });
+  }
+
+  /** Resumes writes that were held when the memtable was sealed. */
+  public void releaseWrites() {
+    replicated.lane().hold(false);
+    local.lane().hold(false);
+  }
+
+  /** Whether writes, or entries from another member, wait until something is flushed or spilled. */
+  public boolean waitsForRoom() {
+    return replicated.lane().isStalled();
+  }
+
+  /** Resumes writes that waited for room. */
+  public void resumeWrites() {
+    replicated.lane().resume();
+  }
+
+  /** Whether the stable store is so full that only deletes are accepted. */
+  public boolean isShortOfRoom() {
+    return !replicated.store().stableStoreHasRoom();
+  }
+
+  /** Sets whether the disk is full: writes are then refused rather than kept waiting. */
+  public void diskFull(boolean full) {
+    replicated.lane().diskFull(full);
+  }
+
+  /** Sets how long history is kept for snapshot reads, as far as memory allows. */
+  public void keepHistory(long millis) {
+    replicated.store().maintenance().keepHistory(millis);
+  }
+
+  /**
+   * Drops the history kept for snapshot reads, when the disk has no room for it.
+   *
+   * @return whether there was any
+   */
+  public boolean dropHistory() {
+    return replicated.store().maintenance().dropHistory();
+  }
+
+  /** Statistics of memory and files, by name. */
+  public Map<String, Long> statistics() {
+    return replicated.store().statistics();
+  }
+
+  /** Statistics of the record cache, by name. */
+  public Map<String, Long> cacheStatistics() {
+    return ports.cache().statistics();
+  }
+}
