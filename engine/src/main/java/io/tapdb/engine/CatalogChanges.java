@@ -151,17 +151,7 @@ public final class CatalogChanges {
         new Namespace(database, ""),
         new DropDatabase(database, hasProfile(database)),
         operation,
-        new WriteListener<>() {
-          @Override
-          public void committed(Boolean existed, OpTime at) {
-            dropProfile(database, () -> listener.committed(existed, at));
-          }
-
-          @Override
-          public void failed(RuntimeException failure) {
-            listener.failed(failure);
-          }
-        });
+        listener.afterStep((existed, at) -> dropProfile(database, () -> listener.committed(existed, at))));
   }
 
   private boolean hasProfile(String database) {
@@ -309,38 +299,20 @@ public final class CatalogChanges {
             new StoppableTask<>(
                 new CreateIndexes(namespace, specs, Uuids.random(ports.random())), operation),
             false,
-            new WriteListener<>() {
-              @Override
-              public void committed(CreateIndexes.Begun begun, OpTime at) {
+            listener.afterStep((begun, at) -> {
                 if (transaction == null) {
                   await(set, begun, operation, builds, built(begun, at, listener));
                 } else {
                   built(begun, at, listener).committed(at, at);
                 }
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                listener.failed(failure);
-              }
-            });
+              }));
   }
 
   private static WriteListener<OpTime> built(
       CreateIndexes.Begun begun, OpTime at, WriteListener<Created> listener) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(OpTime shown, OpTime last) {
-        listener.committed(
+    return listener.afterStep((shown, last) -> listener.committed(
             new Created(begun.before(), begun.after(), begun.createdCollection()),
-            last.isAfter(at) ? last : at);
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        listener.failed(failure);
-      }
-    };
+            last.isAfter(at) ? last : at));
   }
 
   /**

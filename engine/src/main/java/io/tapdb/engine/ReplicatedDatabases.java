@@ -10,7 +10,6 @@ import io.tapdb.engine.write.Author;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
-import io.tapdb.oplog.OpTime;
 
 /** The databases that are replicated between clusters. Thread-safe. */
 public final class ReplicatedDatabases {
@@ -40,21 +39,13 @@ public final class ReplicatedDatabases {
         .submit(
             view -> define(view, wanted),
             false,
-            new WriteListener<Boolean>() {
-              @Override
-              public void committed(Boolean unfinished, OpTime at) {
+            listener.afterStep((unfinished, at) -> {
                 if (unfinished) {
                   await(wanted, builds, listener);
                 } else {
                   listener.committed(false, at);
                 }
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                listener.failed(failure);
-              }
-            });
+              }));
   }
 
   private static WriteTask.Planned<Boolean> define(ReadView view, WantedIndexes wanted) {
@@ -71,16 +62,6 @@ public final class ReplicatedDatabases {
         wanted.collection(),
         wanted.names(),
         builds,
-        new WriteListener<>() {
-          @Override
-          public void committed(OpTime last, OpTime at) {
-            listener.committed(true, at);
-          }
-
-          @Override
-          public void failed(RuntimeException failure) {
-            listener.failed(failure);
-          }
-        });
+        listener.afterStep((last, at) -> listener.committed(true, at)));
   }
 }

@@ -107,18 +107,11 @@ public final class ReplicationRole {
   }
 
   private WriteListener<OpTime> telling(List<String> gone, WriteListener<OpTime> listener) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(OpTime last, OpTime at) {
-        gone.forEach(databaseGone);
-        listener.committed(last, at);
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        listener.failed(failure);
-      }
-    };
+    return listener.afterStep(
+        (last, at) -> {
+          gone.forEach(databaseGone);
+          listener.committed(last, at);
+        });
   }
 
   /** The same without timing the entries. */
@@ -143,16 +136,6 @@ public final class ReplicationRole {
   }
 
   private static WriteListener<Boolean> withOpTime(WriteListener<OpTime> listener) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(Boolean written, OpTime at) {
-        listener.committed(at, at);
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        listener.failed(failure);
-      }
-    };
+    return listener.afterStep((written, at) -> listener.committed(at, at));
   }
 }

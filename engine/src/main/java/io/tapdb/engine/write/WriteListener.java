@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.oplog.OpTime;
+import java.util.function.BiConsumer;
 
 /**
  * Receives the outcome of a write; called once, on any thread that happened to do the work, so it
@@ -20,4 +21,23 @@ public interface WriteListener<R> {
 
   /** Nothing was written. */
   void failed(RuntimeException failure);
+
+  /**
+   * A listener for an earlier step of the same request: if that step commits, {@code next} goes on
+   * with its answer; if it fails, so does this listener.
+   */
+  default <T> WriteListener<T> afterStep(BiConsumer<T, OpTime> next) {
+    WriteListener<R> outcome = this;
+    return new WriteListener<>() {
+      @Override
+      public void committed(T answer, OpTime at) {
+        next.accept(answer, at);
+      }
+
+      @Override
+      public void failed(RuntimeException failure) {
+        outcome.failed(failure);
+      }
+    };
+  }
 }
