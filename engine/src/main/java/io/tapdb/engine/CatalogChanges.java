@@ -17,11 +17,9 @@ import io.tapdb.engine.define.DefinitionParser;
 import io.tapdb.engine.define.DropCollection;
 import io.tapdb.engine.define.DropDatabase;
 import io.tapdb.engine.define.DropIndexes;
-import io.tapdb.engine.define.IndexBuild;
 import io.tapdb.engine.define.LinkStarts;
 import io.tapdb.engine.define.ModifyCollection;
 import io.tapdb.engine.define.RenameCollection;
-import io.tapdb.engine.define.RunningBuilds;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.modify.TrimCapped;
 import io.tapdb.engine.request.IndexBuildListener;
@@ -30,20 +28,24 @@ import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
 import io.tapdb.oplog.OpTime;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Function;
 
 /** All DDL operations. Thread-safe. */
 public final class CatalogChanges {
   private final Function<Namespace, DataSet> sets;
   private final DefinitionParser parser;
+  private final IndexBuilds indexBuilds;
   private final EnginePorts ports;
 
-  CatalogChanges(Function<Namespace, DataSet> sets, DefinitionParser parser, EnginePorts ports) {
+  CatalogChanges(
+      Function<Namespace, DataSet> sets,
+      DefinitionParser parser,
+      IndexBuilds indexBuilds,
+      EnginePorts ports) {
     this.sets = sets;
     this.parser = parser;
+    this.indexBuilds = indexBuilds;
     this.ports = ports;
   }
 
@@ -64,7 +66,6 @@ public final class CatalogChanges {
       Transaction transaction,
       Operation operation,
       WriteListener<Boolean> listener) {
-
     WriteTask<Boolean> task = creation(namespace, options);
     sets.apply(namespace)
         .writer(transaction)
@@ -151,7 +152,8 @@ public final class CatalogChanges {
         new Namespace(database, ""),
         new DropDatabase(database, hasProfile(database)),
         operation,
-        listener.afterStep((existed, at) -> dropProfile(database, () -> listener.committed(existed, at))));
+        listener.afterStep(
+            (existed, at) -> dropProfile(database, () -> listener.committed(existed, at))));
   }
 
   private boolean hasProfile(String database) {
@@ -299,103 +301,22 @@ public final class CatalogChanges {
             new StoppableTask<>(
                 new CreateIndexes(namespace, specs, Uuids.random(ports.random())), operation),
             false,
-            listener.afterStep((begun, at) -> {
-                if (transaction == null) {
-                  await(set, begun, operation, builds, built(begun, at, listener));
-                } else {
-                  built(begun, at, listener).committed(at, at);
-                }
-              }));
+            listener.afterStep(
+                (begun, at) -> {
+                  if (transaction == null) {
+                    indexBuilds.await(set, begun, operation, builds, built(begun, at, listener));
+                  } else {
+                    built(begun, at, listener).committed(at, at);
+                  }
+                }));
   }
 
   private static WriteListener<OpTime> built(
       CreateIndexes.Begun begun, OpTime at, WriteListener<Created> listener) {
-    return listener.afterStep((shown, last) -> listener.committed(
-            new Created(begun.before(), begun.after(), begun.createdCollection()),
-            last.isAfter(at) ? last : at));
-  }
-
-  /**
-   * Resumes an index build after a restart of the node. No client waits for it, so only the build's
-   * listener receives the outcome.
-   */
-  void resume(DataSet set, CreateIndexes.Begun begun, IndexBuildListener builds) {
-    await(
-        set,
-        begun,
-        Operation.UNSTOPPABLE,
-        builds,
-        new WriteListener<>() {
-          @Override
-          public void committed(OpTime last, OpTime at) {}
-
-          @Override
-          public void failed(RuntimeException failure) {
-            // a duplicate key, for example: the index has been dropped
-          }
-        });
-  }
-
-  /** Waits until those indexes are finished, and starts the builds that do not run yet. */
-  void awaitBuilds(
-      DataSet set,
-      UUID collection,
-      List<String> names,
-      IndexBuildListener builds,
-      WriteListener<OpTime> listener) {
-    CreateIndexes.Begun begun = new CreateIndexes.Begun(0, 0, false, collection, names, List.of());
-    await(set, begun, Operation.UNSTOPPABLE, builds, listener);
-  }
-
-  /** Starts builds for indexes that are not being built yet, and waits for all builds. */
-  private void await(
-      DataSet set,
-      CreateIndexes.Begun begun,
-      Operation operation,
-      IndexBuildListener builds,
-      WriteListener<OpTime> listener) {
-    List<String> wanted = new ArrayList<>(begun.building());
-    wanted.addAll(begun.joined());
-    RunningBuilds.Claim claim =
-        set.builds().claim(() -> set.catalogs().newest().find(begun.collection()), wanted);
-    claim.await(listener);
-    if (!claim.tables().isEmpty()) {
-      Namespace namespace = claim.collection().namespace();
-      List<String> names = claim.names();
-      builds.begun(namespace, names);
-      new IndexBuild(
-              new IndexBuild.BuildContext(
-                  set.lane(),
-                  ports.workers(),
-                  operation,
-                  records -> {
-                    set.filled();
-                    builds.progress(namespace, names, records);
-                  }),
-              begun.collection(),
-              claim.tables(),
-              reportingWaits(builds, namespace, names, claim))
-          .start();
-    }
-  }
-
-  private static WriteListener<Boolean> reportingWaits(
-      IndexBuildListener builds,
-      Namespace namespace,
-      List<String> names,
-      WriteListener<Boolean> end) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(Boolean shown, OpTime at) {
-        builds.ended(namespace, names, null);
-        end.committed(shown, at);
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        builds.ended(namespace, names, failure);
-        end.failed(failure);
-      }
-    };
+    return listener.afterStep(
+        (shown, last) ->
+            listener.committed(
+                new Created(begun.before(), begun.after(), begun.createdCollection()),
+                last.isAfter(at) ? last : at));
   }
 }

@@ -4,7 +4,6 @@ package io.tapdb.engine;
 import io.tapdb.document.Namespace;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.define.CreateIndexes;
 import io.tapdb.engine.define.ReplicatedIndexBuilds;
 import io.tapdb.engine.query.Aggregations;
 import io.tapdb.engine.query.DefinitionParsing;
@@ -53,6 +52,7 @@ public final class Engine implements AutoCloseable {
   private final Writes writes;
   private final Outputs outputs;
   private final CatalogChanges catalogChanges;
+  private final IndexBuilds indexBuilds;
   private final Listings listings;
   private final Expiry expiry;
   private final SessionRecords sessions;
@@ -81,7 +81,8 @@ public final class Engine implements AutoCloseable {
     this.writes = new Writes(sets, queries, aggregations, ports);
     this.outputs =
         new Outputs(sets, replicated, reads, aggregations, writes::context, ports.workers());
-    this.catalogChanges = new CatalogChanges(sets, new DefinitionParsing(queries), ports);
+    this.indexBuilds = new IndexBuilds(ports.workers());
+    this.catalogChanges = new CatalogChanges(sets, new DefinitionParsing(queries), indexBuilds, ports);
     this.listings = new Listings(replicated, local, queries);
     this.expiry = new Expiry(replicated, local, queries);
     this.sessions = new SessionRecords(replicated);
@@ -182,7 +183,7 @@ public final class Engine implements AutoCloseable {
    */
   public void finishRecovery(Supplier<IndexBuildListener> builds) {
     memory.recovered();
-    resume(local, builds);
+    indexBuilds.resume(local, builds);
   }
 
   /**
@@ -192,13 +193,7 @@ public final class Engine implements AutoCloseable {
    * @param builds creates a listener for each of them
    */
   public void resumeBuilds(Supplier<IndexBuildListener> builds) {
-    resume(replicated, builds);
-  }
-
-  private void resume(DataSet set, Supplier<IndexBuildListener> builds) {
-    for (CreateIndexes.Begun begun : set.unfinishedBuilds()) {
-      catalogChanges.resume(set, begun, builds.get());
-    }
+    indexBuilds.resume(replicated, builds);
   }
 
   /** Whether this node writes the replicated data itself or applies another node's log. */
@@ -225,7 +220,7 @@ public final class Engine implements AutoCloseable {
 
   /** The databases that are replicated between clusters. */
   public ReplicatedDatabases databases() {
-    return new ReplicatedDatabases(replicated, catalogChanges);
+    return new ReplicatedDatabases(replicated, indexBuilds);
   }
 
   /** The transactions that clients have open on this node. */

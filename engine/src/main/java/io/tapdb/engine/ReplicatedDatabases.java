@@ -14,11 +14,11 @@ import io.tapdb.engine.write.WriteTask;
 /** The databases that are replicated between clusters. Thread-safe. */
 public final class ReplicatedDatabases {
   private final DataSet replicated;
-  private final CatalogChanges catalogChanges;
+  private final IndexBuilds indexBuilds;
 
-  ReplicatedDatabases(DataSet replicated, CatalogChanges catalogChanges) {
+  ReplicatedDatabases(DataSet replicated, IndexBuilds indexBuilds) {
     this.replicated = replicated;
-    this.catalogChanges = catalogChanges;
+    this.indexBuilds = indexBuilds;
   }
 
   /** The newest catalog, which has their roles. Cheap. */
@@ -39,13 +39,14 @@ public final class ReplicatedDatabases {
         .submit(
             view -> define(view, wanted),
             false,
-            listener.afterStep((unfinished, at) -> {
-                if (unfinished) {
-                  await(wanted, builds, listener);
-                } else {
-                  listener.committed(false, at);
-                }
-              }));
+            listener.afterStep(
+                (unfinished, at) -> {
+                  if (unfinished) {
+                    await(wanted, builds, listener);
+                  } else {
+                    listener.committed(false, at);
+                  }
+                }));
   }
 
   private static WriteTask.Planned<Boolean> define(ReadView view, WantedIndexes wanted) {
@@ -57,7 +58,7 @@ public final class ReplicatedDatabases {
 
   private void await(
       WantedIndexes wanted, IndexBuildListener builds, WriteListener<Boolean> listener) {
-    catalogChanges.awaitBuilds(
+    indexBuilds.await(
         replicated,
         wanted.collection(),
         wanted.names(),
