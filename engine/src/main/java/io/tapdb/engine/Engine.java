@@ -82,7 +82,8 @@ public final class Engine implements AutoCloseable {
     this.outputs =
         new Outputs(sets, replicated, reads, aggregations, writes::context, ports.workers());
     this.indexBuilds = new IndexBuilds(ports.workers());
-    this.catalogChanges = new CatalogChanges(sets, new DefinitionParsing(queries), indexBuilds, ports);
+    this.catalogChanges =
+        new CatalogChanges(sets, new DefinitionParsing(queries), indexBuilds, ports);
     this.listings = new Listings(replicated, local, queries);
     this.expiry = new Expiry(replicated, local, queries);
     this.sessions = new SessionRecords(replicated);
@@ -129,7 +130,7 @@ public final class Engine implements AutoCloseable {
       catalogs = new CatalogHistory(snapshot);
     }
     CommitLane lane =
-        CommitLane.of(
+        new CommitLane(
             store,
             catalogs,
             journal,

@@ -58,12 +58,7 @@ public final class CommitLane implements Writer {
       Transactions.Settings transactions) {}
 
   /** Creates a lane for a store with its catalogs and its journal; it accepts no writes yet. */
-  public static CommitLane of(
-      VersionStore store, CatalogHistory catalogs, Journal journal, Environment environment) {
-    return new CommitLane(store, catalogs, journal, environment);
-  }
-
-  private CommitLane(
+  public CommitLane(
       VersionStore store, CatalogHistory catalogs, Journal journal, Environment environment) {
     this.store = store;
     this.catalogs = catalogs;
@@ -97,17 +92,8 @@ public final class CommitLane implements Writer {
     submit(task, memoryOnly, null, leadership.gate(), listener);
   }
 
-  /** Plans and submits the commit of a transaction, through the gate at which it began. */
-  <R> void submitCommit(
-      WriteTask<R> task,
-      boolean memoryOnly,
-      Transaction transaction,
-      WriteGate gate,
-      WriteListener<R> listener) {
-    submit(task, memoryOnly, transaction, gate, listener);
-  }
-
-  private <R> void submit(
+  /** Plans and submits a write through that gate: for a commit, the one of its transaction. */
+  <R> void submit(
       WriteTask<R> task,
       boolean memoryOnly,
       Transaction transaction,

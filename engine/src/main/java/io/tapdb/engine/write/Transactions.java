@@ -154,7 +154,7 @@ public final class Transactions {
       boolean memoryOnly,
       WriteListener<Integer> listener) {
     WriteGate gate = settings.rules().commitsInItsTerm() ? transaction.gate() : lane.gate();
-    lane.submitCommit(
+    lane.submit(
         new CommitTransaction(transaction, settings.rules(), operation),
         memoryOnly,
         transaction,

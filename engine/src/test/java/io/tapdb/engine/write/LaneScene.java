@@ -112,7 +112,7 @@ final class LaneScene {
           }
         };
     lane =
-        CommitLane.of(
+        new CommitLane(
             store,
             catalogs,
             journal,

@@ -81,7 +81,7 @@ public class PointUpdatePlan {
       catalogs = new CatalogHistory(snapshot);
     }
     lane =
-        CommitLane.of(
+        new CommitLane(
             store,
             catalogs,
             nowhere(),
