@@ -16,11 +16,8 @@ import io.tapdb.driver.internal.wire.Reply;
 import io.tapdb.driver.internal.wire.Request;
 import io.tapdb.driver.internal.wire.ServerLink;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,8 +28,8 @@ import org.bson.BsonDocument;
 import org.bson.Document;
 
 /**
- * Routes every command: selects a server, lets the command wait while none is suitable, and retries
- * it if that is allowed.
+ * Routes every command: selects a server, lets the command wait while none is suitable, and hands
+ * it to {@link Retries} if it fails.
  *
  * <p>As long as the primary is known, sending to it costs a single volatile read here. Commands
  * without a suitable server wait in the {@link PendingCommands} until the topology changes, or fail
@@ -46,22 +43,14 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
   /** Bytes that a message adds to the command: its id and the database name. */
   private static final int ENVELOPE_BYTES = 1024;
 
-  /** Base and maximum of the growing delay before every retry but the first. */
-  private static final int FIRST_PAUSE_MILLIS = 10;
-
-  private static final int LONGEST_PAUSE_MILLIS = 500;
-
   /** Time to wait for a server to end the sessions when the client closes. */
   private static final int FAREWELL_MILLIS = 500;
 
   private final TopologySettings settings;
   private final ScheduledThreadPoolExecutor timer;
   private final PendingCommands pendingCommands;
+  private final Retries retries;
   private final AtomicBoolean hurried = new AtomicBoolean();
-
-  /** Calls that are due to be retried. */
-  private final Set<PendingCall<?>> pausing = ConcurrentHashMap.newKeySet();
-
   private final List<Consumer<Document>> listeners = new CopyOnWriteArrayList<>();
   private final SessionPool sessions = new SessionPool();
   private final Topology topology;
@@ -82,6 +71,7 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
     timer.setRemoveOnCancelPolicy(true);
     this.pendingCommands =
         new PendingCommands(timer, settings.times().selectionMillis(), this::findsNoServer);
+    this.retries = new Retries(this, timer, settings.times().selectionMillis());
     this.topology = Topology.of(settings, timer, this);
     this.routes = topology.routes();
     this.ofSet = routes.isOfSet();
@@ -111,7 +101,11 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
     return ofSet && isSingle();
   }
 
-  private boolean isSingle() {
+  boolean isClosed() {
+    return closed;
+  }
+
+  boolean isSingle() {
     return routes.description().type() == TopologyType.SINGLE;
   }
 
@@ -160,7 +154,7 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
   public <R> PendingCall<R> sendRepetition(
       Request request, Function<? super Reply, ? extends R> reader) {
     PendingCall<R> call = PendingCall.of(request, reader, true);
-    scheduleRetry(call, 0);
+    retries.schedule(call, 0);
     return call;
   }
 
@@ -210,7 +204,7 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
   /**
    * Sends a call to its server, or lets it wait for one; a new call fails if too many are waiting.
    */
-  private void route(PendingCall<?> call, boolean fresh) {
+  void route(PendingCall<?> call, boolean fresh) {
     Routes seen = routes;
     ServerLink link = linkFor(call.request(), seen);
     if (link != null) {
@@ -257,7 +251,7 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
     }
   }
 
-  private static TapException closedException() {
+  static TapException closedException() {
     return new TapException("The client was closed.");
   }
 
@@ -304,38 +298,13 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
       call.fail(new TapNetworkException(reason.getMessage(), reason.getCause()));
     } else if (!call.isDone()) {
       call.returnedUnsent();
-      scheduleRetry(call, 0);
+      retries.schedule(call, 0);
     }
   }
 
   @Override
   public void lost(PendingCall<?> call, TapNetworkException failure) {
-    boolean repeat =
-        switch (call.request().retryPolicy()) {
-          case NEVER, IF_REFUSED -> false;
-          case NUMBERED -> !closed && mayStillSearch(call);
-          case ONCE -> call.retries() == 0;
-        };
-    if (call.isDone() || !repeat) {
-      call.fail(failure);
-    } else {
-      retryAfter(call, failure);
-    }
-  }
-
-  /** The first retry is always allowed: the run time of a call does not count as selection time. */
-  private boolean mayStillSearch(PendingCall<?> call) {
-    return call.retries() == 0
-        || !isOlder(
-            call.selectionStartNanos(), settings.times().selectionMillis(), System.nanoTime());
-  }
-
-  /** The first retry is immediate, later ones follow with growing delays. */
-  private void retryAfter(PendingCall<?> call, Throwable failure) {
-    int repeats = call.retries();
-    call.retryAfter(failure);
-    int pause = FIRST_PAUSE_MILLIS << Math.min(repeats, 6);
-    scheduleRetry(call, repeats == 0 ? 0 : Math.min(LONGEST_PAUSE_MILLIS, pause));
+    retries.lost(call, failure);
   }
 
   @Override
@@ -348,53 +317,7 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
       TopologyVersion counted = version == null ? null : TopologyVersion.of(version);
       timer.execute(() -> topology.refused(link, problem, counted));
     }
-    if (!closed && Overload.allowsRetry(failure, call.refusals(), pausing.size())) {
-      double jitter = ThreadLocalRandom.current().nextDouble();
-      int pause = Overload.pauseMillis(call.refusals(), jitter);
-      call.refusedAsBusy();
-      scheduleRetry(call, pause);
-      return true;
-    }
-    if (!mayRepeat(call, failure)) {
-      return false;
-    }
-    retryAfter(call, failure);
-    return true;
-  }
-
-  /** Queues a call to be sent again, after the topology update with the reason. */
-  private void scheduleRetry(PendingCall<?> call, int pauseMillis) {
-    pausing.add(call);
-    var unused =
-        timer.schedule(
-            () -> {
-              pausing.remove(call);
-              route(call, false);
-            },
-            pauseMillis,
-            TimeUnit.MILLISECONDS);
-    if (closed) {
-      failPausing();
-    }
-  }
-
-  private void failPausing() {
-    pausing.forEach(call -> call.fail(closedException()));
-  }
-
-  private boolean mayRepeat(PendingCall<?> call, TapCommandException failure) {
-    if (closed) {
-      return false;
-    }
-    boolean refused = ErrorCodes.isRefusal(failure);
-    return switch (call.request().retryPolicy()) {
-      case NEVER -> false;
-      case ONCE -> call.retries() == 0 && ErrorCodes.isPassing(failure);
-      // a direct connection never finds another server
-      case IF_REFUSED -> refused && !isSingle() && mayStillSearch(call);
-      case NUMBERED ->
-          ErrorCodes.isRetryable(failure) && !(refused && isSingle()) && mayStillSearch(call);
-    };
+    return retries.refused(call, failure);
   }
 
   private void findsNoServer(PendingCall<?> call) {
@@ -415,7 +338,7 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
   private void expireCalls() {
     long now = System.nanoTime();
     pendingCommands.forEach(call -> expire(call, now));
-    pausing.forEach(call -> expire(call, now));
+    retries.forEachPausing(call -> expire(call, now));
     for (ServerLink link : routes.links().values()) {
       link.forEach(call -> expire(call, now));
     }
@@ -428,7 +351,7 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
     }
   }
 
-  private static boolean isOlder(long sinceNanos, int millis, long now) {
+  static boolean isOlder(long sinceNanos, int millis, long now) {
     return now - sinceNanos >= TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
@@ -454,6 +377,6 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
     timer.shutdownNow();
     routes.links().values().forEach(ServerLink::close);
     pendingCommands.drainTo(call -> call.fail(closedException()));
-    failPausing();
+    retries.failPausing();
   }
 }

@@ -3,7 +3,8 @@
  * Server discovery, monitoring and selection.
  *
  * <p>Every command passes through the {@link io.tapdb.driver.internal.topology.Dispatcher}. {@code
- * Routes} select its server; a command without a suitable one waits in the {@code PendingCommands}.
+ * Routes} select its server; a command without a suitable one waits in the {@code PendingCommands},
+ * and {@code Retries} decides whether a failed one is sent again.
  *
  * <p>The state of all servers is an immutable {@code TopologyDescription} with a {@code
  * ServerDescription} for each. The {@code Topology} has a {@code ServerMonitor} per server, which
