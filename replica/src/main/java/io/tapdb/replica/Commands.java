@@ -27,23 +27,18 @@ import io.tapdb.replica.command.admin.KillOpCommand;
 import io.tapdb.replica.command.admin.ListCommandsCommand;
 import io.tapdb.replica.command.admin.LogApplicationMessageCommand;
 import io.tapdb.replica.command.admin.LogRotateCommand;
-import io.tapdb.replica.command.admin.MetricsStatus;
 import io.tapdb.replica.command.admin.OperationRows;
 import io.tapdb.replica.command.admin.PingCommand;
 import io.tapdb.replica.command.admin.PlanCacheClearCommand;
 import io.tapdb.replica.command.admin.ProfileCommand;
-import io.tapdb.replica.command.admin.QueueStatus;
-import io.tapdb.replica.command.admin.RequestStatus;
 import io.tapdb.replica.command.admin.RotateCertificatesCommand;
 import io.tapdb.replica.command.admin.ServerStatusCommand;
-import io.tapdb.replica.command.admin.ServerStatusCommand.Section;
 import io.tapdb.replica.command.admin.SessionKiller;
 import io.tapdb.replica.command.admin.SessionListCommand;
 import io.tapdb.replica.command.admin.SetClusterParameterCommand;
 import io.tapdb.replica.command.admin.SetDefaultRwConcernCommand;
 import io.tapdb.replica.command.admin.SetFeatureCompatibilityVersionCommand;
 import io.tapdb.replica.command.admin.SetParameterCommand;
-import io.tapdb.replica.command.admin.SetStatus;
 import io.tapdb.replica.command.admin.ShutdownCommand;
 import io.tapdb.replica.command.admin.StartSessionCommand;
 import io.tapdb.replica.command.admin.StoreStatus;
@@ -121,7 +116,6 @@ import io.tapdb.replica.command.transaction.AbortTransactionCommand;
 import io.tapdb.replica.command.transaction.CommitTransactionCommand;
 import io.tapdb.replica.command.user.UserCommands;
 import io.tapdb.replica.concern.ConcernDefaults;
-import io.tapdb.replica.concern.ConcernWaiters;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.report.LinkServices;
@@ -213,7 +207,13 @@ public final class Commands {
     table.add(new ListCommandsCommand(table));
     table.add(
         new ServerStatusCommand(
-            all.status(table, new StoreStatus(node.data(), volatileStore)),
+            StatusSections.of(
+                node,
+                table,
+                all.facts,
+                all.transactions,
+                all.collectionLinks,
+                new StoreStatus(node.data(), volatileStore)),
             node.process(),
             node.levels(),
             node.clock()));
@@ -380,57 +380,5 @@ public final class Commands {
         new GetClusterParameterCommand(new ClusterParameters(data)),
         new SetClusterParameterCommand(settings),
         new SetFeatureCompatibilityVersionCommand(settings, node.requestHooks().compatibility()));
-  }
-
-  /** The sections of {@code serverStatus}, in the order in which it shows them. */
-  private List<Section> status(CommandTable commands, StoreStatus store) {
-    ConcernWaiters waiters = node.concerns().waiters();
-    RequestStatus requests =
-        new RequestStatus(
-            node.operations(), node.counters(), commands, node.process(), node.clock());
-    MetricsStatus metrics =
-        new MetricsStatus(commands, node.counters(), node.cursors(), waiters, member);
-    QueueStatus queues = new QueueStatus(node.operations(), node.requestHooks().flow(), waiters);
-    SetStatus set = new SetStatus(member, facts);
-    List<Section> sections = new ArrayList<>();
-    sections.add(
-        new Section(
-            "accessControl",
-            true,
-            into ->
-                into.put("enforced", node.access().isEnforced())
-                    .put("exposed", node.exposure().isPresent() ? 1 : 0)));
-    sections.add(new Section("asserts", true, requests::asserts));
-    sections.add(new Section("connections", true, requests::connections));
-    sections.add(
-        new Section("flowControl", true, into -> node.requestHooks().flow().status().write(into)));
-    sections.add(new Section("globalLock", true, requests::clients));
-    sections.add(new Section("links", true, collectionLinks::status));
-    sections.add(
-        new Section(
-            "logicalSessionRecordCache",
-            true,
-            into -> into.put("activeSessionsCount", (long) node.sessions().size())));
-    sections.add(new Section("mem", true, into -> into.copyAll(node.process().memory())));
-    sections.add(new Section("metrics", true, metrics::write));
-    sections.add(new Section("network", true, requests::network));
-    sections.add(new Section("opcounters", true, requests::opcounters));
-    sections.add(new Section("opLatencies", true, into -> slow.latencies().write(into)));
-    sections.add(new Section("opcountersRepl", true, set::opcountersRepl));
-    sections.add(new Section("oplogTruncation", true, store::oplogTruncation));
-    sections.add(new Section("queues", true, queues::write));
-    sections.add(new Section("security", true, node.process().transport()::status));
-    sections.add(new Section("storageEngine", true, store::storageEngine));
-    sections.add(new Section("store", true, store::store));
-    sections.add(new Section("transactions", true, transactions::write));
-    sections.add(new Section("transportSecurity", true, node.process().transport()::versions));
-    if (member.isInSet()) {
-      sections.add(new Section("electionMetrics", true, set::electionMetrics));
-      sections.add(new Section("repl", true, set::repl));
-    }
-    sections.add(new Section("oplog", false, store::oplog));
-    sections.add(
-        new Section("mirroredReads", false, into -> node.requestHooks().mirror().write(into)));
-    return sections;
   }
 }

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica;
+
+import io.tapdb.replica.command.CommandTable;
+import io.tapdb.replica.command.admin.MetricsStatus;
+import io.tapdb.replica.command.admin.QueueStatus;
+import io.tapdb.replica.command.admin.RequestStatus;
+import io.tapdb.replica.command.admin.ServerStatusCommand.Section;
+import io.tapdb.replica.command.admin.SetStatus;
+import io.tapdb.replica.command.admin.StoreStatus;
+import io.tapdb.replica.command.admin.TransactionStatus;
+import io.tapdb.replica.command.link.CollectionLinks;
+import io.tapdb.replica.command.replset.SetFacts;
+import io.tapdb.replica.concern.ConcernWaiters;
+import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.node.NodeContext;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The sections of {@code serverStatus}, in the order in which it shows them. */
+final class StatusSections {
+  private StatusSections() {}
+
+  static List<Section> of(
+      NodeContext node,
+      CommandTable commands,
+      SetFacts facts,
+      TransactionStatus transactions,
+      CollectionLinks links,
+      StoreStatus store) {
+    Membership member = node.member();
+    ConcernWaiters waiters = node.concerns().waiters();
+    RequestStatus requests =
+        new RequestStatus(
+            node.operations(), node.counters(), commands, node.process(), node.clock());
+    MetricsStatus metrics =
+        new MetricsStatus(commands, node.counters(), node.cursors(), waiters, member);
+    QueueStatus queues = new QueueStatus(node.operations(), node.requestHooks().flow(), waiters);
+    SetStatus set = new SetStatus(member, facts);
+    List<Section> sections = new ArrayList<>();
+    sections.add(
+        new Section(
+            "accessControl",
+            true,
+            into ->
+                into.put("enforced", node.access().isEnforced())
+                    .put("exposed", node.exposure().isPresent() ? 1 : 0)));
+    sections.add(new Section("asserts", true, requests::asserts));
+    sections.add(new Section("connections", true, requests::connections));
+    sections.add(
+        new Section("flowControl", true, into -> node.requestHooks().flow().status().write(into)));
+    sections.add(new Section("globalLock", true, requests::clients));
+    sections.add(new Section("links", true, links::status));
+    sections.add(
+        new Section(
+            "logicalSessionRecordCache",
+            true,
+            into -> into.put("activeSessionsCount", (long) node.sessions().size())));
+    sections.add(new Section("mem", true, into -> into.copyAll(node.process().memory())));
+    sections.add(new Section("metrics", true, metrics::write));
+    sections.add(new Section("network", true, requests::network));
+    sections.add(new Section("opcounters", true, requests::opcounters));
+    sections.add(
+        new Section(
+            "opLatencies", true, into -> node.requestHooks().slow().latencies().write(into)));
+    sections.add(new Section("opcountersRepl", true, set::opcountersRepl));
+    sections.add(new Section("oplogTruncation", true, store::oplogTruncation));
+    sections.add(new Section("queues", true, queues::write));
+    sections.add(new Section("security", true, node.process().transport()::status));
+    sections.add(new Section("storageEngine", true, store::storageEngine));
+    sections.add(new Section("store", true, store::store));
+    sections.add(new Section("transactions", true, transactions::write));
+    sections.add(new Section("transportSecurity", true, node.process().transport()::versions));
+    if (member.isInSet()) {
+      sections.add(new Section("electionMetrics", true, set::electionMetrics));
+      sections.add(new Section("repl", true, set::repl));
+    }
+    sections.add(new Section("oplog", false, store::oplog));
+    sections.add(
+        new Section("mirroredReads", false, into -> node.requestHooks().mirror().write(into)));
+    return sections;
+  }
+}
