@@ -9,11 +9,9 @@ import io.tapdb.engine.write.Transactions;
  * The memory budgets of an engine.
  *
  * @param store budgets of versions in memory
- * @param cacheBytes maximum heap size of the record cache
  * @param transactions limits and rules of transactions
  */
-public record EngineSettings(
-    StoreSettings store, long cacheBytes, Transactions.Settings transactions) {
+public record EngineSettings(StoreSettings store, Transactions.Settings transactions) {
   /** Settings for a node with a heap of that size. */
   public static EngineSettings ofHeap(long heapBytes) {
     return ofHeap(heapBytes, TransactionRules.SOUND);
@@ -22,8 +20,6 @@ public record EngineSettings(
   /** Settings for a heap of that size, with other rules for transactions. */
   public static EngineSettings ofHeap(long heapBytes, TransactionRules rules) {
     return new EngineSettings(
-        StoreSettings.ofHeap(heapBytes),
-        heapBytes / 4,
-        Transactions.Settings.ofHeap(heapBytes, rules));
+        StoreSettings.ofHeap(heapBytes), Transactions.Settings.ofHeap(heapBytes, rules));
   }
 }

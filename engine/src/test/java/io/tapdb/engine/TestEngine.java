@@ -172,7 +172,7 @@ public final class TestEngine {
     try {
       engine =
           Engine.open(
-              new EngineSettings(store, 1 << 20, TRANSACTIONS),
+              new EngineSettings(store, TRANSACTIONS),
               new EnginePorts(
                   base,
                   new HeapSpillStore(),

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -136,9 +135,5 @@ public sealed class Doc permits AnnotatedDoc {
       at++;
     }
     return at;
-  }
-
-  static String cstring(byte[] bytes, int from) {
-    return new String(bytes, from, cstringEnd(bytes, from) - from, StandardCharsets.UTF_8);
   }
 }

@@ -273,13 +273,6 @@ public final class DocWriter {
     return this;
   }
 
-  /** Opens an array as the next element of the open array. */
-  public DocWriter addOpenArray() {
-    arrayElement(BsonTypes.ARRAY);
-    begin(true);
-    return this;
-  }
-
   /** Closes the innermost open document or array. */
   public DocWriter close() {
     depth--;

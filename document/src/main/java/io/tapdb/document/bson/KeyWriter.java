@@ -95,12 +95,6 @@ public final class KeyWriter {
     return size;
   }
 
-  /** Truncates the key to this size. */
-  public KeyWriter truncate(int toSize) {
-    size = toSize;
-    return this;
-  }
-
   public byte[] toByteArray() {
     return Arrays.copyOf(bytes, size);
   }

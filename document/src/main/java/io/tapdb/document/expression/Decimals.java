@@ -54,10 +54,6 @@ final class Decimals {
         : special(a, b, (x, y) -> x % y);
   }
 
-  static boolean isZero(Decimal128 number) {
-    return number.isFinite() && exact(number).signum() == 0;
-  }
-
   static Decimal128 abs(Decimal128 number) {
     if (number.isNaN()) {
       return number;

@@ -17,9 +17,4 @@ public final class ArrayPosition {
   void set(int matched) {
     index = matched;
   }
-
-  /** Resets it to -1. */
-  public void clear() {
-    index = -1;
-  }
 }

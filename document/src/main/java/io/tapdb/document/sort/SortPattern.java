@@ -145,10 +145,6 @@ public final class SortPattern {
     return Numbers.toLong(direction) < 0;
   }
 
-  public Collation collation() {
-    return collation;
-  }
-
   public List<Part> parts() {
     return parts;
   }

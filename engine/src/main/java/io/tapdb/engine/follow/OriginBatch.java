@@ -30,14 +30,4 @@ public record OriginBatch(
   public LinkPosition end() {
     return new LinkPosition(upTo, range == null ? after.copiedTo() : range.upTo());
   }
-
-  /** Whether it only says how far the log was read. */
-  public boolean isEmpty() {
-    return entries.isEmpty() && range == null;
-  }
-
-  /** The same as a continuation of an earlier position, after which only empty batches came. */
-  public OriginBatch since(LinkPosition earlier) {
-    return new OriginBatch(origin, floor, earlier, entries, upTo, range);
-  }
 }

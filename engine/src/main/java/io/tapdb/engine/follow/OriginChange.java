@@ -43,11 +43,6 @@ public record OriginChange(Op op, UUID collection, long recordId, Value id, Doc 
     return new OriginChange(op, collection, recordId, document.get("_id"), document, born);
   }
 
-  /** A user's delete. */
-  public static OriginChange delete(UUID collection, long recordId, Value id) {
-    return new OriginChange(Op.DELETE, collection, recordId, id, Doc.EMPTY, 0);
-  }
-
   /**
    * The change in a log entry of one operation, or in an operation of a transaction; null if it has
    * none. Sessions and marks of links stay behind.

@@ -111,10 +111,6 @@ public final class SessionState {
       return done.op() == 'i';
     }
 
-    public boolean updated() {
-      return done.op() == 'u';
-    }
-
     public boolean removed() {
       return done.op() == 'd';
     }

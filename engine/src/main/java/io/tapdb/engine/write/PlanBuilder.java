@@ -64,10 +64,6 @@ public final class PlanBuilder {
     this.memory = new MemoryRules(view);
   }
 
-  public Author author() {
-    return author;
-  }
-
   /** The catalog after the steps so far. */
   public Catalog catalog() {
     return catalog;

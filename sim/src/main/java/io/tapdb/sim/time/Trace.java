@@ -10,7 +10,6 @@ public final class Trace {
 
   private final CRC32C crc = new CRC32C();
   private long hash = 0xcbf29ce484222325L;
-  private long events;
 
   /** Adds an event. */
   public void note(String what, byte[] bytes) {
@@ -30,14 +29,9 @@ public final class Trace {
 
   /** Adds an event that is only a number. */
   public void number(long number) {
-    events++;
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
       hash = (hash ^ (number >>> shift & 0xff)) * PRIME;
     }
-  }
-
-  public long events() {
-    return events;
   }
 
   /** The hash so far, in hexadecimal. */

@@ -7,9 +7,6 @@ import io.tapdb.document.bson.Json;
 
 /** The commands of a client that reads change streams. */
 final class StreamRequests {
-  /** Longer than any other change takes to come. */
-  static final long FOR_LONG_MILLIS = 60_000;
-
   private static final Doc ANYWHERE = Json.parse("{mode: 'secondaryPreferred'}");
 
   private StreamRequests() {}

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.watch;
 
-import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.oplog.OpTime;
@@ -45,12 +44,6 @@ public final class Watcher {
   /** The places behind the events of the last batch. */
   private final List<String> events = new ArrayList<>();
 
-  /** The members to read from in the end, null before. */
-  private List<SimMember> lasting;
-
-  private long waitsSince;
-  private Doc lastError;
-
   /** A watcher at its place in the network. */
   Watcher(WatchWorld world, CommittedLog log, StreamIsHistory book) {
     this.world = world;
@@ -77,23 +70,14 @@ public final class Watcher {
 
   /** Continues after a random pause. */
   void begin() {
-    waitsSince = 0;
-    boolean absent = lasting == null && world.random().nextInt(100) < ABSENT_PERCENT;
+    boolean absent = world.random().nextInt(100) < ABSENT_PERCENT;
     long longest = absent ? LONGEST_ABSENCE_MILLIS : LONGEST_THOUGHT_MILLIS;
-    if (lasting != null && !events.isEmpty()) {
-      // it has to catch up
-      longest = 2;
-    }
     world.timeline().afterMillis(world.random().nextLong(1, longest), run, this::act);
   }
 
   private void act() {
-    if (lasting == null) {
-      if (cursor != 0 && world.random().nextInt(100) < DROPPED_PERCENT) {
-        drop();
-      }
-    } else if (lasting.stream().noneMatch(member -> member.place() == host)) {
-      cursor = 0;
+    if (cursor != 0 && world.random().nextInt(100) < DROPPED_PERCENT) {
+      drop();
     }
     if (cursor == 0) {
       open();
@@ -111,10 +95,7 @@ public final class Watcher {
   }
 
   private void open() {
-    int next =
-        lasting == null
-            ? world.anyHost()
-            : lasting.get(world.random().nextInt(lasting.size())).place();
+    int next = world.anyHost();
     String from = place;
     ProcessRun process = world.host(next).listener();
     send(
@@ -122,7 +103,6 @@ public final class Watcher {
         scope.database() == null ? "admin" : scope.database(),
         StreamRequests.open(scope, from, batchSize()),
         reply -> {
-          lastError = WatchWorld.isOk(reply) ? null : reply;
           // a process that was started meanwhile has another log, and not this cursor
           if (process != null && process == world.host(next).listener()) {
             opened(next, from, reply);
@@ -184,11 +164,7 @@ public final class Watcher {
   }
 
   private void readOn() {
-    waitsSince = world.timeline().millis();
-    long wait =
-        lasting == null
-            ? world.random().nextLong(1, LONGEST_WAIT_MILLIS)
-            : StreamRequests.FOR_LONG_MILLIS;
+    long wait = world.random().nextLong(1, LONGEST_WAIT_MILLIS);
     send(
         host,
         scope.database() == null ? "admin" : scope.database(),
@@ -230,55 +206,7 @@ public final class Watcher {
   }
 
   private void send(int to, String database, Doc command, Consumer<Doc> onReply) {
-    long timeout = lasting == null ? TIMEOUT_MILLIS : 2 * StreamRequests.FOR_LONG_MILLIS;
-    world.send(run, to, new SimNetwork.Request(database, command, timeout), onReply);
-  }
-
-  /** From now on only reads from these members, and waits there for the next change. */
-  void waitAt(List<SimMember> members) {
-    lasting = members;
-  }
-
-  /** Whether it has waited for a change for that long. */
-  boolean hasWaited(long millis) {
-    return lasting != null && waitsSince != 0 && world.timeline().millis() - waitsSince >= millis;
-  }
-
-  /** A collection whose changes it is shown. */
-  Namespace example() {
-    return new Namespace(
-        scope.database() == null ? "test" : scope.database(),
-        scope.collection() == null ? "other" : scope.collection());
-  }
-
-  /** Whether it has been shown all committed changes, or reads from none of these members. */
-  boolean hasSeenAll(List<SimMember> members) {
-    if (members.stream().noneMatch(member -> member.place() == host)) {
-      return true;
-    }
-    return place != null && unseen().isEmpty();
-  }
-
-  private List<String> unseen() {
-    String seen = news == null || news.compareTo(place) < 0 ? place : news;
-    return log.history().between(scope, seen, Places.behind(log.history().last())).stream()
-        .map(each -> each.getValue().toString())
-        .toList();
-  }
-
-  /** What it reads and where, and the last error. */
-  String describe() {
-    return this
-        + " of "
-        + scope
-        + " on m"
-        + host
-        + " after "
-        + place
-        + (place == null ? "" : " without " + unseen().stream().limit(3).toList())
-        + (news == null ? "" : ", new since " + news)
-        + (cursor == 0 ? ", not open" : "")
-        + (lastError == null ? "" : ", refused with " + lastError);
+    world.send(run, to, new SimNetwork.Request(database, command, TIMEOUT_MILLIS), onReply);
   }
 
   @Override

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.watch;
 
-import io.tapdb.document.Namespace;
-import io.tapdb.sim.member.SimMember;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,33 +39,5 @@ public final class Watchers {
   /** The violations found so far. */
   public List<String> problems() {
     return book.problems();
-  }
-
-  /** Lets all streams wait for the next change on these members. */
-  public void waitAt(List<SimMember> members) {
-    all.forEach(watcher -> watcher.waitAt(members));
-  }
-
-  /** Describes all streams. */
-  public List<String> describe() {
-    return all.stream().map(Watcher::describe).toList();
-  }
-
-  /** Whether all streams have waited for a change for that long. */
-  public boolean haveWaited(long millis) {
-    return all.stream().allMatch(watcher -> watcher.hasWaited(millis));
-  }
-
-  /** Collections whose changes end the wait of all streams. */
-  public List<Namespace> examples() {
-    return all.stream().map(Watcher::example).distinct().toList();
-  }
-
-  /** The streams from these members that have not been shown all committed changes. */
-  public List<String> behind(List<SimMember> members) {
-    return all.stream()
-        .filter(watcher -> !watcher.hasSeenAll(members))
-        .map(Watcher::describe)
-        .toList();
   }
 }
