@@ -99,13 +99,9 @@ public final class Engine implements AutoCloseable {
   /**
    * Opens the stores. Nothing may be read or written before the log has been replayed.
    *
+   * @param memory the collections in memory, which a process keeps when it opens its engine again
    * @throws IOException when a store cannot be read
    */
-  public static Engine open(EngineSettings settings, EnginePorts ports) throws IOException {
-    return open(settings, ports, new MemoryTables(Long.MAX_VALUE));
-  }
-
-  /** The same for a process that may open its engine again, and keeps its collections in memory. */
   public static Engine open(EngineSettings settings, EnginePorts ports, MemoryTables memory)
       throws IOException {
     boolean lost = !memory.belongTo(ports.stableStore());

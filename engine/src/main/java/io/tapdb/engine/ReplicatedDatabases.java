@@ -10,6 +10,7 @@ import io.tapdb.engine.write.Author;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
+import io.tapdb.oplog.OpTime;
 
 /** The databases that are replicated between clusters. Thread-safe. */
 public final class ReplicatedDatabases {
@@ -34,6 +35,7 @@ public final class ReplicatedDatabases {
    */
   public void buildIndexes(
       WantedIndexes wanted, IndexBuildListener builds, WriteListener<Boolean> listener) {
+    WriteListener<OpTime> built = listener.afterStep((last, at) -> listener.committed(true, at));
     replicated
         .lane()
         .submit(
@@ -42,7 +44,8 @@ public final class ReplicatedDatabases {
             listener.afterStep(
                 (unfinished, at) -> {
                   if (unfinished) {
-                    await(wanted, builds, listener);
+                    indexBuilds.await(
+                        replicated, wanted.collection(), wanted.names(), builds, built);
                   } else {
                     listener.committed(false, at);
                   }
@@ -54,15 +57,5 @@ public final class ReplicatedDatabases {
     boolean unfinished =
         CarriedDefinitions.isFollowed(view.catalog(), wanted.collection()) && wanted.plan(plan);
     return new WriteTask.Planned<>(plan.build(), unfinished);
-  }
-
-  private void await(
-      WantedIndexes wanted, IndexBuildListener builds, WriteListener<Boolean> listener) {
-    indexBuilds.await(
-        replicated,
-        wanted.collection(),
-        wanted.names(),
-        builds,
-        listener.afterStep((last, at) -> listener.committed(true, at)));
   }
 }

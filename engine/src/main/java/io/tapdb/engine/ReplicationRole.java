@@ -3,7 +3,6 @@ package io.tapdb.engine;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.EntryTimer;
 import io.tapdb.engine.write.ParsedLogEntry;
@@ -125,13 +124,10 @@ public final class ReplicationRole {
   }
 
   private static WriteTask<Boolean> noop(Doc message) {
-    return new WriteTask<>() {
-      @Override
-      public Planned<Boolean> plan(ReadView view) {
-        PlanBuilder plan = new PlanBuilder(view);
-        plan.noop(message);
-        return new Planned<>(plan.build(), true);
-      }
+    return view -> {
+      PlanBuilder plan = new PlanBuilder(view);
+      plan.noop(message);
+      return new WriteTask.Planned<>(plan.build(), true);
     };
   }
 

@@ -185,18 +185,10 @@ public final class Writes {
    */
   private static <R> WriteListener<UpdateResult> many(
       DataSet set, Function<UpdateResult, R> answer, WriteListener<R> listener) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(UpdateResult result, OpTime at) {
-        listener.committed(
-            answer.apply(result), at.equals(OpTime.NULL) ? set.durabilityTarget() : at);
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        listener.failed(failure);
-      }
-    };
+    return listener.afterStep(
+        (result, at) ->
+            listener.committed(
+                answer.apply(result), at.equals(OpTime.NULL) ? set.durabilityTarget() : at));
   }
 
   /** Updates or deletes one document and returns it. */

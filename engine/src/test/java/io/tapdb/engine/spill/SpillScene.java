@@ -19,6 +19,7 @@ import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.store.CaffeineCache;
+import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.io.RocksSpillStore;
 import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.engine.write.Journal;
@@ -66,7 +67,8 @@ final class SpillScene {
                 InstantSource.system(),
                 Seeds.random(2),
                 Runnable::run,
-                SpillScene::fault));
+                SpillScene::fault),
+            new MemoryTables(Long.MAX_VALUE));
     engine.role().lead(1);
     engine.finishRecovery(
         () -> {
