@@ -109,6 +109,8 @@ class RefusedRetriesTest {
         () ->
             !set.member(0).commands("insert").isEmpty()
                 && client.topology().getString("type").equals("ReplicaSetNoPrimary"));
+    // the monitor may report that before the insert's reply is read; this reply comes behind it
+    stock.withReadPreference(TapReadPreference.SECONDARY).find().first();
     client.close();
     assertThat(write.handle((result, failure) -> failure).join())
         .isInstanceOf(TapNetworkException.class);
