@@ -115,7 +115,7 @@ public final class ReplicationRole {
 
   /** The same without timing the entries. */
   public void apply(List<ParsedLogEntry> entries, WriteListener<OpTime> listener) {
-    lane.apply(entries, listener);
+    lane.apply(entries, EntryTimer.NONE, listener);
   }
 
   /** Advances the clock, so that everything this node writes from now on has a later timestamp. */

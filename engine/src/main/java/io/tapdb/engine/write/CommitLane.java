@@ -231,11 +231,6 @@ public final class CommitLane implements Writer {
     enqueue(new OplogBatch(entries, transactions.rules(), timer, listener));
   }
 
-  /** The same without timing the entries. */
-  public void apply(List<ParsedLogEntry> entries, WriteListener<OpTime> listener) {
-    apply(entries, EntryTimer.NONE, listener);
-  }
-
   @Override
   public OpTime durabilityTarget() {
     return planCommitter.durabilityTarget(store.published());

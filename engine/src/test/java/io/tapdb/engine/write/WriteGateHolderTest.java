@@ -40,6 +40,7 @@ class WriteGateHolderTest {
         source.log.subList(from, to).stream()
             .map(entry -> new ParsedLogEntry(entry.opTime(), entry.bytes()))
             .toList(),
+        EntryTimer.NONE,
         end);
     return end;
   }
@@ -207,8 +208,8 @@ class WriteGateHolderTest {
         source.log.stream().map(e -> new ParsedLogEntry(e.opTime(), e.bytes())).toList();
     LaneScene.End<OpTime> first = new LaneScene.End<>();
     LaneScene.End<OpTime> second = new LaneScene.End<>();
-    follower.lane.apply(entries.subList(0, 101), first);
-    follower.lane.apply(entries.subList(101, 201), second);
+    follower.lane.apply(entries.subList(0, 101), EntryTimer.NONE, first);
+    follower.lane.apply(entries.subList(101, 201), EntryTimer.NONE, second);
     LaneScene.End<Boolean> opened = new LaneScene.End<>();
     follower.lane.lead(4, noop(), opened);
     assertThat(follower.planners).isNotEmpty();
