@@ -8,7 +8,7 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.VirtualCollections;
-import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.command.admin.BackupCommand;
 import io.tapdb.replica.command.admin.BuildInfoCommand;
 import io.tapdb.replica.command.admin.ConfigureFailPointCommand;
@@ -220,24 +220,24 @@ public final class Commands {
     return table;
   }
 
-  private WriteParts writeParts() {
-    return new WriteParts(data, options, acknowledgement, node.counters(), node.workers());
+  private WriteServices writeServices() {
+    return new WriteServices(data, options, acknowledgement, node.counters(), node.workers());
   }
 
   private List<Command> documents() {
     return List.of(
-        new InsertCommand(writeParts()),
-        new UpdateCommand(writeParts()),
-        new DeleteCommand(writeParts()),
-        new BulkWriteCommand(writeParts(), replies),
-        new FindAndModifyCommand(writeParts()),
+        new InsertCommand(writeServices()),
+        new UpdateCommand(writeServices()),
+        new DeleteCommand(writeServices()),
+        new BulkWriteCommand(writeServices(), replies),
+        new FindAndModifyCommand(writeServices()),
         new FindCommand(reads, options, replies, node.counters()),
         new AggregateCommand(
             reads,
             options,
             replies,
             stages(),
-            new WritingAggregation(writeParts(), node.requestHooks().flow()),
+            new WritingAggregation(writeServices(), node.requestHooks().flow()),
             new ChangeStreamOpening(node, links.feeds(), replies)),
         new CountCommand(reads, options),
         new DistinctCommand(data, options),
@@ -369,7 +369,7 @@ public final class Commands {
   }
 
   private List<Command> settings() {
-    StoredSettings settings = new StoredSettings(writeParts());
+    StoredSettings settings = new StoredSettings(writeServices());
     ConcernDefaults defaults = node.concerns().defaults();
     GetDefaultRwConcernCommand shown =
         new GetDefaultRwConcernCommand(defaults, member, node.clock());

@@ -15,10 +15,10 @@ import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.link.feed.FeedParts;
+import io.tapdb.replica.link.feed.FeedContext;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.member.Member;
-import io.tapdb.replica.member.MemberParts;
+import io.tapdb.replica.member.MemberSetup;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.member.StandaloneMembership;
 import io.tapdb.replica.node.Cursors;
@@ -41,13 +41,13 @@ import io.tapdb.replica.session.OpenTransactions;
 import io.tapdb.replica.session.Sessions;
 import io.tapdb.replica.slow.RedactingLog;
 import io.tapdb.replica.sync.DataEvents;
-import io.tapdb.replica.sync.DataParts;
 import io.tapdb.replica.sync.DataPlane;
+import io.tapdb.replica.sync.DataPlaneSetup;
 import io.tapdb.replica.sync.InitialSync;
 import io.tapdb.replica.sync.Progress;
 import io.tapdb.replica.sync.Replication;
 import io.tapdb.replica.sync.Rollback;
-import io.tapdb.replica.sync.SyncRepairParts;
+import io.tapdb.replica.sync.SyncRepairContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.bson.types.ObjectId;
@@ -166,7 +166,7 @@ final class NodeAssembly {
             ports.onFault());
     Feeds feeds =
         new Feeds(
-            new FeedParts(
+            new FeedContext(
                 data, member, watching.tail(), watching.requests(), rules.feeds(), ports));
     return ReplicaNode.begin(ports, context, feeds, settings, rules);
   }
@@ -197,7 +197,7 @@ final class NodeAssembly {
             data.oplog().isEmpty() || isCatchingUp());
     ElectionCore core = new ElectionCore(coreSettings(), rules.voting(), ports.random(), facts);
     return new Member(
-        new MemberParts(
+        new MemberSetup(
             settings.setName(),
             processId(),
             files,
@@ -220,11 +220,11 @@ final class NodeAssembly {
   }
 
   private DataPlane dataPlane(Progress progress, DataEvents events) {
-    SyncRepairParts recourse =
-        new SyncRepairParts(ports, data, files, parameters, progress, events, this::interrupt);
+    SyncRepairContext recourse =
+        new SyncRepairContext(ports, data, files, parameters, progress, events, this::interrupt);
     InitialSync initialSync = new InitialSync(recourse);
     return Replication.start(
-        new DataParts(
+        new DataPlaneSetup(
             ports,
             data,
             parameters,

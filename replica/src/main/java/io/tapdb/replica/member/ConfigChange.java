@@ -27,7 +27,7 @@ final class ConfigChange {
   private static final long RETRY_MILLIS = 20;
 
   private final Member member;
-  private final MemberParts parts;
+  private final MemberSetup setup;
   private final NodePorts ports;
   private final ElectionMessages outbox;
   private final LevelGuard guard;
@@ -48,13 +48,13 @@ final class ConfigChange {
 
   ConfigChange(
       Member member,
-      MemberParts parts,
+      MemberSetup setup,
       NodePorts ports,
       ElectionMessages outbox,
       LevelGuard guard) {
     this.guard = guard;
     this.member = member;
-    this.parts = parts;
+    this.setup = setup;
     this.ports = ports;
     this.outbox = outbox;
   }
@@ -73,7 +73,7 @@ final class ConfigChange {
     try {
       config =
           given == null
-              ? Initiation.ofOne(parts.setName(), ports.process().addressForNewSet())
+              ? Initiation.ofOne(setup.setName(), ports.process().addressForNewSet())
               : given;
     } catch (TapdbException noAddress) {
       answer.refused(noAddress);
@@ -90,7 +90,7 @@ final class ConfigChange {
             place ->
                 initiation.begin(
                     member.configRules(),
-                    parts.setName(),
+                    setup.setName(),
                     member.search(),
                     member.core().heartbeat(),
                     hint()));
@@ -185,7 +185,7 @@ final class ConfigChange {
     }
     Reconfiguration change =
         new Reconfiguration(
-            member.configRules(), wanted.force(), parts.writeConcernChosen().getAsBoolean());
+            member.configRules(), wanted.force(), setup.writeConcernChosen().getAsBoolean());
     Optional<ConfigRefusal> refusal = change.check(view.core(), wanted.config(), needed(view));
     if (refusal.isEmpty()) {
       make(change, wanted, view);

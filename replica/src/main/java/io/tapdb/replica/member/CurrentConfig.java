@@ -26,7 +26,7 @@ final class CurrentConfig {
   private static final long LOOK_AGAIN_MILLIS = 5000;
 
   private final Member member;
-  private final MemberParts parts;
+  private final MemberSetup setup;
   private final NodePorts ports;
   private final SelfDiscovery search;
   private final EffectRunner effects;
@@ -39,12 +39,12 @@ final class CurrentConfig {
 
   CurrentConfig(
       Member member,
-      MemberParts parts,
+      MemberSetup setup,
       NodePorts ports,
       SelfDiscovery search,
       EffectRunner effects) {
     this.member = member;
-    this.parts = parts;
+    this.setup = setup;
     this.ports = ports;
     this.search = search;
     this.effects = effects;
@@ -56,12 +56,12 @@ final class CurrentConfig {
    * @throws IOException if it belongs to another set or is damaged; the message says what to do
    */
   void load() throws IOException {
-    Doc onDisk = parts.files().config();
+    Doc onDisk = setup.files().config();
     if (onDisk == null) {
       return;
     }
     SetConfig found = SetConfig.parse(BsonDocuments.tree(onDisk));
-    if (!found.name().equals(parts.setName())) {
+    if (!found.name().equals(setup.setName())) {
       throw new IOException(
           "the data directory belongs to a member of the set '"
               + found.name()
@@ -150,11 +150,11 @@ final class CurrentConfig {
     }
     stored = config;
     try {
-      parts.levels().raiseConfig(ConfigLevel.of(config));
-      parts.files().storeDelay(delayOf(config, place));
+      setup.levels().raiseConfig(ConfigLevel.of(config));
+      setup.files().storeDelay(delayOf(config, place));
       storePlace(config, place);
-      parts.files().storeConfig(BsonDocuments.bytes(config.toBson()));
-      parts.levels().storedConfig(ConfigLevel.of(config));
+      setup.files().storeConfig(BsonDocuments.bytes(config.toBson()));
+      setup.levels().storedConfig(ConfigLevel.of(config));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -170,7 +170,7 @@ final class CurrentConfig {
 
   private void storePlace(SetConfig config, int place) throws IOException {
     Doc stored = BsonDocuments.bytes(config.toBson());
-    int before = parts.files().placeIn(stored);
+    int before = setup.files().placeIn(stored);
     if (before >= 0 && place >= 0 && before != place) {
       ports
           .log()
@@ -183,7 +183,7 @@ final class CurrentConfig {
                   .put("usedBy", config.members().get(before).host().toString())
                   .put("now", config.members().get(place).host().toString()));
     }
-    parts.files().storePlace(place, stored);
+    setup.files().storePlace(place, stored);
   }
 
   private static long delayOf(SetConfig config, int place) {

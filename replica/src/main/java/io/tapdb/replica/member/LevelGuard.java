@@ -37,17 +37,17 @@ final class LevelGuard {
   private final ElectionMessages outbox;
   private final ReportedLevels reported;
   private final Executor loop;
-  private final MemberParts parts;
+  private final MemberSetup setup;
 
-  LevelGuard(ElectionMessages outbox, ReportedLevels reported, Executor loop, MemberParts parts) {
+  LevelGuard(ElectionMessages outbox, ReportedLevels reported, Executor loop, MemberSetup setup) {
     this.outbox = outbox;
     this.reported = reported;
     this.loop = loop;
-    this.parts = parts;
+    this.setup = setup;
   }
 
   private RequiredLevels held() {
-    return parts.levels();
+    return setup.levels();
   }
 
   /** Why a host that has just answered cannot be among the first members of a set. */

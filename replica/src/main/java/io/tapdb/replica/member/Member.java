@@ -53,7 +53,7 @@ public final class Member implements Membership, DataEvents {
   private static final long SOON_MILLIS = 20;
   private static final int LOG_HEARTBEAT = 7310412;
 
-  private final MemberParts parts;
+  private final MemberSetup setup;
   private final DataPlane data;
   private final NodePorts ports;
   private final HoldingExecutor loop;
@@ -76,13 +76,13 @@ public final class Member implements Membership, DataEvents {
   private volatile SetView view;
   private volatile boolean closed;
 
-  public Member(MemberParts parts, NodePorts ports) {
-    this.parts = parts;
+  public Member(MemberSetup setup, NodePorts ports) {
+    this.setup = setup;
     this.ports = ports;
-    this.core = parts.core();
+    this.core = setup.core();
     this.loop = new HoldingExecutor(ports.threads().serial("member"));
-    this.data = parts.data().apply(this);
-    this.search = new SelfDiscovery(ports.peers(), ports.workers(), loop, parts.processId());
+    this.data = setup.data().apply(this);
+    this.search = new SelfDiscovery(ports.peers(), ports.workers(), loop, setup.processId());
     this.outbox =
         new ElectionMessages(
             ports.peers(),
@@ -93,10 +93,10 @@ public final class Member implements Membership, DataEvents {
             this::post);
     this.effects = new EffectRunner(this, data, ports, outbox);
     this.clockwork = new WakeUpTimer(ports.workers(), ports.clock(), () -> post(new Event.Tick()));
-    this.view = new SetView(core.view(), parts.processId(), 0, ports.clock().nanos());
-    this.config = new CurrentConfig(this, parts, ports, search, effects);
-    this.guard = new LevelGuard(outbox, reportedLevels, loop, parts);
-    this.change = new ConfigChange(this, parts, ports, outbox, guard);
+    this.view = new SetView(core.view(), setup.processId(), 0, ports.clock().nanos());
+    this.config = new CurrentConfig(this, setup, ports, search, effects);
+    this.guard = new LevelGuard(outbox, reportedLevels, loop, setup);
+    this.change = new ConfigChange(this, setup, ports, outbox, guard);
     // the data plane may have reported events while the member was still being constructed
     loop.open();
   }
@@ -148,7 +148,7 @@ public final class Member implements Membership, DataEvents {
   /** Reads the current end of the oplog, so that no decision is based on an old one. */
   private void lookAtLog() {
     LogPositions now = data.oplogPositions();
-    Position committed = parts.progress().committed();
+    Position committed = setup.progress().committed();
     if (!now.equals(seen) || !committed.equals(seenCommitted)) {
       seen = now;
       seenCommitted = committed;
@@ -157,7 +157,7 @@ public final class Member implements Membership, DataEvents {
   }
 
   private void lookAtSettings() {
-    CoreSettings now = parts.settings().get();
+    CoreSettings now = setup.settings().get();
     if (!now.equals(settings)) {
       settings = now;
       core.on(new Event.SettingsChanged(now), nowMillis()).forEach(effects::run);
@@ -184,7 +184,7 @@ public final class Member implements Membership, DataEvents {
   void publish() {
     SetView before = view;
     SetView after =
-        new SetView(core.view(), parts.processId(), before.counter(), ports.clock().nanos());
+        new SetView(core.view(), setup.processId(), before.counter(), ports.clock().nanos());
     if (after.differsForClients(before)) {
       after = after.withCounter(before.counter() + 1);
     }
@@ -198,7 +198,7 @@ public final class Member implements Membership, DataEvents {
   /** Makes a vote durable. */
   void store(VoteRecord vote) {
     try {
-      parts.files().store(vote);
+      setup.files().store(vote);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -219,7 +219,7 @@ public final class Member implements Membership, DataEvents {
   }
 
   String setName() {
-    return parts.setName();
+    return setup.setName();
   }
 
   DataPlane data() {
@@ -227,7 +227,7 @@ public final class Member implements Membership, DataEvents {
   }
 
   RequiredLevels levels() {
-    return parts.levels();
+    return setup.levels();
   }
 
   SelfDiscovery search() {
@@ -265,7 +265,7 @@ public final class Member implements Membership, DataEvents {
 
   @Override
   public Progress progress() {
-    return parts.progress();
+    return setup.progress();
   }
 
   @Override
@@ -276,7 +276,7 @@ public final class Member implements Membership, DataEvents {
   @Override
   public int rollbackId() {
     try {
-      return parts.files().rollbackId();
+      return setup.files().rollbackId();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -332,7 +332,7 @@ public final class Member implements Membership, DataEvents {
   private boolean isOwnSet(VoteMessage question) {
     Optional<ObjectId> own = view.config().flatMap(config -> config.settings().replicaSetId());
     boolean sameId = own.isEmpty() || question.setId().isEmpty() || own.equals(question.setId());
-    return sameId && question.request().setName().equals(parts.setName());
+    return sameId && question.request().setName().equals(setup.setName());
   }
 
   @Override
@@ -373,12 +373,12 @@ public final class Member implements Membership, DataEvents {
 
   /** The validation rules for configurations, which depend on the start options. */
   ConfigRules configRules() {
-    return new ConfigRules(parts.multipleArbiters());
+    return new ConfigRules(setup.multipleArbiters());
   }
 
   /** What must be committed before the current configuration may be replaced. */
   OpTime committed() {
-    return parts.progress().committed().opTime();
+    return setup.progress().committed().opTime();
   }
 
   /** Whether a majority has installed the current configuration and committed what it must. */

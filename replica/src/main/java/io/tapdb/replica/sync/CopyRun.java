@@ -64,15 +64,15 @@ final class CopyRun {
   private int round;
 
   CopyRun(
-      SyncRepairParts parts,
+      SyncRepairContext context,
       Executor loop,
       HostPort source,
       CheckpointRequests.Opened opened,
       StableStoreImport target,
       int chunkBytes)
       throws IOException {
-    this.calls = new PeerCalls(parts.ports().peers(), loop);
-    this.workers = parts.ports().workers();
+    this.calls = new PeerCalls(context.ports().peers(), loop);
+    this.workers = context.ports().workers();
     this.loop = loop;
     this.source = source;
     this.opened = opened;

@@ -37,7 +37,7 @@ public final class InitialSync implements SyncRepair {
 
   private static final int CHUNK_BYTES = 2 << 20;
 
-  private final SyncRepairParts parts;
+  private final SyncRepairContext context;
   private final int chunkBytes;
   private final Executor loop;
   private final PeerCalls calls;
@@ -53,33 +53,33 @@ public final class InitialSync implements SyncRepair {
   private long openMillis = OPEN_MILLIS;
   private volatile long fromStartUntil;
 
-  public InitialSync(SyncRepairParts parts) {
-    this(parts, CHUNK_BYTES);
+  public InitialSync(SyncRepairContext context) {
+    this(context, CHUNK_BYTES);
   }
 
-  InitialSync(SyncRepairParts parts, int chunkBytes) {
-    this.parts = parts;
+  InitialSync(SyncRepairContext context, int chunkBytes) {
+    this.context = context;
     this.chunkBytes = chunkBytes;
-    this.loop = parts.ports().threads().serial("initial sync");
-    this.calls = new PeerCalls(parts.ports().peers(), loop);
-    this.reports = new InitialSyncReports(parts);
-    this.marker = new InitialSyncMarker(parts.files());
-    this.fromStartUntil = parts.ports().clock().nanos() - 1;
-    this.readableFrom = parts.data().catchingUpTo();
+    this.loop = context.ports().threads().serial("initial sync");
+    this.calls = new PeerCalls(context.ports().peers(), loop);
+    this.reports = new InitialSyncReports(context);
+    this.marker = new InitialSyncMarker(context.files());
+    this.fromStartUntil = context.ports().clock().nanos() - 1;
+    this.readableFrom = context.data().catchingUpTo();
     this.begunFrom = isNeeded() ? marker.source().orElse(null) : null;
   }
 
   /** Whether an initial sync is necessary before this member can replicate. */
   public boolean isNeeded() {
-    if (parts.data().oplog().isEmpty()) {
+    if (context.data().oplog().isEmpty()) {
       // the source may drop its first entries, so its answer does not hold for long
       return now() - fromStartUntil > 0;
     }
-    return !parts.data().isComplete();
+    return !context.data().isComplete();
   }
 
   private long now() {
-    return parts.ports().clock().nanos();
+    return context.ports().clock().nanos();
   }
 
   @Override
@@ -120,7 +120,7 @@ public final class InitialSync implements SyncRepair {
     marker.copyBegins(source, again);
     try {
       if (target == null) {
-        target = parts.data().engine().stableStore().beginImport();
+        target = context.data().engine().stableStore().beginImport();
       }
     } catch (IOException refused) {
       failed("an initial sync cannot start: " + refused.getMessage(), done);
@@ -128,11 +128,11 @@ public final class InitialSync implements SyncRepair {
     }
     calls.ask(
         source,
-        CheckpointRequests.open(target.formats(), parts.data().levels().supported(), again),
+        CheckpointRequests.open(target.formats(), context.data().levels().supported(), again),
         openMillis,
         reply -> {
           openMillis = OPEN_MILLIS;
-          parts.data().levels().raiseData(CheckpointRequests.level(reply));
+          context.data().levels().raiseData(CheckpointRequests.level(reply));
           OpTime logOnly = CheckpointRequests.logOnly(reply);
           if (logOnly == null) {
             opened(source, CheckpointRequests.Opened.read(reply), done);
@@ -186,7 +186,7 @@ public final class InitialSync implements SyncRepair {
   /** The source's oplog begins with the first write, so replicating it is sufficient. */
   private void followFromStart(OpTime last, Consumer<Outcome> done) {
     boolean empty =
-        parts.data().oplog().isEmpty() && parts.data().engine().flushed().equals(OpTime.NULL);
+        context.data().oplog().isEmpty() && context.data().engine().flushed().equals(OpTime.NULL);
     if (!empty) {
       failed("the source has nothing on disk that could replace the data here", done);
       return;
@@ -198,7 +198,7 @@ public final class InitialSync implements SyncRepair {
     }
     target = null;
     marker.clear();
-    parts.data().acceptEmpty();
+    context.data().acceptEmpty();
     fromStartUntil = now() + FROM_START_NANOS;
     readableFrom = last;
     begunFrom = null;
@@ -214,13 +214,13 @@ public final class InitialSync implements SyncRepair {
     }
     marker.copyBegins(source, opened.id());
     try {
-      run = new CopyRun(parts, loop, source, opened, target, chunkBytes);
+      run = new CopyRun(context, loop, source, opened, target, chunkBytes);
     } catch (IOException refused) {
       failed("the copy cannot be written: " + refused.getMessage(), done);
       return;
     }
     begunFrom = source;
-    long timeout = parts.parameters().initialSyncTransientErrorRetryPeriodSeconds.get();
+    long timeout = context.parameters().initialSyncTransientErrorRetryPeriodSeconds.get();
     outage = new SourceOutage(now(), timeout * 1_000_000_000L);
     reports.opened(opened);
     copy(done);
@@ -283,7 +283,7 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void again(long afterMillis, Runnable task) {
-    parts
+    context
         .ports()
         .workers()
         .schedule(
@@ -322,14 +322,14 @@ public final class InitialSync implements SyncRepair {
       return;
     }
     CheckpointRequests.Opened opened = run.opened();
-    Oplog own = parts.data().oplog();
+    Oplog own = context.data().oplog();
     // without a local oplog it is unknown what this member had before
     boolean lost = own.isEmpty() || marker.entryToReach().isAfter(own.last());
     marker.beforeInstall(run.source(), opened, lost ? until : OpTime.NULL);
-    parts
+    context
         .data()
         .reopen(
-            parts.interrupt(),
+            context.interrupt(),
             log -> {
               beginAt(log, opened);
               target.finish(opened.format(), opened.at());
@@ -343,7 +343,7 @@ public final class InitialSync implements SyncRepair {
    * has acknowledged.
    */
   private boolean forgets(OpTime at) {
-    Oplog log = parts.data().oplog();
+    Oplog log = context.data().oplog();
     try {
       return !at.isAfter(log.last()) && !log.has(at);
     } catch (IOException unreadable) {
@@ -365,7 +365,7 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void inPlace(OpTime until, Consumer<Outcome> done) {
-    if (!parts.data().isComplete()) {
+    if (!context.data().isComplete()) {
       throw new IllegalStateException(
           "the data are incomplete although everything has been copied");
     }
@@ -376,7 +376,7 @@ public final class InitialSync implements SyncRepair {
     if (marker.entryToReach().equals(OpTime.NULL)) {
       marker.clear();
     }
-    held = new SourceOplogHold(parts, loop, calls, run);
+    held = new SourceOplogHold(context, loop, calls, run);
     held.releaseAfter(until, this::caughtUp);
     run = null;
     done.accept(Outcome.DONE);
@@ -414,7 +414,7 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void giveUp(String why, Consumer<Outcome> done) {
-    parts
+    context
         .ports()
         .onFault()
         .accept(

@@ -20,7 +20,7 @@ final class InitialSyncReports {
   private static final int LOG_SILENT = 7310336;
   private static final long REPORT_NANOS = 10_000_000_000L;
 
-  private final SyncRepairParts parts;
+  private final SyncRepairContext context;
   private final NodeClock clock;
   private volatile InitialSyncStatus status;
   private long attemptStart;
@@ -28,9 +28,9 @@ final class InitialSyncReports {
   private long bytesReceived;
   private boolean silent;
 
-  InitialSyncReports(SyncRepairParts parts) {
-    this.parts = parts;
-    this.clock = parts.ports().clock();
+  InitialSyncReports(SyncRepairContext context) {
+    this.context = context;
+    this.clock = context.ports().clock();
   }
 
   /** The status, null before the first initial sync. */
@@ -44,7 +44,7 @@ final class InitialSyncReports {
       status = status.from(source.toString());
       return;
     }
-    long attempts = parts.parameters().numInitialSyncAttempts.get();
+    long attempts = context.parameters().numInitialSyncAttempts.get();
     status = InitialSyncStatus.begun(clock.millis(), (int) attempts, source.toString());
     bytesReceived = 0;
   }
@@ -158,10 +158,10 @@ final class InitialSyncReports {
   }
 
   private void info(int id, String message, DocWriter facts) {
-    parts.ports().log().info(NodeLog.Component.INITSYNC, id, message, facts);
+    context.ports().log().info(NodeLog.Component.INITSYNC, id, message, facts);
   }
 
   private void warn(int id, String message, DocWriter facts) {
-    parts.ports().log().warn(NodeLog.Component.INITSYNC, id, message, facts);
+    context.ports().log().warn(NodeLog.Component.INITSYNC, id, message, facts);
   }
 }

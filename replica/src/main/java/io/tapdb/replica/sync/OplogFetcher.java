@@ -71,7 +71,7 @@ final class OplogFetcher implements OplogReceiver.Owner {
     this.context = context;
     this.owner = owner;
     this.log = new SyncSourceReports(context.nodeLog(), context.metrics());
-    this.news = new PrimaryObservations(context.parts().events(), context.clock());
+    this.news = new PrimaryObservations(context.setup().events(), context.clock());
     this.nearer = new SourceReevaluation(context.clock());
   }
 
@@ -254,8 +254,8 @@ final class OplogFetcher implements OplogReceiver.Owner {
       forced = null;
     }
     Optional<HostPort> begun =
-        context.parts().mustCopy().getAsBoolean()
-            ? context.parts().initialSync().resumeSource()
+        context.setup().mustCopy().getAsBoolean()
+            ? context.setup().initialSync().resumeSource()
             : Optional.empty();
     return begun.isPresent() ? orWait(begun.get()) : choice().choose(this::isDenied);
   }
@@ -274,7 +274,7 @@ final class OplogFetcher implements OplogReceiver.Owner {
   }
 
   private void open(Member source) {
-    if (among == null && context.parts().mustCopy().getAsBoolean()) {
+    if (among == null && context.setup().mustCopy().getAsBoolean()) {
       waitUntilNanos = 0;
       active = false;
       owner.mustCopy(source);
@@ -284,7 +284,7 @@ final class OplogFetcher implements OplogReceiver.Owner {
     Member self = context.self().orElseThrow();
     FollowerStreamRequest opening =
         new FollowerStreamRequest(
-            context.parts().setName(),
+            context.setup().setName(),
             self.host().toString(),
             self.id(),
             context.oplog().last(),

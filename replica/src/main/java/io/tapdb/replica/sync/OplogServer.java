@@ -60,8 +60,8 @@ final class OplogServer implements StreamAcceptor {
 
   private void accept(FollowerStream follower, FollowerStreamRequest pull) {
     seen(pull.term());
-    if (!pull.setName().equals(context.parts().setName())) {
-      follower.end("this member is of the set '" + context.parts().setName() + "'");
+    if (!pull.setName().equals(context.setup().setName())) {
+      follower.end("this member is of the set '" + context.setup().setName() + "'");
     } else if (closedBecause != null) {
       follower.end(closedBecause);
     } else if (isTooOld(pull)) {

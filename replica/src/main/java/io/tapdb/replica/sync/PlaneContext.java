@@ -26,7 +26,7 @@ final class PlaneContext {
    */
   private static final long MAX_RECENT_BYTES = 16L << 20;
 
-  private final DataParts parts;
+  private final DataPlaneSetup setup;
   private final Executor replicationExecutor;
   private final Executor applyExecutor;
   private final DataMetrics metrics = new DataMetrics();
@@ -34,23 +34,23 @@ final class PlaneContext {
   private volatile SetView view;
   private int rollbackId;
 
-  PlaneContext(DataParts parts) {
-    this.parts = parts;
-    this.replicationExecutor = parts.ports().threads().serial("replication");
-    this.applyExecutor = parts.ports().threads().serial("apply");
+  PlaneContext(DataPlaneSetup setup) {
+    this.setup = setup;
+    this.replicationExecutor = setup.ports().threads().serial("replication");
+    this.applyExecutor = setup.ports().threads().serial("apply");
     int heapShare = 16;
-    long recentBytes = Math.min(MAX_RECENT_BYTES, parts.data().heapBytes() / heapShare);
+    long recentBytes = Math.min(MAX_RECENT_BYTES, setup.data().heapBytes() / heapShare);
     this.oplog =
         new LocalOplog(
-            parts.data(),
+            setup.data(),
             new RecentEntries(1 << 16, recentBytes),
-            parts.progress(),
+            setup.progress(),
             metrics,
-            parts.ports().clock());
+            setup.ports().clock());
   }
 
-  DataParts parts() {
-    return parts;
+  DataPlaneSetup setup() {
+    return setup;
   }
 
   /** The executor of all decisions. */
@@ -64,27 +64,27 @@ final class PlaneContext {
   }
 
   Workers workers() {
-    return parts.ports().workers();
+    return setup.ports().workers();
   }
 
   NodeClock clock() {
-    return parts.ports().clock();
+    return setup.ports().clock();
   }
 
   long nowNanos() {
-    return parts.ports().clock().nanos();
+    return setup.ports().clock().nanos();
   }
 
   NodeLog nodeLog() {
-    return parts.ports().log();
+    return setup.ports().log();
   }
 
   Peers peers() {
-    return parts.ports().peers();
+    return setup.ports().peers();
   }
 
   NodeData data() {
-    return parts.data();
+    return setup.data();
   }
 
   LocalOplog oplog() {
@@ -92,7 +92,7 @@ final class PlaneContext {
   }
 
   Progress progress() {
-    return parts.progress();
+    return setup.progress();
   }
 
   /** The rollback id of this member when its data were last opened. */
@@ -105,7 +105,7 @@ final class PlaneContext {
     oplog.opened();
     metrics.entriesUnapplied.reset();
     metrics.bytesUnapplied.reset();
-    rollbackId = parts.rollbackId().getAsInt();
+    rollbackId = setup.rollbackId().getAsInt();
   }
 
   DataMetrics metrics() {
@@ -113,25 +113,25 @@ final class PlaneContext {
   }
 
   Parameters parameters() {
-    return parts.parameters();
+    return setup.parameters();
   }
 
   /** Measures how long entries take to apply. */
   SlowApplyLog appliedEntries() {
-    return new SlowApplyLog(parameters(), clock(), nodeLog(), parts.ports().random(), metrics);
+    return new SlowApplyLog(parameters(), clock(), nodeLog(), setup.ports().random(), metrics);
   }
 
   /** How many entries a second a test allows to be applied. */
   double applyRate() {
-    return parts.failPoints().applyRate();
+    return setup.failPoints().applyRate();
   }
 
   void report(Event event) {
-    parts.events().report(event);
+    setup.events().report(event);
   }
 
   void fault(Throwable what) {
-    parts.ports().onFault().accept(what);
+    setup.ports().onFault().accept(what);
   }
 
   void updateView(SetView now) {

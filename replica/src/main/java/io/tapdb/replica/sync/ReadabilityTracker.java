@@ -95,7 +95,7 @@ final class ReadabilityTracker {
     boolean paid = !owed.equals(OpTime.NULL) && !owed.isAfter(context.oplog().applied());
     if (paid) {
       owed = OpTime.NULL;
-      context.parts().initialSync().onReadable();
+      context.setup().initialSync().onReadable();
     }
     boolean readable = !readableFrom.equals(OpTime.NULL) && (isReadable() || isStalled());
     if (readable) {

@@ -50,23 +50,23 @@ public final class Replication implements DataPlane {
   private Course course = Course.REST;
   private volatile boolean closed;
 
-  private Replication(DataParts parts) {
-    this.context = new PlaneContext(parts);
+  private Replication(DataPlaneSetup setup) {
+    this.context = new PlaneContext(setup);
     this.orders = new DataPlaneQueue(context.replicationExecutor());
     this.following = new SecondarySide(context, orders);
     this.source = new OplogServer(context, this::facts);
     following.source(source);
     this.leading = new PrimarySide(context);
-    this.moved = new ProgressEvents(parts.progress(), parts.events());
+    this.moved = new ProgressEvents(setup.progress(), setup.events());
   }
 
   /** Creates a data plane for open data; it is idle until the first order. */
-  public static Replication start(DataParts parts) {
-    Replication plane = new Replication(parts);
+  public static Replication start(DataPlaneSetup setup) {
+    Replication plane = new Replication(setup);
     plane.context.oplog().begin();
     plane.following.opened();
-    parts.progress().onMoved(plane::wake);
-    parts.progress().onAppended(plane::appended);
+    setup.progress().onMoved(plane::wake);
+    setup.progress().onAppended(plane::appended);
     plane.moved.moved();
     plane.tickLater();
     return plane;
@@ -255,14 +255,14 @@ public final class Replication implements DataPlane {
   @Override
   public RecoveryHistory recoveryHistory() {
     return new RecoveryHistory(
-        context.parts().initialSync().copyStatus(), context.parts().rollback().rollbacks());
+        context.setup().initialSync().copyStatus(), context.setup().rollback().rollbacks());
   }
 
   @Override
   public void close() {
     closed = true;
-    context.parts().rollback().stop();
-    context.parts().initialSync().stop();
+    context.setup().rollback().stop();
+    context.setup().initialSync().stop();
     context
         .replicationExecutor()
         .execute(

@@ -27,17 +27,17 @@ public final class Rollback implements SyncRepair {
   private static final int LOG_UNFIT = 7310302;
   private static final long RETRY_MILLIS = 5000;
 
-  private final SyncRepairParts parts;
+  private final SyncRepairContext context;
   private final Executor loop;
   private final PeerCalls calls;
   private volatile RollbackCounts counts = RollbackCounts.NONE;
   private volatile OpTime readableFrom = OpTime.NULL;
   private volatile boolean stopped;
 
-  public Rollback(SyncRepairParts parts) {
-    this.parts = parts;
-    this.loop = parts.ports().threads().serial("rollback");
-    this.calls = new PeerCalls(parts.ports().peers(), loop);
+  public Rollback(SyncRepairContext context) {
+    this.context = context;
+    this.loop = context.ports().threads().serial("rollback");
+    this.calls = new PeerCalls(context.ports().peers(), loop);
   }
 
   @Override
@@ -52,16 +52,16 @@ public final class Rollback implements SyncRepair {
 
   @Override
   public void begin(HostPort source, Consumer<Outcome> done) {
-    OpTime last = parts.data().oplog().last();
+    OpTime last = context.data().oplog().last();
     // from here on the oplog is read from disk
-    parts.data().waiters().await(last, () -> loop.execute(() -> search(source, last, done)));
+    context.data().waiters().await(last, () -> loop.execute(() -> search(source, last, done)));
   }
 
   private void search(HostPort source, OpTime last, Consumer<Outcome> done) {
-    Divergence.Own own = new Divergence.Own(last, parts.data().engine().flushed());
+    Divergence.Own own = new Divergence.Own(last, context.data().engine().flushed());
     new OplogComparison(
             calls,
-            parts.data().oplog(),
+            context.data().oplog(),
             own,
             source,
             new OplogComparison.Listener() {
@@ -123,7 +123,7 @@ public final class Rollback implements SyncRepair {
   }
 
   private void refuse(IllegalStateException why, Case found) {
-    if (Divergence.mayBeAbandoned(found.sourceLast(), parts.progress().term())) {
+    if (Divergence.mayBeAbandoned(found.sourceLast(), context.progress().term())) {
       unfit(found.source(), "its oplog has diverged, and ends in an earlier term", found.done());
       return;
     }
@@ -131,23 +131,23 @@ public final class Rollback implements SyncRepair {
   }
 
   private void giveUp(IllegalStateException why, Case found) {
-    parts.ports().onFault().accept(why);
+    context.ports().onFault().accept(why);
     found.done().accept(Outcome.HOPELESS);
   }
 
   private void goBack(Case found) {
-    OpTime committed = parts.progress().committed().opTime();
-    Oplog log = parts.data().oplog();
+    OpTime committed = context.progress().committed().opTime();
+    Oplog log = context.data().oplog();
     if (!log.last().equals(found.own().last())) {
       throw new IllegalStateException("the oplog was written to during a rollback");
     }
-    if (!parts.progress().rule().allowsCut(found.common(), committed)) {
+    if (!context.progress().rule().allowsCut(found.common(), committed)) {
       // the commit point advanced while the oplogs were compared, or the set was forced back to an
       // older state
       refuse(RollbackRefusals.committed(found.common(), committed), found);
       return;
     }
-    parts.events().report(new Event.DataStateChanged(MemberState.ROLLBACK, false));
+    context.events().report(new Event.DataStateChanged(MemberState.ROLLBACK, false));
     info(
         LOG_BEGIN,
         "Rolling back: the last entries of this member are not part of its set's history",
@@ -155,15 +155,16 @@ public final class Rollback implements SyncRepair {
             .put("commonPoint", found.common().toString())
             .put("lastEntry", found.own().last().toString())
             .put("syncSource", found.source().toString()));
-    OpTime kept = parts.progress().rule().lastKept(found.common(), found.own().kept());
-    RollbackRun undoing = new RollbackRun(parts, kept);
+    OpTime kept = context.progress().rule().lastKept(found.common(), found.own().kept());
+    RollbackRun undoing = new RollbackRun(context, kept);
     IllegalStateException tooMuch = undoing.look();
     if (tooMuch != null) {
       giveUp(tooMuch, found);
       return;
     }
     if (undoing.savesDocuments()) {
-      new UnappliedEntries(parts.data(), loop, parts.ports().onFault(), () -> undo(undoing, found))
+      new UnappliedEntries(
+              context.data(), loop, context.ports().onFault(), () -> undo(undoing, found))
           .apply();
     } else {
       undo(undoing, found);
@@ -175,7 +176,7 @@ public final class Rollback implements SyncRepair {
       return;
     }
     if (!undoing.run(() -> loop.execute(() -> undone(undoing, found)))) {
-      parts
+      context
           .ports()
           .workers()
           .schedule(RETRY_MILLIS, () -> loop.execute(() -> undo(undoing, found)));
@@ -185,7 +186,7 @@ public final class Rollback implements SyncRepair {
   private void undone(RollbackRun undoing, Case found) {
     counts = counts.plus(undoing.entries(), undoing.documents());
     undoing.summarize();
-    parts.events().report(new Event.DataStateChanged(MemberState.RECOVERING, false));
+    context.events().report(new Event.DataStateChanged(MemberState.RECOVERING, false));
     end(found, found.sourceLast());
   }
 
@@ -195,7 +196,7 @@ public final class Rollback implements SyncRepair {
   }
 
   private void info(int id, String message, DocWriter facts) {
-    parts.ports().log().info(NodeLog.Component.ROLLBACK, id, message, facts);
+    context.ports().log().info(NodeLog.Component.ROLLBACK, id, message, facts);
   }
 
   @Override

@@ -13,7 +13,7 @@ final class RollbackRun {
   private static final int LOG_SUMMARY = 7310301;
   private static final int LOG_NO_ROOM = 7310303;
 
-  private final SyncRepairParts parts;
+  private final SyncRepairContext context;
   private final OpTime common;
   private final long startMillis;
   private final long startNanos;
@@ -21,21 +21,21 @@ final class RollbackRun {
   private long documents;
   private int rollbackId;
 
-  RollbackRun(SyncRepairParts parts, OpTime common) {
-    this.parts = parts;
+  RollbackRun(SyncRepairContext context, OpTime common) {
+    this.context = context;
     this.common = common;
-    this.startMillis = parts.ports().clock().millis();
-    this.startNanos = parts.ports().clock().nanos();
+    this.startMillis = context.ports().clock().millis();
+    this.startNanos = context.ports().clock().nanos();
   }
 
   /** Examines what has to be rolled back; returns the reason if it is too much. */
   IllegalStateException look() {
     try {
-      tail = RolledBackEntries.read(parts.data().oplog(), common);
+      tail = RolledBackEntries.read(context.data().oplog(), common);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-    long limit = parts.parameters().rollbackTimeLimitSecs.get();
+    long limit = context.parameters().rollbackTimeLimitSecs.get();
     return tail.seconds() > limit ? RollbackRefusals.tooLong(tail.seconds(), limit) : null;
   }
 
@@ -47,12 +47,12 @@ final class RollbackRun {
   boolean run(Runnable done) {
     try {
       if (rollbackId == 0) {
-        rollbackId = parts.files().nextRollbackId();
+        rollbackId = context.files().nextRollbackId();
       }
       if (savesDocuments()) {
         documents =
-            new RolledBackDocuments(parts.ports().stores().rollbackFiles(), startMillis)
-                .save(parts.data(), common);
+            new RolledBackDocuments(context.ports().stores().rollbackFiles(), startMillis)
+                .save(context.data(), common);
       }
     } catch (IOException failed) {
       if (failed instanceof DiskFullException
@@ -62,12 +62,12 @@ final class RollbackRun {
       }
       throw new UncheckedIOException(failed);
     }
-    parts.data().reopen(parts.interrupt(), log -> log.truncateAfter(common), done);
+    context.data().reopen(context.interrupt(), log -> log.truncateAfter(common), done);
     return true;
   }
 
   private void warnOfRoom(IOException refused) {
-    parts
+    context
         .ports()
         .log()
         .warn(
@@ -79,7 +79,7 @@ final class RollbackRun {
 
   /** Whether removed documents are written to files. */
   boolean savesDocuments() {
-    return parts.parameters().createRollbackDataFiles.get();
+    return context.parameters().createRollbackDataFiles.get();
   }
 
   long entries() {
@@ -98,9 +98,9 @@ final class RollbackRun {
             .put("rbid", rollbackId);
     tail.describe(facts).put("documentsSaved", documents);
     if (savesDocuments()) {
-      facts.put("rollbackDataFileDirectory", parts.ports().stores().rollbackFiles().directory());
+      facts.put("rollbackDataFileDirectory", context.ports().stores().rollbackFiles().directory());
     }
-    facts.put("durationMillis", (parts.ports().clock().nanos() - startNanos) / 1_000_000);
-    parts.ports().log().info(NodeLog.Component.ROLLBACK, LOG_SUMMARY, "Rollback summary", facts);
+    facts.put("durationMillis", (context.ports().clock().nanos() - startNanos) / 1_000_000);
+    context.ports().log().info(NodeLog.Component.ROLLBACK, LOG_SUMMARY, "Rollback summary", facts);
   }
 }

@@ -89,7 +89,7 @@ final class SecondarySide implements OplogFetcher.Owner {
 
   /** Replicates from any suitable member. */
   void replicate() {
-    if (context.parts().mustCopy().getAsBoolean()) {
+    if (context.setup().mustCopy().getAsBoolean()) {
       // there are no data that entries could be applied to
       context.report(new Event.DataStateChanged(MemberState.STARTUP2, false));
     } else {
@@ -122,7 +122,7 @@ final class SecondarySide implements OplogFetcher.Owner {
     context.opened();
     switch (outcome) {
       case DONE -> {
-        boolean copied = recourse == context.parts().initialSync();
+        boolean copied = recourse == context.setup().initialSync();
         recovering.readableFrom(
             recourse.readableFrom(), copied ? MemberState.STARTUP2 : MemberState.RECOVERING);
         replicate();
@@ -138,12 +138,12 @@ final class SecondarySide implements OplogFetcher.Owner {
 
   @Override
   public void mustRollBack(Member from) {
-    repair(context.parts().rollback(), from);
+    repair(context.setup().rollback(), from);
   }
 
   @Override
   public void mustCopy(Member from) {
-    repair(context.parts().initialSync(), from);
+    repair(context.setup().initialSync(), from);
   }
 
   @Override
@@ -153,7 +153,7 @@ final class SecondarySide implements OplogFetcher.Owner {
       recovering.checkpointEntriesDropped(from, what);
       fetching.stop();
       fetching.allow(from);
-      repair(context.parts().initialSync(), from);
+      repair(context.setup().initialSync(), from);
     } else {
       recovering.tooStale(from, what);
     }

@@ -13,19 +13,19 @@ final class SourceOplogHold {
   private static final long KEEP_NANOS = 60_000_000_000L;
   private static final long ANSWER_MILLIS = 10_000;
 
-  private final SyncRepairParts parts;
+  private final SyncRepairContext context;
   private final Executor loop;
   private final PeerCalls calls;
   private final CopyRun run;
   private long kept;
   private boolean stopped;
 
-  SourceOplogHold(SyncRepairParts parts, Executor loop, PeerCalls calls, CopyRun run) {
-    this.parts = parts;
+  SourceOplogHold(SyncRepairContext context, Executor loop, PeerCalls calls, CopyRun run) {
+    this.context = context;
     this.loop = loop;
     this.calls = calls;
     this.run = run;
-    this.kept = parts.ports().clock().nanos();
+    this.kept = context.ports().clock().nanos();
   }
 
   /** Releases the checkpoint at once; the callback of {@link #releaseAfter} is not called. */
@@ -48,12 +48,12 @@ final class SourceOplogHold {
     if (stopped) {
       return;
     }
-    if (!end.isAfter(parts.data().engine().published())) {
+    if (!end.isAfter(context.data().engine().published())) {
       release();
       then.run();
       return;
     }
-    long now = parts.ports().clock().nanos();
+    long now = context.ports().clock().nanos();
     if (now - kept > KEEP_NANOS) {
       kept = now;
       calls.ask(
@@ -63,7 +63,7 @@ final class SourceOplogHold {
           reply -> {},
           failure -> {});
     }
-    parts
+    context
         .ports()
         .workers()
         .schedule(LOOK_MILLIS, () -> loop.execute(() -> releaseAfter(end, then)));

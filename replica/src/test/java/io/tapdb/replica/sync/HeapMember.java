@@ -35,7 +35,7 @@ import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.link.cluster.ClusterReplication;
-import io.tapdb.replica.link.feed.FeedParts;
+import io.tapdb.replica.link.feed.FeedContext;
 import io.tapdb.replica.link.feed.FeedRules;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.report.LinkServices;
@@ -197,7 +197,7 @@ final class HeapMember implements DirectPeers.Party {
     Watching watching = context.watching();
     Feeds feeds =
         new Feeds(
-            new FeedParts(
+            new FeedContext(
                 data,
                 context.member(),
                 watching.tail(),
@@ -246,8 +246,8 @@ final class HeapMember implements DirectPeers.Party {
         faults::add);
   }
 
-  SyncRepairParts parts() {
-    return new SyncRepairParts(
+  SyncRepairContext repairContext() {
+    return new SyncRepairContext(
         ports(), data, files, parameters, progress, events(), this::interrupt);
   }
 

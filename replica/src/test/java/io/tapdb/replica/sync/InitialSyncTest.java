@@ -48,7 +48,7 @@ class InitialSyncTest {
     }
 
     void begin() {
-      copy = new InitialSync(fresh.parts(), CHUNK);
+      copy = new InitialSync(fresh.repairContext(), CHUNK);
       begin(donor);
     }
 
@@ -80,7 +80,7 @@ class InitialSyncTest {
         random -> {
           Pair pair = new Pair(random, random.nextInt(120), random.nextInt(40));
           OpTime flushed = pair.donor.data.engine().flushed();
-          assertThat(new InitialSync(pair.fresh.parts()).isNeeded()).isTrue();
+          assertThat(new InitialSync(pair.fresh.repairContext()).isNeeded()).isTrue();
           pair.begin();
           while (pair.outcomes.isEmpty()) {
             for (int steps = random.nextInt(20); steps > 0; steps--) {
@@ -103,7 +103,7 @@ class InitialSyncTest {
           pair.network.settleUntil(() -> !pair.copy.copyStatus().isRunning());
           assertThat(pair.fresh.files.sync()).isNull();
           pair.fresh.crash();
-          assertThat(new InitialSync(pair.fresh.parts()).isNeeded()).isFalse();
+          assertThat(new InitialSync(pair.fresh.repairContext()).isNeeded()).isFalse();
           pair.checkEqual();
         });
   }
@@ -280,7 +280,7 @@ class InitialSyncTest {
     Fetched fetched = new Fetched(pair.network);
     copyUntil(pair, 0.9);
     pair.fresh.crash();
-    pair.copy = new InitialSync(pair.fresh.parts(), CHUNK);
+    pair.copy = new InitialSync(pair.fresh.repairContext(), CHUNK);
     assertThat(pair.copy.resumeSource()).contains(pair.donor.address);
     pair.begin(pair.donor);
     pair.settle();
@@ -349,7 +349,7 @@ class InitialSyncTest {
     pair.fresh.crash();
     OpTime acknowledged = pair.fresh.last();
     pair.outcomes.clear();
-    pair.copy = new InitialSync(pair.fresh.parts(), CHUNK);
+    pair.copy = new InitialSync(pair.fresh.repairContext(), CHUNK);
     pair.begin(behind);
     pair.settle();
     assertThat(pair.outcomes).containsExactly(SyncRepair.Outcome.TRY_ANOTHER);
@@ -390,7 +390,7 @@ class InitialSyncTest {
     HeapMember fresh = new HeapMember("b", clock, network);
     donor.lead(1);
     donor.run("{insert: 'c', documents: [{_id: 1}]}");
-    InitialSync copy = new InitialSync(fresh.parts(), CHUNK);
+    InitialSync copy = new InitialSync(fresh.repairContext(), CHUNK);
     assertThat(copy.isNeeded()).isTrue();
     List<SyncRepair.Outcome> outcomes = new ArrayList<>();
     copy.begin(donor.address, outcomes::add);
@@ -472,7 +472,7 @@ class InitialSyncTest {
   }
 
   private static void copyIfNeeded(Pair pair) {
-    InitialSync again = new InitialSync(pair.fresh.parts(), CHUNK);
+    InitialSync again = new InitialSync(pair.fresh.repairContext(), CHUNK);
     if (again.isNeeded()) {
       pair.copy = again;
       pair.begin(pair.donor);

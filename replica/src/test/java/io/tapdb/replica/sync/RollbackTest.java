@@ -61,7 +61,7 @@ class RollbackTest {
     }
 
     void begin() {
-      rollback = new Rollback(old.parts());
+      rollback = new Rollback(old.repairContext());
       rollback.begin(fresh.address, outcomes::add);
     }
 
@@ -304,7 +304,7 @@ class RollbackTest {
   void aSourceThatIsBehindIsNoReasonToUndoAnything() {
     Parted set = new Parted(Seeds.random(5), 5, 10);
     OpTime last = set.fresh.last();
-    set.rollback = new Rollback(set.fresh.parts());
+    set.rollback = new Rollback(set.fresh.repairContext());
     set.rollback.begin(set.old.address, set.outcomes::add);
     set.network.settle();
     assertThat(set.outcomes).containsExactly(SyncRepair.Outcome.TRY_ANOTHER);
@@ -315,7 +315,7 @@ class RollbackTest {
   void aSourceThatDoesNotAnswerIsLeftAlone() {
     Parted set = new Parted(Seeds.random(6), 5, 10);
     OpTime last = set.old.last();
-    set.rollback = new Rollback(set.old.parts());
+    set.rollback = new Rollback(set.old.repairContext());
     set.rollback.begin(new HostPort("nobody", 9), set.outcomes::add);
     set.network.settle();
     assertThat(set.outcomes).containsExactly(SyncRepair.Outcome.TRY_ANOTHER);

@@ -107,7 +107,7 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
     progress = new Progress();
     plane =
         Replication.start(
-            new DataParts(
+            new DataPlaneSetup(
                 ports,
                 data,
                 new Parameters(),

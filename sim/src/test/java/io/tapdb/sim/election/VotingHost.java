@@ -19,7 +19,7 @@ import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.level.RequiredLevels;
 import io.tapdb.replica.member.Member;
-import io.tapdb.replica.member.MemberParts;
+import io.tapdb.replica.member.MemberSetup;
 import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.Dispatcher;
@@ -114,7 +114,7 @@ final class VotingHost implements Endpoint {
                   ElectionSimulation.SET_NAME, files.vote(), NoData.LOG, MemberState.SECONDARY));
       member =
           new Member(
-              new MemberParts(
+              new MemberSetup(
                   ElectionSimulation.SET_NAME,
                   new ObjectId(1000 + place, runs),
                   files,

@@ -11,16 +11,16 @@ import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.concern.WriteConcern;
 import java.util.List;
 
 /** Stores settings that hold for the whole set, each as a replicated document. */
 public final class StoredSettings {
-  private final WriteParts parts;
+  private final WriteServices services;
 
-  public StoredSettings(WriteParts parts) {
-    this.parts = parts;
+  public StoredSettings(WriteServices services) {
+    this.services = services;
   }
 
   /**
@@ -31,16 +31,16 @@ public final class StoredSettings {
    */
   void store(
       Invocation invocation, Namespace collection, Doc setting, Runnable written, Runnable reply) {
-    WriteConcern concern = parts.acknowledgement().concern(invocation);
+    WriteConcern concern = services.acknowledgement().concern(invocation);
     Doc filter = new DocWriter().put("_id", setting.get("_id")).build();
     UpdateStatement replacement =
         new UpdateStatement(
-            parts.options().target(collection, filter, Value.MISSING),
+            services.options().target(collection, filter, Value.MISSING),
             Value.of(setting),
             List.of(),
             false,
             true);
-    parts
+    services
         .data()
         .engine()
         .writes()
@@ -50,8 +50,8 @@ public final class StoredSettings {
             new WriteListener<UpdateResult>() {
               @Override
               public void committed(UpdateResult result, OpTime at) {
-                parts.workers().execute(written);
-                parts.acknowledgement().after(invocation, concern, at, reply);
+                services.workers().execute(written);
+                services.acknowledgement().after(invocation, concern, at, reply);
               }
 
               @Override

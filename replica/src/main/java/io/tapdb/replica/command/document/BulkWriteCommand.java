@@ -14,8 +14,8 @@ import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.TaskChain;
 import io.tapdb.replica.command.TransactionParser;
-import io.tapdb.replica.command.WriteParts;
 import io.tapdb.replica.command.WritePrivileges;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.Action;
 import java.util.List;
@@ -46,23 +46,23 @@ public final class BulkWriteCommand extends Command {
 
   private static final Namespace RESULTS = new Namespace("admin", "$cmd.bulkWrite");
 
-  private final WriteParts parts;
+  private final WriteServices services;
   private final CursorReplies replies;
 
-  public BulkWriteCommand(WriteParts parts, CursorReplies replies) {
+  public BulkWriteCommand(WriteServices services, CursorReplies replies) {
     super(SPEC);
-    this.parts = parts;
+    this.services = services;
     this.replies = replies;
   }
 
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    List<BulkStep> steps = BulkOperations.read(parts.options(), invocation, arguments);
+    List<BulkStep> steps = BulkOperations.read(services.options(), invocation, arguments);
     if (invocation.transaction() != null) {
       steps.forEach(step -> TransactionParser.checkDatabase(step.namespace().database()));
     }
-    WriteConcern concern = parts.acknowledgement().concern(invocation);
+    WriteConcern concern = services.acknowledgement().concern(invocation);
     new Run(invocation, steps, arguments, concern).start();
   }
 
@@ -77,7 +77,7 @@ public final class BulkWriteCommand extends Command {
     private OpTime last = OpTime.NULL;
 
     Run(Invocation invocation, List<BulkStep> steps, Arguments arguments, WriteConcern concern) {
-      super(parts.workers());
+      super(services.workers());
       this.invocation = invocation;
       this.steps = steps;
       // the first error ends a transaction
@@ -103,11 +103,11 @@ public final class BulkWriteCommand extends Command {
     }
 
     private void begin(BulkStep step) {
-      Writes writes = parts.data().engine().writes();
+      Writes writes = services.data().engine().writes();
       Writes.Call call = invocation.call(step.first());
       switch (step) {
         case BulkStep.Insert insert -> {
-          parts.counters().insert.add(insert.documents().size());
+          services.counters().insert.add(insert.documents().size());
           writes.insert(
               insert.namespace(),
               insert.documents(),
@@ -116,14 +116,14 @@ public final class BulkWriteCommand extends Command {
               listener(step, result -> results.inserted(insert, result)));
         }
         case BulkStep.Update update -> {
-          parts.counters().update.increment();
+          services.counters().update.increment();
           writes.update(
               update.statement(),
               call,
               listener(step, result -> results.updated(invocation, step.first(), result)));
         }
         case BulkStep.Delete delete -> {
-          parts.counters().delete.increment();
+          services.counters().delete.increment();
           writes.delete(
               delete.statement().target(),
               delete.statement().multi(),
@@ -159,7 +159,7 @@ public final class BulkWriteCommand extends Command {
           && failure instanceof TapdbException refused
           && StatementChain.isOfStatement(refused)) {
         results.failed(step.first(), refused);
-        relyOn(parts.data().engine().writes().durabilityTarget(step.namespace()));
+        relyOn(services.data().engine().writes().durabilityTarget(step.namespace()));
         proceed();
       } else {
         invocation.fail(failure);
@@ -172,8 +172,8 @@ public final class BulkWriteCommand extends Command {
 
     @Override
     protected void finish() {
-      results.count(parts.counters());
-      parts.acknowledgement().after(invocation, concern, last, this::reply);
+      results.count(services.counters());
+      services.acknowledgement().after(invocation, concern, last, this::reply);
     }
 
     private void reply() {

@@ -18,8 +18,8 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
-import io.tapdb.replica.command.WriteParts;
 import io.tapdb.replica.command.WritePrivileges;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
@@ -30,12 +30,12 @@ public final class DeleteCommand extends StatementCommand<DeleteCommand.Statemen
   private static final Set<String> STATEMENT_FIELDS =
       Set.of("q", "limit", "hint", "collation", "sampleId");
 
-  public DeleteCommand(WriteParts parts) {
+  public DeleteCommand(WriteServices services) {
     super(
         CommandSpec.of("delete", "deletes documents of a collection")
             .needs(Action.REMOVE.onCollection())
             .mayNeed(WritePrivileges::bypass, Action.BYPASS_DOCUMENT_VALIDATION.onCollection()),
-        parts,
+        services,
         LIST);
   }
 
@@ -44,7 +44,7 @@ public final class DeleteCommand extends StatementCommand<DeleteCommand.Statemen
 
   @Override
   Statement read(Invocation invocation, Namespace namespace, Doc statement, Doc let) {
-    Statement read = parse(parts.options(), namespace, statement, let);
+    Statement read = parse(services.options(), namespace, statement, let);
     RetriedStatements.check(invocation, read.multi(), "limit=0");
     return read;
   }
@@ -84,7 +84,7 @@ public final class DeleteCommand extends StatementCommand<DeleteCommand.Statemen
     private long removed;
 
     Run(Request<Statement> request) {
-      super(DeleteCommand.this, parts.counters().delete, request);
+      super(DeleteCommand.this, services.counters().delete, request);
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class DeleteCommand extends StatementCommand<DeleteCommand.Statemen
 
     @Override
     DocWriter reply() {
-      parts.counters().documentsDeleted.add(removed);
+      services.counters().documentsDeleted.add(removed);
       return new DocWriter(64).put("n", (int) removed);
     }
   }

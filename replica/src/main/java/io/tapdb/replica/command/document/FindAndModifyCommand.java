@@ -21,8 +21,8 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
-import io.tapdb.replica.command.WriteParts;
 import io.tapdb.replica.command.WritePrivileges;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
@@ -67,11 +67,11 @@ public final class FindAndModifyCommand extends Command {
   private final QueryOptions options;
   private final Acknowledgement acknowledgement;
 
-  public FindAndModifyCommand(WriteParts parts) {
+  public FindAndModifyCommand(WriteServices services) {
     super(SPEC);
-    this.data = parts.data();
-    this.options = parts.options();
-    this.acknowledgement = parts.acknowledgement();
+    this.data = services.data();
+    this.options = services.options();
+    this.acknowledgement = services.acknowledgement();
   }
 
   @Override

@@ -14,8 +14,8 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
-import io.tapdb.replica.command.WriteParts;
 import io.tapdb.replica.command.WritePrivileges;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.Action;
 import java.util.List;
@@ -40,11 +40,11 @@ public final class InsertCommand extends Command {
   static final Set<String> FIELDS =
       Set.of("documents", "ordered", "bypassDocumentValidation", "bypassEmptyTsReplacement");
 
-  private final WriteParts parts;
+  private final WriteServices services;
 
-  public InsertCommand(WriteParts parts) {
+  public InsertCommand(WriteServices services) {
     super(SPEC);
-    this.parts = parts;
+    this.services = services;
   }
 
   @Override
@@ -52,10 +52,10 @@ public final class InsertCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     Namespace namespace = Targets.writable(invocation, arguments);
     List<Doc> documents = arguments.documents("documents");
-    parts.options().checkBatch(documents.size());
-    WriteConcern concern = parts.acknowledgement().concern(invocation);
+    services.options().checkBatch(documents.size());
+    WriteConcern concern = services.acknowledgement().concern(invocation);
     boolean ordered = arguments.flag("ordered", true);
-    parts
+    services
         .data()
         .engine()
         .writes()
@@ -68,9 +68,9 @@ public final class InsertCommand extends Command {
               @Override
               public void committed(InsertResult result, OpTime at) {
                 invocation.noteWritten();
-                parts.counters().insert.add(documents.size());
-                parts.counters().documentsInserted.add(result.inserted());
-                parts
+                services.counters().insert.add(documents.size());
+                services.counters().documentsInserted.add(result.inserted());
+                services
                     .acknowledgement()
                     .after(invocation, concern, at, () -> reply(invocation, result));
               }

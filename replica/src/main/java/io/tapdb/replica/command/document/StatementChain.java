@@ -49,9 +49,9 @@ abstract class StatementChain<S, R> extends TaskChain {
    * @param counter counts them
    */
   StatementChain(StatementCommand<S> command, LongAdder counter, Request<S> request) {
-    super(command.parts.workers());
-    this.writes = command.parts.data().engine().writes();
-    this.acknowledgement = command.parts.acknowledgement();
+    super(command.services.workers());
+    this.writes = command.services.data().engine().writes();
+    this.acknowledgement = command.services.acknowledgement();
     this.counter = counter;
     this.request = request;
     this.invocation = request.invocation();

@@ -11,7 +11,7 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
-import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.concern.WriteConcern;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.Set;
  * @param <S> a statement
  */
 abstract class StatementCommand<S> extends Command {
-  final WriteParts parts;
+  final WriteServices services;
   private final String list;
 
   /**
@@ -32,7 +32,7 @@ abstract class StatementCommand<S> extends Command {
    * @param draft the specification without what both commands share
    * @param list the field with the statements
    */
-  StatementCommand(CommandSpec.Builder draft, WriteParts parts, String list) {
+  StatementCommand(CommandSpec.Builder draft, WriteServices services, String list) {
     super(
         draft
             .writes()
@@ -42,7 +42,7 @@ abstract class StatementCommand<S> extends Command {
             .weight(request -> Arguments.lenient(request).size(list))
             .placement(request -> placement(request.get(list)))
             .build());
-    this.parts = parts;
+    this.services = services;
     this.list = list;
   }
 
@@ -74,8 +74,8 @@ abstract class StatementCommand<S> extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), fields(list));
     Namespace namespace = Targets.writable(invocation, arguments);
     List<Doc> statements = arguments.documents(list);
-    parts.options().checkBatch(statements.size());
-    WriteConcern concern = parts.acknowledgement().concern(invocation);
+    services.options().checkBatch(statements.size());
+    WriteConcern concern = services.acknowledgement().concern(invocation);
     Doc let = arguments.document("let", Doc.EMPTY);
     List<S> read = new ArrayList<>();
     for (Doc statement : statements) {

@@ -20,8 +20,8 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.RetriedStatements;
 import io.tapdb.replica.command.Targets;
-import io.tapdb.replica.command.WriteParts;
 import io.tapdb.replica.command.WritePrivileges;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.identity.Action;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
           "sampleId");
   private static final Names NAMES = new Names("q", "u", "c");
 
-  public UpdateCommand(WriteParts parts) {
+  public UpdateCommand(WriteServices services) {
     super(
         CommandSpec.of("update", "updates documents of a collection")
             .needs(Action.UPDATE.onCollection())
@@ -54,13 +54,13 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
                 Action.INSERT.onCollection(),
                 Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
             .mirrored(),
-        parts,
+        services,
         LIST);
   }
 
   @Override
   UpdateStatement read(Invocation invocation, Namespace namespace, Doc statement, Doc let) {
-    UpdateStatement read = parse(parts.options(), namespace, statement, let);
+    UpdateStatement read = parse(services.options(), namespace, statement, let);
     RetriedStatements.check(invocation, read.multi(), "multi=true");
     return read;
   }
@@ -139,7 +139,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
     private UpdateResult total = UpdateResult.NONE;
 
     Run(Request<UpdateStatement> request) {
-      super(UpdateCommand.this, parts.counters().update, request);
+      super(UpdateCommand.this, services.counters().update, request);
     }
 
     @Override
@@ -163,7 +163,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
 
     @Override
     DocWriter reply() {
-      parts.counters().documentsUpdated.add(total.modified());
+      services.counters().documentsUpdated.add(total.modified());
       DocWriter reply =
           new DocWriter(96)
               .put("n", (int) (total.matched() + upsertIds.size()))

@@ -12,7 +12,7 @@ import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.OutputMonitor;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.VirtualCollections;
-import io.tapdb.replica.command.WriteParts;
+import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.flow.FlowControl;
 import io.tapdb.replica.flow.WaitingWrite;
@@ -21,11 +21,11 @@ import java.util.function.Consumer;
 
 /** Runs the aggregations that write their results to a collection. */
 public final class WritingAggregation {
-  private final WriteParts parts;
+  private final WriteServices services;
   private final FlowControl flow;
 
-  public WritingAggregation(WriteParts parts, FlowControl flow) {
-    this.parts = parts;
+  public WritingAggregation(WriteServices services, FlowControl flow) {
+    this.services = services;
     this.flow = flow;
   }
 
@@ -55,7 +55,7 @@ public final class WritingAggregation {
     checkReadConcern(invocation.command().get("readConcern"), stage);
     VirtualCollections.refuse(request.namespace(), stage);
     checkPrimary(stage);
-    WriteConcern concern = parts.acknowledgement().concern(invocation);
+    WriteConcern concern = services.acknowledgement().concern(invocation);
     DocWriter reply =
         new DocWriter()
             .open("cursor")
@@ -64,7 +64,7 @@ public final class WritingAggregation {
             .put("id", 0L)
             .put("ns", request.namespace().toString())
             .close();
-    parts
+    services
         .data()
         .engine()
         .outputs()
@@ -72,7 +72,7 @@ public final class WritingAggregation {
             request,
             new Writes.Call(invocation.operation(), false, null, null, invocation.validation()),
             new Monitor(invocation),
-            parts.acknowledgement().listener(invocation, concern, done -> reply));
+            services.acknowledgement().listener(invocation, concern, done -> reply));
   }
 
   private static void checkReadConcern(Value concern, String stage) {
@@ -87,7 +87,7 @@ public final class WritingAggregation {
   /** Drivers send such a request to a secondary if the read preference is for secondaries. */
   private void checkPrimary(String stage) {
     try {
-      parts.data().engine().outputs().checkWritable();
+      services.data().engine().outputs().checkWritable();
     } catch (TapdbException refused) {
       if (refused.code() != ErrorCode.NOT_WRITABLE_PRIMARY) {
         throw refused;
@@ -122,15 +122,15 @@ public final class WritingAggregation {
     @Override
     public void inserted(long documents) {
       invocation.noteWritten();
-      parts.counters().insert.add(documents);
-      parts.counters().documentsInserted.add(documents);
+      services.counters().insert.add(documents);
+      services.counters().documentsInserted.add(documents);
     }
 
     @Override
     public void merged(long rows, long modified) {
       invocation.noteWritten();
-      parts.counters().update.add(rows);
-      parts.counters().documentsUpdated.add(modified);
+      services.counters().update.add(rows);
+      services.counters().documentsUpdated.add(modified);
     }
   }
 
@@ -165,12 +165,12 @@ public final class WritingAggregation {
     @Override
     public void admitted() {
       // planning may read from disk, for which the thread that hands out tickets has no time
-      parts.workers().execute(write);
+      services.workers().execute(write);
     }
 
     @Override
     public void refuse(TapdbException why) {
-      parts.workers().execute(() -> refuse.accept(why));
+      services.workers().execute(() -> refuse.accept(why));
     }
   }
 }

@@ -22,7 +22,7 @@ import java.util.UUID;
 final class Backlog implements Rows {
   private static final int AT_ONCE = 100;
 
-  private final FeedParts parts;
+  private final FeedContext context;
   private final Namespace namespace;
   private final Doc token;
   private final long timestamp;
@@ -39,13 +39,13 @@ final class Backlog implements Rows {
    * @param pending the documents to send; null for all since the first place
    */
   Backlog(
-      FeedParts parts,
+      FeedContext context,
       Namespace namespace,
       ResumeToken from,
       ResumeToken end,
       NamedReader.Pending pending,
       Operation operation) {
-    this.parts = parts;
+    this.context = context;
     this.namespace = namespace;
     this.token = from.toDoc();
     this.timestamp = end.timestamp();
@@ -70,7 +70,7 @@ final class Backlog implements Rows {
   }
 
   private ReadView open() {
-    return parts.data().engine().states().near(timestamp);
+    return context.data().engine().states().near(timestamp);
   }
 
   private DocWriter event(String type) {

@@ -26,7 +26,7 @@ public final class Feed {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final Feeds feeds;
-  private final FeedParts parts;
+  private final FeedContext context;
   private final FeedRequest asked;
   private final Caller caller;
   private final long deadline;
@@ -48,23 +48,23 @@ public final class Feed {
       Consumer<FeedMessage> answered,
       Consumer<RuntimeException> failed) {}
 
-  Feed(Feeds feeds, FeedParts parts, FeedRequest asked, Caller caller) {
+  Feed(Feeds feeds, FeedContext context, FeedRequest asked, Caller caller) {
     this.feeds = feeds;
-    this.parts = parts;
+    this.context = context;
     this.asked = asked;
     this.caller = caller;
     this.position = asked.position();
-    this.deadline = parts.ports().clock().nanos() + asked.waitMillis() * NANOS_PER_MILLI;
+    this.deadline = context.ports().clock().nanos() + asked.waitMillis() * NANOS_PER_MILLI;
   }
 
   /** Looks for something to send; on a worker. */
   void look() {
     WaitingRequests.Wait wait =
-        parts.waiting().begin(caller.operation(), deadline, feeds.entries(), this::look);
+        context.waiting().begin(caller.operation(), deadline, feeds.entries(), this::look);
     FeedMessage[] answer = new FeedMessage[1];
     try {
       caller.operation().checkForInterrupt();
-      if (!isReadable() || !parts.data().use(() -> answer[0] = round(wait))) {
+      if (!isReadable() || !context.data().use(() -> answer[0] = round(wait))) {
         throw NodeData.dataUnavailable();
       }
     } catch (RuntimeException failure) {
@@ -79,15 +79,15 @@ public final class Feed {
   }
 
   private boolean isReadable() {
-    return !parts.member().isInSet() || parts.member().view().isReadable();
+    return !context.member().isInSet() || context.member().view().isReadable();
   }
 
   /** The answer, or null if another look is arranged. */
   private FeedMessage round(WaitingRequests.Wait wait) {
     feeds.entries().keepTail();
-    Round round = new Round(parts, feeds, asked.at(position), caller);
+    Round round = new Round(context, feeds, asked.at(position), caller);
     FeedMessage message = take(round);
-    boolean late = parts.ports().clock().nanos() >= deadline;
+    boolean late = context.ports().clock().nanos() >= deadline;
     if (message != null) {
       passed += message.passed();
       if (late || hasNews(message)) {
@@ -101,7 +101,7 @@ public final class Feed {
     }
     if (round.looksAgain() || (message != null && message.passed() > 0)) {
       wait.cancel();
-      parts
+      context
           .ports()
           .workers()
           .schedule(GATHER_MILLIS + (round.looksAgain() ? 0 : pauses++ / 2), this::look);

@@ -43,7 +43,7 @@ public final class FeedHolds {
   private static final long SEEN_MILLIS = 60_000;
   private static final long FORGET_MILLIS = 24 * 3_600_000;
 
-  private final FeedParts parts;
+  private final FeedContext context;
   private final HoldWrites writes;
   private final List<Supplier<OpTime>> others = new CopyOnWriteArrayList<>();
 
@@ -122,9 +122,9 @@ public final class FeedHolds {
     }
   }
 
-  FeedHolds(FeedParts parts) {
-    this.parts = parts;
-    this.writes = new HoldWrites(parts);
+  FeedHolds(FeedContext context) {
+    this.context = context;
+    this.writes = new HoldWrites(context);
   }
 
   /**
@@ -245,12 +245,12 @@ public final class FeedHolds {
   }
 
   private long now() {
-    return parts.ports().clock().millis();
+    return context.ports().clock().millis();
   }
 
   void tick() {
     var unused =
-        parts
+        context
             .data()
             .use(
                 () -> {
@@ -268,7 +268,7 @@ public final class FeedHolds {
   }
 
   private void readRows() {
-    Engine engine = parts.data().engine();
+    Engine engine = context.data().engine();
     long changed = engine.reads().newestChange(ROWS);
     if (changed == storedAt) {
       return;
@@ -313,7 +313,7 @@ public final class FeedHolds {
             // the entry itself is kept too: it shows that reader and origin have one history
             .map(held -> new OpTime(held.timestamp() - 1, held.term()))
             .orElse(null);
-    Oplog present = parts.data().oplog();
+    Oplog present = context.data().oplog();
     OplogHold before = hold;
     if (present != oplog || !Objects.equals(oldest, before == null ? null : before.from())) {
       oplog = present;

@@ -15,19 +15,19 @@ public final class Feeds {
   /** How often {@link #tick} has to be called. */
   public static final long TICK_MILLIS = 1000;
 
-  private final FeedParts parts;
+  private final FeedContext context;
   private final EntrySignal entries;
   private final FeedHolds holds;
   private final NamedReaders readers;
   private final Lineages lineages;
   private final List<FeedGate> gates = new CopyOnWriteArrayList<>();
 
-  public Feeds(FeedParts parts) {
-    this.parts = parts;
-    this.entries = new EntrySignal(parts.tail());
-    this.holds = new FeedHolds(parts);
-    this.readers = new NamedReaders(parts, holds);
-    this.lineages = new Lineages(parts);
+  public Feeds(FeedContext context) {
+    this.context = context;
+    this.entries = new EntrySignal(context.tail());
+    this.holds = new FeedHolds(context);
+    this.readers = new NamedReaders(context, holds);
+    this.lineages = new Lineages(context);
   }
 
   /** Answers a request; on a worker. The caller has checked the right to read its subject. */
@@ -45,7 +45,7 @@ public final class Feeds {
         };
     new Feed(
             this,
-            parts,
+            context,
             request,
             new Feed.Caller(
                 caller.operation(), caller.user(), caller.privileges(), answered, caller.failed()))
@@ -71,7 +71,7 @@ public final class Feeds {
 
   /** This member and its set, as readers see them. */
   public FeedOrigin origin() {
-    return parts.origin();
+    return context.origin();
   }
 
   /**
@@ -80,12 +80,12 @@ public final class Feeds {
    * @param privileges throws if the reader may not read that collection
    */
   public FeedSource here(Consumer<Namespace> privileges) {
-    return new OwnSet(this, parts.ports(), privileges);
+    return new OwnSet(this, context.ports(), privileges);
   }
 
   /** A source of feeds of another set. */
   public FeedSource connect(OriginAddress address) {
-    NodePorts ports = parts.ports();
+    NodePorts ports = context.ports();
     return new OriginSet(
         address, ports.otherSets().by(address.route()), ports.workers(), ports.clock());
   }
@@ -107,7 +107,7 @@ public final class Feeds {
   }
 
   public FeedRules rules() {
-    return parts.rules();
+    return context.rules();
   }
 
   /** Does the periodic work; on a worker. */

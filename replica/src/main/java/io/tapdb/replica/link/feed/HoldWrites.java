@@ -22,16 +22,16 @@ final class HoldWrites {
   /** The rest waits for the next tick: one write has to fit into a segment of a small oplog. */
   private static final int MAX_ROWS = 500;
 
-  private final FeedParts parts;
+  private final FeedContext context;
   private final AtomicBoolean writing = new AtomicBoolean();
 
-  HoldWrites(FeedParts parts) {
-    this.parts = parts;
+  HoldWrites(FeedContext context) {
+    this.context = context;
   }
 
   /** Whether this node writes the rows itself. */
   boolean leads() {
-    Membership member = parts.member();
+    Membership member = context.member();
     return member.isInSet() ? member.view().isWritable() : member.formerSet().isEmpty();
   }
 
@@ -40,7 +40,7 @@ final class HoldWrites {
     if ((changed.isEmpty() && removed.isEmpty()) || !writing.compareAndSet(false, true)) {
       return;
     }
-    parts
+    context
         .data()
         .engine()
         .system()
@@ -92,10 +92,10 @@ final class HoldWrites {
             // likewise
           }
         };
-    parts
+    context
         .member()
         .view()
         .primary()
-        .ifPresent(to -> parts.ports().peers().call(to.host(), command, CALL_MILLIS, ignored));
+        .ifPresent(to -> context.ports().peers().call(to.host(), command, CALL_MILLIS, ignored));
   }
 }

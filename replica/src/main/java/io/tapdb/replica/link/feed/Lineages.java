@@ -21,18 +21,18 @@ public final class Lineages {
   private static final Namespace ROWS = new Namespace("config", "copies");
   private static final long SWEEP_NANOS = 60_000_000_000L;
 
-  private final FeedParts parts;
+  private final FeedContext context;
   private volatile long sweepAtNanos;
 
-  Lineages(FeedParts parts) {
-    this.parts = parts;
-    this.sweepAtNanos = parts.ports().clock().nanos();
+  Lineages(FeedContext context) {
+    this.context = context;
+    this.sweepAtNanos = context.ports().clock().nanos();
   }
 
   /** The lineage of a collection; it has no ancestors unless it is a copy. */
   Lineage of(UUID collection, Operation operation) {
     Doc row =
-        parts
+        context
             .data()
             .engine()
             .system()
@@ -53,7 +53,7 @@ public final class Lineages {
 
   /** Stores that of a copy. Once a minute it also removes the rows of collections that are gone. */
   public void store(Lineage copy, WriteListener<Boolean> then) {
-    long now = parts.ports().clock().nanos();
+    long now = context.ports().clock().nanos();
     boolean sweeps = now - sweepAtNanos >= 0;
     if (sweeps) {
       sweepAtNanos = now + SWEEP_NANOS;
@@ -68,12 +68,12 @@ public final class Lineages {
           }
           return true;
         };
-    parts.data().engine().system().edit(Operation.UNSTOPPABLE, false, change, then);
+    context.data().engine().system().edit(Operation.UNSTOPPABLE, false, change, then);
   }
 
   private void sweep(DocumentEdit edit) {
     Set<String> present = new HashSet<>();
-    Catalog catalog = parts.data().engine().databases().catalog();
+    Catalog catalog = context.data().engine().databases().catalog();
     catalog.all().forEach(each -> present.add(each.uuid().toString()));
     edit.stored()
         .forEach(

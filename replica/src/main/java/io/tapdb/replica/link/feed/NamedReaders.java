@@ -32,17 +32,17 @@ import java.util.function.Function;
  * NodeData#use}. Thread-safe.
  */
 public final class NamedReaders {
-  private final FeedParts parts;
+  private final FeedContext context;
   private final FeedHolds holds;
 
-  NamedReaders(FeedParts parts, FeedHolds holds) {
-    this.parts = parts;
+  NamedReaders(FeedContext context, FeedHolds holds) {
+    this.context = context;
     this.holds = holds;
   }
 
   /** Refuses unless this member is the primary, with an error after which drivers resume. */
   public void requirePrimary() {
-    if (!parts.member().view().isWritable()) {
+    if (!context.member().view().isWritable()) {
       throw new TapdbException(
           ErrorCode.NOT_WRITABLE_PRIMARY,
           "not primary; a named reader runs on the primary, which stores its place");
@@ -151,7 +151,7 @@ public final class NamedReaders {
   }
 
   private <R> R read(Function<StoredDocuments, R> reader) {
-    return parts.data().engine().system().read(Operation.UNSTOPPABLE, reader);
+    return context.data().engine().system().read(Operation.UNSTOPPABLE, reader);
   }
 
   /** Moves a reader forward to a place; it stays where it is if it has passed that already. */
@@ -193,7 +193,7 @@ public final class NamedReaders {
 
   private <R> void edit(
       Operation operation, Function<DocumentEdit, R> change, WriteListener<R> then) {
-    parts.data().engine().system().edit(operation, false, change, then);
+    context.data().engine().system().edit(operation, false, change, then);
   }
 
   private void put(
@@ -203,9 +203,9 @@ public final class NamedReaders {
       NamedReader.Pending pending,
       String user) {
     try {
-      OpTime held = parts.data().oplog().before(place.timestamp() + 1);
+      OpTime held = context.data().oplog().before(place.timestamp() + 1);
       edit.put(
-          FeedHolds.ROWS, reader.row(place, pending, held, parts.ports().clock().millis(), user));
+          FeedHolds.ROWS, reader.row(place, pending, held, context.ports().clock().millis(), user));
     } catch (IOException dropped) {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED, "the oplog cannot be read: " + dropped.getMessage());
@@ -240,12 +240,12 @@ public final class NamedReaders {
             : pending;
     try {
       QueryCursor backlog =
-          parts
+          context
               .data()
               .engine()
               .reads()
               .aggregateOver(
-                  current -> new Backlog(parts, reader.collection(), from, now, first, current),
+                  current -> new Backlog(context, reader.collection(), from, now, first, current),
                   new AggregateRequest(
                       new Namespace(reader.collection().database(), "changes"),
                       request.stages(),
@@ -262,18 +262,18 @@ public final class NamedReaders {
 
   /** Whether the collection has changes after that place which the oplog no longer has. */
   private boolean isLost(NamedReader reader, ResumeToken place) {
-    Oplog oplog = parts.data().oplog();
+    Oplog oplog = context.data().oplog();
     return !oplog.hasFullHistory()
         && Long.compareUnsigned(place.timestamp(), oplog.first().timestamp()) < 0
         && !isUnchangedSince(reader, place);
   }
 
   private boolean isUnchangedSince(NamedReader reader, ResumeToken place) {
-    Reads reads = parts.data().engine().reads();
+    Reads reads = context.data().engine().reads();
     return reads.isUnchangedSince(reader.collection(), place.timestamp(), place.lastSeen());
   }
 
   long nanos() {
-    return parts.ports().clock().nanos();
+    return context.ports().clock().nanos();
   }
 }

@@ -24,7 +24,7 @@ import java.util.UUID;
  * nothing open.
  */
 final class Round {
-  private final FeedParts parts;
+  private final FeedContext context;
   private final Feeds feeds;
   private final FeedRequest request;
   private final Feed.Caller caller;
@@ -34,13 +34,13 @@ final class Round {
   private Selection selection = Selection.ALL;
   private boolean looksAgain;
 
-  Round(FeedParts parts, Feeds feeds, FeedRequest request, Feed.Caller caller) {
-    this.parts = parts;
+  Round(FeedContext context, Feeds feeds, FeedRequest request, Feed.Caller caller) {
+    this.context = context;
     this.feeds = feeds;
     this.request = request;
     this.caller = caller;
-    this.engine = parts.data().engine();
-    this.origin = parts.origin();
+    this.engine = context.data().engine();
+    this.origin = context.origin();
     this.position = request.position();
   }
 
@@ -72,12 +72,12 @@ final class Round {
       return true;
     }
     if (Long.compareUnsigned(after.timestamp(), origin.committed().timestamp()) > 0) {
-      if (parts.member().isInSet()) {
+      if (context.member().isInSet()) {
         return false;
       }
       throw historyLost();
     }
-    if (!parts.data().oplog().has(after)) {
+    if (!context.data().oplog().has(after)) {
       throw historyLost();
     }
     return true;
@@ -99,14 +99,14 @@ final class Round {
     EntryFilter entryFilter = entryFilter(latest);
     LogPart log = new LogPart(position.after(), entryFilter, caller.operation());
     log.read(
-        parts.tail(),
+        context.tail(),
         origin.committed(),
         quietAfter(followed, latest),
-        parts.rules().roundDocuments());
+        context.rules().roundDocuments());
     looksAgain = log.hasReadMuch();
     position =
         new FeedPosition(log.last(), position.collection(), position.floor(), position.copied());
-    if (log.last().timestamp() == latest.timestamp() || !parts.rules().entriesFirst()) {
+    if (log.last().timestamp() == latest.timestamp() || !context.rules().entriesFirst()) {
       return message(log, entryFilter, latest, true);
     }
     boolean needsState = copies() || request.definitions();
@@ -133,10 +133,10 @@ final class Round {
     if (collection == null && request.subject() instanceof FeedSubject.OneCollection one) {
       latest.catalog().refuseView(one.namespace());
       CollectionEntry found = latest.find(one.namespace());
-      if (found != null && one.start().hasCome(parts.ports().clock().millis())) {
+      if (found != null && one.start().hasCome(context.ports().clock().millis())) {
         collection = found.uuid();
         floor =
-            new StartRecordIds(parts.tail(), latest, found)
+            new StartRecordIds(context.tail(), latest, found)
                 .of(one.start(), !position.after().equals(OpTime.NULL));
       }
     }
@@ -166,7 +166,7 @@ final class Round {
               position,
               selection,
               new Versions(engine.states(), latest, position.collection()),
-              parts.rules(),
+              context.rules(),
               caller.privileges());
     };
   }
@@ -191,7 +191,7 @@ final class Round {
           new CopyPart(view, followed, selection, caller.operation())
               .after(
                   Math.max(position.copied(), position.floor()),
-                  parts.rules().roundDocuments(),
+                  context.rules().roundDocuments(),
                   request.copy());
     }
     DocWriter about = new DocWriter(64);
@@ -230,7 +230,7 @@ final class Round {
         && (beginsAgain || !collection.uuid().equals(position.collection()))) {
       about.put(
           FeedMessage.FLOOR_BY_TIME,
-          new StartRecordIds(parts.tail(), view, collection).of(one.start(), true));
+          new StartRecordIds(context.tail(), view, collection).of(one.start(), true));
     }
   }
 

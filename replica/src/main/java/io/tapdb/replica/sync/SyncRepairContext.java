@@ -7,7 +7,7 @@ import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.NodePorts;
 
 /**
- * The dependencies of a {@link SyncRepair}.
+ * The node as rollback and initial sync, the two kinds of {@link SyncRepair}, see it.
  *
  * @param ports the ports of the node
  * @param data engine and oplog
@@ -17,7 +17,7 @@ import io.tapdb.replica.port.NodePorts;
  * @param events delivers events to the election core
  * @param interrupt ends requests and cursors, so that the data can be closed
  */
-public record SyncRepairParts(
+public record SyncRepairContext(
     NodePorts ports,
     NodeData data,
     MemberFiles files,

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
- * The dependencies of the data plane.
+ * What a data plane is started with; its classes reach it through {@link PlaneContext}.
  *
  * @param failPoints can slow replication down in tests
  * @param setName the set the node was started for
@@ -20,7 +20,7 @@ import java.util.function.IntSupplier;
  * @param rollback rolls back to the newest entry in common with the sync source
  * @param initialSync runs an initial sync
  */
-public record DataParts(
+public record DataPlaneSetup(
     NodePorts ports,
     NodeData data,
     Parameters parameters,

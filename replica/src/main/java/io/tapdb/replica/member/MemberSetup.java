@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.bson.types.ObjectId;
 
 /**
- * The dependencies of a member.
+ * What a member is started with; shared by the classes that make it up.
  *
  * @param setName the set it was started for
  * @param processId different at each start of the process
@@ -27,7 +27,7 @@ import org.bson.types.ObjectId;
  * @param writeConcernChosen whether a default write concern was set for the whole set
  * @param multipleArbiters whether a set may have more than one arbiter
  */
-public record MemberParts(
+public record MemberSetup(
     String setName,
     ObjectId processId,
     MemberFiles files,

@@ -6,11 +6,11 @@ import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.port.Workers;
 
 /**
- * What the commands that write documents in batches work with.
+ * The services of the node that all commands which write documents use.
  *
  * @param workers run the later statements of a batch
  */
-public record WriteParts(
+public record WriteServices(
     NodeData data,
     QueryOptions options,
     Acknowledgement acknowledgement,

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the feeds of a node use.
+ * The node as its feeds see it; shared by all classes that serve them.
  *
  * @param tail the stable entries of the oplog, which are all that a feed may send
  * @param waiting requests that wait for entries
  */
-public record FeedParts(
+public record FeedContext(
     NodeData data,
     Membership member,
     Tail tail,
