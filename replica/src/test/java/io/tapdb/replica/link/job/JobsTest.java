@@ -320,6 +320,21 @@ class JobsTest {
   }
 
   @Test
+  void aRequestThatIsRefusedDoesNotRaiseTheFeatureLevel() {
+    String job = "{_id: 'j', at: '6:00', " + RUN + "}";
+    for (String write :
+        List.of(
+            "{insert: 'jobs', documents: [" + job + "], foo: 1}",
+            "{insert: 'jobs', documents: [" + job + "], ordered: 'yes'}",
+            "{insert: 'jobs', documents: [" + job + "], writeConcern: {w: 2}}",
+            "{update: 'jobs', updates: [{q: {}, u: " + job + ", upsert: true}, {q: {}}]}",
+            "{findAndModify: 'jobs', upsert: true}")) {
+      assertThat(node.run("config", write).has("errmsg")).as(write).isTrue();
+      assertThat(node.node().levels().current()).as(write).isZero();
+    }
+  }
+
+  @Test
   void noKindOfWriteGetsPastTheCheck() {
     schedule("at: '22:30', " + RUN);
     node.ok("{insert: 'c', documents: [{_id: 'syncDB', at: '6:00', " + RUN + "}]}");
