@@ -6,7 +6,6 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -80,40 +79,24 @@ public final class IndexBuild {
     lane.submit(
         new FillIndexes(collection, tables, recordId, true),
         false,
-        new WriteListener<>() {
-          @Override
-          public void committed(FillIndexes.Progress filled, OpTime at) {
-            records += filled.records();
-            progress.filled(records);
-            if (filled.done()) {
-              workers.execute(IndexBuild.this::show);
-            } else {
-              workers.execute(() -> fillAfter(filled.lastRecordId()));
-            }
-          }
-
-          @Override
-          public void failed(RuntimeException failure) {
-            giveUp(failure);
-          }
-        });
+        WriteListener.of(
+            (filled, at) -> {
+              records += filled.records();
+              progress.filled(records);
+              if (filled.done()) {
+                workers.execute(IndexBuild.this::show);
+              } else {
+                workers.execute(() -> fillAfter(filled.lastRecordId()));
+              }
+            },
+            this::giveUp));
   }
 
   private void show() {
     lane.submit(
         new EndIndexBuild(collection, tables, true),
         false,
-        new WriteListener<>() {
-          @Override
-          public void committed(Boolean shown, OpTime at) {
-            listener.committed(true, at);
-          }
-
-          @Override
-          public void failed(RuntimeException failure) {
-            giveUp(failure);
-          }
-        });
+        WriteListener.of((shown, at) -> listener.committed(true, at), this::giveUp));
   }
 
   /** Whether the indexes stay unfinished, to be built after a restart or by the next primary. */
@@ -132,16 +115,7 @@ public final class IndexBuild {
     lane.submit(
         new EndIndexBuild(collection, tables, false),
         false,
-        new WriteListener<>() {
-          @Override
-          public void committed(Boolean removed, OpTime at) {
-            listener.failed(failure);
-          }
-
-          @Override
-          public void failed(RuntimeException again) {
-            listener.failed(failure);
-          }
-        });
+        WriteListener.of(
+            (removed, at) -> listener.failed(failure), again -> listener.failed(failure)));
   }
 }

@@ -99,18 +99,12 @@ public abstract class OutputRun<R> {
         .submit(
             new StoppableTask<>(task, environment.operation()),
             false,
-            new WriteListener<>() {
-              @Override
-              public void committed(T answer, OpTime at) {
-                // not on the lane, which must not wait for the disk
-                environment.workers().execute(() -> guarded(() -> took(answer, at, then)));
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                environment.workers().execute(() -> fail(failure));
-              }
-            });
+            WriteListener.of(
+                (answer, at) -> {
+                  // not on the lane, which must not wait for the disk
+                  environment.workers().execute(() -> guarded(() -> took(answer, at, then)));
+                },
+                failure -> environment.workers().execute(() -> fail(failure))));
   }
 
   private <T> void took(T answer, OpTime at, BiConsumer<T, OpTime> then) {

@@ -3,6 +3,7 @@ package io.tapdb.engine.write;
 
 import io.tapdb.oplog.OpTime;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Receives the outcome of a write; called once, on any thread that happened to do the work, so it
@@ -22,22 +23,27 @@ public interface WriteListener<R> {
   /** Nothing was written. */
   void failed(RuntimeException failure);
 
+  /** A listener made of two callbacks. */
+  static <R> WriteListener<R> of(
+      BiConsumer<R, OpTime> committed, Consumer<RuntimeException> failed) {
+    return new WriteListener<>() {
+      @Override
+      public void committed(R answer, OpTime at) {
+        committed.accept(answer, at);
+      }
+
+      @Override
+      public void failed(RuntimeException failure) {
+        failed.accept(failure);
+      }
+    };
+  }
+
   /**
    * A listener for an earlier step of the same request: if that step commits, {@code next} goes on
    * with its answer; if it fails, so does this listener.
    */
   default <T> WriteListener<T> afterStep(BiConsumer<T, OpTime> next) {
-    WriteListener<R> outcome = this;
-    return new WriteListener<>() {
-      @Override
-      public void committed(T answer, OpTime at) {
-        next.accept(answer, at);
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        outcome.failed(failure);
-      }
-    };
+    return of(next, this::failed);
   }
 }

@@ -8,7 +8,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.config.SetTimeouts;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.RunningOperation;
@@ -49,17 +48,10 @@ public final class LeadershipProof {
         .role()
         .writeNoop(
             MESSAGE,
-            new WriteListener<>() {
-              @Override
-              public void committed(OpTime written, OpTime at) {
-                waiters.await(majority, at, operation, error -> shown.accept(why(error)));
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                shown.accept(why(failure));
-              }
-            });
+            WriteListener.of(
+                (written, at) ->
+                    waiters.await(majority, at, operation, error -> shown.accept(why(error))),
+                failure -> shown.accept(why(failure))));
   }
 
   /**

@@ -7,7 +7,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Expiry;
 import io.tapdb.engine.modify.ExpireByAge;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.port.NodeLog;
 import java.util.Map;
 import java.util.Set;
@@ -111,24 +110,18 @@ final class AgeMonitor {
   }
 
   private WriteListener<ExpireByAge.Outcome> listener(Expiry.Aging collection, long from) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(ExpireByAge.Outcome outcome, OpTime at) {
-        node.counters().ttlDeleted.add(outcome.removed());
-        // a place that was forgotten meanwhile stays forgotten
-        places.compute(collection.uuid(), (any, old) -> old == null && from > 0 ? null : outcome);
-        if (outcome.more()) {
-          node.workers().execute(() -> goOn(collection));
-        } else {
-          busy.remove(collection.uuid());
-        }
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        AgeMonitor.this.failed(collection, failure);
-      }
-    };
+    return WriteListener.of(
+        (outcome, at) -> {
+          node.counters().ttlDeleted.add(outcome.removed());
+          // a place that was forgotten meanwhile stays forgotten
+          places.compute(collection.uuid(), (any, old) -> old == null && from > 0 ? null : outcome);
+          if (outcome.more()) {
+            node.workers().execute(() -> goOn(collection));
+          } else {
+            busy.remove(collection.uuid());
+          }
+        },
+        failure -> failed(collection, failure));
   }
 
   private void goOn(Expiry.Aging collection) {

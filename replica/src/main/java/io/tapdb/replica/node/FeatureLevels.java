@@ -10,7 +10,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.Member;
 import io.tapdb.engine.Writes;
-import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.changestream.StreamErrors;
@@ -276,23 +275,17 @@ public final class FeatureLevels {
           .update(
               StoredLevel.raiseTo(level, data.engine().published().timestamp()),
               new Writes.Call(operation, false),
-              new WriteListener<UpdateResult>() {
-                @Override
-                public void committed(UpdateResult result, OpTime at) {
-                  log.info(
-                      NodeLog.Component.REPL,
-                      LOG_RAISED,
-                      "The feature level of the data is raised; earlier versions cannot read them"
-                          + " from here on",
-                      new DocWriter().put("level", level).put("for", feature));
-                  await(at.equals(OpTime.NULL) ? data.engine().published() : at);
-                }
-
-                @Override
-                public void failed(RuntimeException failure) {
-                  refused.accept(failure);
-                }
-              });
+              WriteListener.of(
+                  (result, at) -> {
+                    log.info(
+                        NodeLog.Component.REPL,
+                        LOG_RAISED,
+                        "The feature level of the data is raised; earlier versions cannot read them"
+                            + " from here on",
+                        new DocWriter().put("level", level).put("for", feature));
+                    await(at.equals(OpTime.NULL) ? data.engine().published() : at);
+                  },
+                  refused));
     }
 
     private void await(OpTime at) {

@@ -6,7 +6,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.auth.account.AccountDamage;
 import io.tapdb.replica.auth.account.AccountFields;
@@ -217,29 +216,23 @@ public final class RequestedUsers {
         .make(
             operation,
             change,
-            new WriteListener<>() {
-              @Override
-              public void committed(Integer none, OpTime at) {
-                Runnable onWorker = () -> node.workers().execute(kept);
-                if (node.member().isInSet()) {
-                  node.concerns()
-                      .waiters()
-                      .await(
-                          WriteConcern.MAJORITY.withTimeout(MAJORITY_MILLIS),
-                          at,
-                          operation,
-                          error ->
-                              (error == null ? onWorker : (Runnable) () -> later(again)).run());
-                } else {
-                  node.data().waiters().await(at, onWorker);
-                }
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                later(again);
-              }
-            });
+            WriteListener.of(
+                (none, at) -> {
+                  Runnable onWorker = () -> node.workers().execute(kept);
+                  if (node.member().isInSet()) {
+                    node.concerns()
+                        .waiters()
+                        .await(
+                            WriteConcern.MAJORITY.withTimeout(MAJORITY_MILLIS),
+                            at,
+                            operation,
+                            error ->
+                                (error == null ? onWorker : (Runnable) () -> later(again)).run());
+                  } else {
+                    node.data().waiters().await(at, onWorker);
+                  }
+                },
+                failure -> later(again)));
   }
 
   private static DocWriter facts(QualifiedName user) {

@@ -5,7 +5,6 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.port.NodeLog;
 import java.util.HashSet;
 import java.util.List;
@@ -66,18 +65,12 @@ public final class SessionSweep {
         .sessions()
         .forget(
             idle,
-            new WriteListener<>() {
-              @Override
-              public void committed(Integer found, OpTime at) {
-                // not on the commit lane, which must not wait for the disk
-                node.workers().execute(() -> goOn(idleMillis, idle.size() == MAX_AT_ONCE));
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                SessionSweep.this.failed(failure);
-              }
-            });
+            WriteListener.of(
+                (found, at) -> {
+                  // not on the commit lane, which must not wait for the disk
+                  node.workers().execute(() -> goOn(idleMillis, idle.size() == MAX_AT_ONCE));
+                },
+                this::failed));
   }
 
   private void goOn(long idleMillis, boolean more) {

@@ -9,7 +9,6 @@ import io.tapdb.engine.catalog.TtlRule;
 import io.tapdb.engine.request.DeleteResult;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.port.NodeLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -94,18 +93,12 @@ public final class TtlMonitor {
   }
 
   private WriteListener<DeleteResult> listener(Deque<TtlRule> left, TtlRule index) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(DeleteResult result, OpTime at) {
-        node.counters().ttlDeleted.add(result.removed());
-        node.workers().execute(() -> goOn(left));
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        TtlMonitor.this.failed(left, index, failure);
-      }
-    };
+    return WriteListener.of(
+        (result, at) -> {
+          node.counters().ttlDeleted.add(result.removed());
+          node.workers().execute(() -> goOn(left));
+        },
+        failure -> failed(left, index, failure));
   }
 
   /** An index that was dropped meanwhile is not worth a log line. */

@@ -185,18 +185,11 @@ final class PrimarySide {
   }
 
   private WriteListener<OpTime> initiated(Runnable durable) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(OpTime written, OpTime at) {
-        context
-            .replicationExecutor()
-            .execute(() -> end(() -> context.data().waiters().await(written, durable)));
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        context.fault(failure);
-      }
-    };
+    return WriteListener.of(
+        (written, at) ->
+            context
+                .replicationExecutor()
+                .execute(() -> end(() -> context.data().waiters().await(written, durable))),
+        context::fault);
   }
 }

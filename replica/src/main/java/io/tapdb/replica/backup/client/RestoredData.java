@@ -16,7 +16,6 @@ import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
 import io.tapdb.replica.link.clone.Clones;
@@ -125,17 +124,7 @@ public final class RestoredData {
     engine.maintenance().makeRoom();
     RuntimeException[] outcome = {new IllegalStateException("a write of a restore has not ended")};
     submit.accept(
-        new WriteListener<>() {
-          @Override
-          public void committed(R result, OpTime at) {
-            outcome[0] = null;
-          }
-
-          @Override
-          public void failed(RuntimeException failure) {
-            outcome[0] = failure;
-          }
-        });
+        WriteListener.of((result, at) -> outcome[0] = null, failure -> outcome[0] = failure));
     if (outcome[0] != null) {
       throw outcome[0];
     }

@@ -10,7 +10,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -164,17 +163,11 @@ public final class ProfileCommand extends Command {
             records,
             options,
             invocation.operation(),
-            new WriteListener<Boolean>() {
-              @Override
-              public void committed(Boolean made, OpTime at) {
-                slow.profiles().level(invocation.database(), level);
-                invocation.reply(reply);
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                invocation.fail(failure);
-              }
-            });
+            WriteListener.of(
+                (made, at) -> {
+                  slow.profiles().level(invocation.database(), level);
+                  invocation.reply(reply);
+                },
+                invocation::fail));
   }
 }

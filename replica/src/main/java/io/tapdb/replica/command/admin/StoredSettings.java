@@ -6,10 +6,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Writes;
-import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.concern.WriteConcern;
@@ -47,17 +45,11 @@ public final class StoredSettings {
         .update(
             replacement,
             new Writes.Call(invocation.operation(), false),
-            new WriteListener<UpdateResult>() {
-              @Override
-              public void committed(UpdateResult result, OpTime at) {
-                services.workers().execute(written);
-                services.acknowledgement().after(invocation, concern, at, reply);
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                invocation.fail(failure);
-              }
-            });
+            WriteListener.of(
+                (result, at) -> {
+                  services.workers().execute(written);
+                  services.acknowledgement().after(invocation, concern, at, reply);
+                },
+                invocation::fail));
   }
 }

@@ -14,7 +14,6 @@ import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.write.StoppableTask;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -126,18 +125,12 @@ public record ClusterControl(
   }
 
   private WriteListener<Boolean> then(Invocation invocation, Runnable next) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(Boolean changed, OpTime at) {
-        // not on the lane, which must not wait for the disk
-        node.workers().execute(() -> onData(invocation, next));
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        invocation.fail(failure);
-      }
-    };
+    return WriteListener.of(
+        (changed, at) -> {
+          // not on the lane, which must not wait for the disk
+          node.workers().execute(() -> onData(invocation, next));
+        },
+        invocation::fail);
   }
 
   private void onData(Invocation invocation, Runnable step) {

@@ -180,16 +180,6 @@ final class DatabaseClone {
   }
 
   private static <R> WriteListener<R> widened(WriteListener<Object> listener) {
-    return new WriteListener<>() {
-      @Override
-      public void committed(R answer, OpTime at) {
-        listener.committed(answer, at);
-      }
-
-      @Override
-      public void failed(RuntimeException failure) {
-        listener.failed(failure);
-      }
-    };
+    return listener.afterStep(listener::committed);
   }
 }

@@ -155,24 +155,19 @@ public final class LinkControl {
     LinkStatus first = chosen.getFirst();
     List<LinkStatus> rest = chosen.subList(1, chosen.size());
     WriteListener<LinkRow> then =
-        new WriteListener<>() {
-          @Override
-          public void committed(LinkRow row, OpTime at) {
-            if (row.state() != first.state()) {
-              new LinkLog(node.log(), first.definition()).switched(row.state());
-            }
-            links.restart(row.id());
-            later(
-                0,
-                listener,
-                rest.isEmpty() ? () -> done.accept(at) : () -> edit(rest, change, listener, done));
-          }
-
-          @Override
-          public void failed(RuntimeException failure) {
-            listener.failed(failure);
-          }
-        };
+        listener.afterStep(
+            (row, at) -> {
+              if (row.state() != first.state()) {
+                new LinkLog(node.log(), first.definition()).switched(row.state());
+              }
+              links.restart(row.id());
+              later(
+                  0,
+                  listener,
+                  rest.isEmpty()
+                      ? () -> done.accept(at)
+                      : () -> edit(rest, change, listener, done));
+            });
     node.engine()
         .links()
         .edit(first.row().id(), row -> change.apply(first.definition(), row), then);
