@@ -3,6 +3,7 @@ package io.tapdb.engine.request;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.Catalog;
@@ -90,6 +91,12 @@ public record FindRequest(
   public static FindRequest of(Namespace namespace, Doc filter, Options options) {
     return new FindRequest(
         namespace, filter, Doc.EMPTY, Doc.EMPTY, Value.MISSING, 0, 0, Doc.EMPTY, options);
+  }
+
+  /** The request for one small document in which a node keeps a setting, by its {@code _id}. */
+  public static FindRequest ofSetting(Namespace namespace, String id) {
+    Doc filter = new DocWriter().put("_id", id).build();
+    return of(namespace, filter, new Options(false, false, true, 1 << 16)).withWindow(0, 1);
   }
 
   public FindRequest withAt(ReadAt other) {

@@ -3,7 +3,6 @@ package io.tapdb.replica.concern;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.data.NodeData;
@@ -21,8 +20,6 @@ import io.tapdb.replica.port.SetView;
 public final class ConcernDefaults {
   /** The collection that stores the defaults. */
   public static final Namespace SETTINGS = new Namespace("config", "settings");
-
-  private static final int MAX_BYTES = 1 << 16;
 
   private final NodeData data;
   private final Membership member;
@@ -87,12 +84,7 @@ public final class ConcernDefaults {
   }
 
   private StoredConcerns read(boolean memoryOnly) {
-    FindRequest request =
-        FindRequest.of(
-                SETTINGS,
-                new DocWriter().put("_id", StoredConcerns.ID).build(),
-                new FindRequest.Options(false, false, true, MAX_BYTES))
-            .withWindow(0, 1);
+    FindRequest request = FindRequest.ofSetting(SETTINGS, StoredConcerns.ID);
     return data.engine()
         .reads()
         .findOne(request, memoryOnly, Operation.UNSTOPPABLE)

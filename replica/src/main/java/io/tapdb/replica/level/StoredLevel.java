@@ -25,7 +25,6 @@ public final class StoredLevel {
   private static final String ID = "featureLevel";
   private static final String LEVEL = "level";
   private static final String SINCE = "since";
-  private static final int MAX_BYTES = 1 << 16;
 
   private StoredLevel() {}
 
@@ -51,11 +50,7 @@ public final class StoredLevel {
   }
 
   private static FindRequest target() {
-    return FindRequest.of(
-            VERSIONS,
-            new DocWriter().put("_id", ID).build(),
-            new FindRequest.Options(false, false, true, MAX_BYTES))
-        .withWindow(0, 1);
+    return FindRequest.ofSetting(VERSIONS, ID);
   }
 
   /**

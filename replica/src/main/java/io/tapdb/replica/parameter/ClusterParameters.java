@@ -27,7 +27,6 @@ public final class ClusterParameters {
   private static final String IMAGES = "preAndPostImages";
   private static final String EXPIRY = "expireAfterSeconds";
   private static final String OFF = "off";
-  private static final int MAX_BYTES = 1 << 16;
 
   private final NodeData data;
 
@@ -69,12 +68,7 @@ public final class ClusterParameters {
 
   /** The parameter as it is stored, or its default; to be called while the data are open. */
   public Doc changeStreamOptions() {
-    FindRequest request =
-        FindRequest.of(
-                STORED,
-                new DocWriter().put("_id", CHANGE_STREAM_OPTIONS).build(),
-                new FindRequest.Options(false, false, true, MAX_BYTES))
-            .withWindow(0, 1);
+    FindRequest request = FindRequest.ofSetting(STORED, CHANGE_STREAM_OPTIONS);
     return data.engine()
         .reads()
         .findOne(request, false, Operation.UNSTOPPABLE)

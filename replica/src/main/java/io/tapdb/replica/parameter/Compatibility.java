@@ -4,7 +4,6 @@ package io.tapdb.replica.parameter;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.data.NodeData;
@@ -28,7 +27,6 @@ public final class Compatibility {
   public static final String LATEST = KNOWN.getLast();
 
   private static final int FLOW_CONTROL_SINCE = KNOWN.indexOf("4.2");
-  private static final int MAX_BYTES = 1 << 16;
 
   private final NodeData data;
   private final Parameter<String> version;
@@ -59,12 +57,7 @@ public final class Compatibility {
   }
 
   private String read() {
-    FindRequest request =
-        FindRequest.of(
-                VERSIONS,
-                new DocWriter().put("_id", ID).build(),
-                new FindRequest.Options(false, false, true, MAX_BYTES))
-            .withWindow(0, 1);
+    FindRequest request = FindRequest.ofSetting(VERSIONS, ID);
     Value named =
         data.engine()
             .reads()

@@ -66,11 +66,6 @@ final class LogWalk {
     return featureLevel;
   }
 
-  /** Whether the visitor has ended the walk. */
-  boolean isEnded() {
-    return ended;
-  }
-
   /** Walks from the files of a backup to its end. */
   void throughBackup(BackupManifest backup) throws IOException {
     for (StoredFile file : backup.filesOf(StoredFile.LOG)) {
