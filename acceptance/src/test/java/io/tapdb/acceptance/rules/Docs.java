@@ -6,6 +6,7 @@ import io.tapdb.testkit.Source;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,7 +29,8 @@ final class Docs {
   /** The column of a drawing in which each step names its class. */
   private static final Pattern STEP = Pattern.compile("(?m)^.{19}([A-Z]\\w*)" + METHOD);
 
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
+  private static final Pattern LINK = Pattern.compile("\\]\\(([^):]+)\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
 
@@ -99,6 +101,17 @@ final class Docs {
   /** The targets of the links on a page, except links to the web. */
   static List<String> links(Source page) {
     return LINK.matcher(page.text()).results().map(found -> found.group(1)).toList();
+  }
+
+  /** What may follow a number sign in a link to this page: headings and explicit anchors. */
+  static Set<String> anchors(Source page) {
+    Set<String> anchors = found(page, "<a id=\"([^\"]+)\"");
+    HEADING
+        .matcher(BLOCK.matcher(page.text()).replaceAll(""))
+        .results()
+        .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+        .forEach(title -> anchors.add(title.replaceAll("[^\\w -]", "").replace(' ', '-')));
+    return anchors;
   }
 
   /** The code blocks in a language. */

@@ -113,11 +113,18 @@ class DocsTest {
   }
 
   @Test
-  void everyLinkHasATarget() {
+  void everyLinkHasATarget() throws IOException {
     for (Source page : pages) {
-      Path directory = ROOT.resolve(page.directory());
       for (String link : Docs.links(page)) {
-        assertThat(directory.resolve(link)).as(page.path()).exists();
+        String[] parts = link.split("#");
+        String target =
+            parts[0].isEmpty() ? page.path() : Path.of(page.directory(), parts[0]).toString();
+        assertThat(ROOT.resolve(target)).as(page.path()).exists();
+        if (parts.length > 1) {
+          assertThat(Docs.anchors(source(target)))
+              .as("%s in %s", link, page.path())
+              .contains(parts[1]);
+        }
       }
     }
   }
@@ -275,6 +282,10 @@ class DocsTest {
     assertThat(Docs.firstColumn(table, "## A")).containsExactly("x", "y");
     assertThat(Docs.firstColumn(table)).containsExactly("w", "x", "y");
     Source links = new Source("a.md", List.of("[a](b.md#c) [d](https://e) [f](g/h.md)"));
-    assertThat(Docs.links(links)).containsExactly("b.md", "g/h.md");
+    assertThat(Docs.links(links)).containsExactly("b.md#c", "g/h.md");
+    Source headings =
+        new Source(
+            "a.md", List.of("## The `$out`, once", "```", "# no", "```", "<a id=\"old\"></a>"));
+    assertThat(Docs.anchors(headings)).containsExactly("old", "the-out-once");
   }
 }
