@@ -8,6 +8,7 @@ import io.tapdb.election.VoteRecord;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.member.MemberFilesContract;
+import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,13 @@ class MemberFilesTest extends MemberFilesContract {
           .hasMessageContaining("VOTE");
       disk.damageSmallFile("VOTE", position, before);
     }
+  }
+
+  @Test
+  void theIdOfTheDataHasTheFileNameThatWasReleased() throws IOException {
+    long id = new MemberFiles(disk).directoryId(Seeds.random(1));
+    assertThat(disk.read("FOLDER_ID")).isNotNull();
+    assertThat(new MemberFiles(disk).directoryId(Seeds.random(2))).isEqualTo(id);
   }
 
   @Test
