@@ -90,8 +90,6 @@ final class FirstNLastN implements ValueAccumulator.ValueFold {
     if (isSorted()) {
       ordered.sort(kind == Kind.MIN ? collation : collation.reversed());
     }
-    DocWriter array = DocWriter.array();
-    ordered.forEach(array::add);
-    return array.buildArray();
+    return Value.arrayOf(ordered);
   }
 }

@@ -31,8 +31,6 @@ final class SetFold implements ValueAccumulator.ValueFold {
 
   @Override
   public Value result() {
-    DocWriter array = DocWriter.array();
-    values.forEach(array::add);
-    return array.buildArray();
+    return Value.arrayOf(values);
   }
 }

@@ -115,12 +115,7 @@ final class SetWindowFields implements Stage {
     if (keyPath != null) {
       writer.put(keyPath, 1);
     }
-    FieldCursor field = (order.isMissing() ? Doc.EMPTY : order.doc()).fields();
-    while (field.next()) {
-      if (!field.name().equals(keyPath)) {
-        writer.copy(field);
-      }
-    }
+    if (!order.isMissing()) { writer.copyAllBut(order.doc(), keyPath); }
     Doc pattern = writer.build();
     return pattern.isEmpty()
         ? List.of(stage)

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import java.util.function.Function;
+
+import java.util.ArrayList;
+
+import java.util.List;
+
 import java.util.Arrays;
 
 /**
@@ -84,6 +90,21 @@ public sealed class Doc permits AnnotatedDoc {
     }
     return count;
   }
+
+/** The values of the fields, or the elements of an array, in a new list. */
+public List<Value> values() { return values(Function.identity()); }
+
+/** What the function makes of each value, in a new list. */
+public <T> List<T> values(Function<Value, T> reader) {
+List<T> values = new ArrayList<>(); FieldCursor field = fields();
+while (field.next()) { values.add(reader.apply(field.value())); }
+return values; }
+
+/** The elements of an array of documents, in a new list. */
+public List<Doc> documents() { return values(Value::doc); }
+
+/** A copy without the fields of these names. */
+public Doc without(String... names) { return new DocWriter().copyAllBut(this, names).build(); }
 
   /** The name of the first field, or null in an empty document. */
   public String firstName() {

@@ -222,6 +222,12 @@ public final class DocWriter {
     return eight(name, BsonTypes.TIMESTAMP, timestamp);
   }
 
+/** Writes an array of strings. */
+public DocWriter putTexts(String name, Iterable<String> texts) { openArray(name); texts.forEach(this::add); return close(); }
+
+/** Writes an array of documents. */
+public DocWriter putDocs(String name, Iterable<Doc> documents) { openArray(name); documents.forEach(this::add); return close(); }
+
   /** Copies the field at the cursor, name and value, without decoding it. */
   public DocWriter copy(FieldCursor field) {
     raw(field.bytes(), field.elementStart(), field.elementEnd() - field.elementStart());
@@ -233,6 +239,12 @@ public final class DocWriter {
     raw(document.bytes(), document.offset() + 4, document.length() - 5);
     return this;
   }
+
+/** Copies the fields of the document, except those of these names. */
+public DocWriter copyAllBut(Doc document, String... names) {
+FieldCursor field = document.fields();
+while (field.next()) { if (Arrays.stream(names).noneMatch(field::nameIs)) { copy(field); } }
+return this; }
 
   public DocWriter open(String name) {
     element(BsonTypes.DOCUMENT, name);

@@ -69,18 +69,9 @@ public record FieldComparison(FieldPath path, Intervals intervals, boolean withA
     into.add(
         switch (operator) {
           case "$eq" -> oneOf(path, List.of(value));
-          case "$in" -> oneOf(path, elements(value.doc()));
+          case "$in" -> oneOf(path, value.doc().values());
           default -> new FieldComparison(path, range(operator, value), false);
         });
-  }
-
-  private static List<Value> elements(Doc array) {
-    List<Value> values = new ArrayList<>();
-    FieldCursor element = array.fields();
-    while (element.next()) {
-      values.add(element.value());
-    }
-    return values;
   }
 
   private static FieldComparison oneOf(FieldPath path, List<Value> values) {

@@ -102,11 +102,7 @@ final class GeoJson {
     if (!array.isArray()) {
       throw invalid(what + " must be an array, instead got type " + BsonTypes.name(array.type()));
     }
-    List<Value> members = new ArrayList<>();
-    FieldCursor element = array.doc().fields();
-    while (element.next()) {
-      members.add(element.value());
-    }
+    List<Value> members = array.doc().values();
     if (members.isEmpty()) {
       throw invalid(what + " must have at least 1 element");
     }

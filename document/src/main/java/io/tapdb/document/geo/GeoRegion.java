@@ -42,11 +42,7 @@ public abstract sealed class GeoRegion permits PlaneRegion, SphereCircle, Sphere
     if (!shape.isDocument() && !shape.isArray()) {
       throw GeoJson.invalid("unknown geo specifier: " + specifier + ": " + shape);
     }
-    List<Value> parts = new ArrayList<>();
-    FieldCursor part = shape.doc().fields();
-    while (part.next()) {
-      parts.add(part.value());
-    }
+    List<Value> parts = shape.doc().values();
     return switch (specifier) {
       case "$geometry" -> new SphereRegion(shape, within);
       case "$box" -> PlaneRegion.box(parts);

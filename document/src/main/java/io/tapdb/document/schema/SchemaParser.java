@@ -118,12 +118,7 @@ final class SchemaParser {
   }
 
   List<Schema> schemas(String keyword, Value argument) {
-    List<Schema> schemas = new ArrayList<>();
-    FieldCursor element = typed(keyword, argument, BsonTypes.ARRAY).doc().fields();
-    while (element.next()) {
-      schemas.add(schema(keyword, element.value()));
-    }
-    return schemas;
+    return typed(keyword, argument, BsonTypes.ARRAY).doc().values(element -> schema(keyword, element));
   }
 
   /** The schema for additional items or properties; null if there must be none. */

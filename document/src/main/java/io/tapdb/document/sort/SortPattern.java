@@ -173,9 +173,7 @@ public final class SortPattern {
             chosen.addAll(Arrays.asList(values));
           }
         });
-    DocWriter array = DocWriter.array();
-    chosen.forEach(array::add);
-    return array.buildArray();
+    return Value.arrayOf(chosen);
   }
 
   /**

@@ -106,16 +106,10 @@ public final class TextSearch {
   /** The parsed query, as shown by {@code explain}. */
   public Doc describe() {
     DocWriter writer = new DocWriter();
-    list(writer, "terms", terms);
-    list(writer, "negatedTerms", negatedTerms);
-    list(writer, "phrases", parts.phrases);
-    list(writer, "negatedPhrases", parts.negatedPhrases);
+    writer.putTexts("terms", terms);
+    writer.putTexts("negatedTerms", negatedTerms);
+    writer.putTexts("phrases", parts.phrases);
+    writer.putTexts("negatedPhrases", parts.negatedPhrases);
     return writer.build();
-  }
-
-  private static void list(DocWriter into, String name, Collection<String> texts) {
-    into.openArray(name);
-    texts.forEach(into::add);
-    into.close();
   }
 }

@@ -46,7 +46,7 @@ final class AddToSet extends Modifier {
           "Found unexpected fields after $each in $addToSet: "
               + ValueSummary.value(operand.value()));
     }
-    return new AddToSet(Elements.of(each), operand);
+    return new AddToSet(each.doc().values(), operand);
   }
 
   @Override

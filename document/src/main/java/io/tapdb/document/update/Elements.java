@@ -13,15 +13,6 @@ import java.util.function.Predicate;
 final class Elements {
   private Elements() {}
 
-  static List<Value> of(Value array) {
-    List<Value> elements = new ArrayList<>();
-    FieldCursor element = array.doc().fields();
-    while (element.next()) {
-      elements.add(element.value());
-    }
-    return elements;
-  }
-
   /** The nesting depth of an array with these elements. */
   static int nesting(List<Value> elements) {
     int deepest = 0;

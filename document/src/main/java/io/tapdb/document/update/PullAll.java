@@ -20,7 +20,7 @@ final class PullAll {
               + BsonTypes.name(operand.value().type()));
     }
     Set<Value> values = new TreeSet<>(operand.options().order());
-    values.addAll(Elements.of(operand.value()));
+    values.addAll(operand.value().doc().values());
     return Pull.where(values::contains);
   }
 }

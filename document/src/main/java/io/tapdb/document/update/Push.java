@@ -51,7 +51,7 @@ final class Push extends Modifier {
     if (old.isMissing()) {
       return rebuilt(new ArrayList<>(), 64);
     }
-    return clauses.equals(Clauses.NONE) ? appended(old) : rebuilt(Elements.of(old), old.length());
+    return clauses.equals(Clauses.NONE) ? appended(old) : rebuilt(old.doc().values(), old.length());
   }
 
   @Override

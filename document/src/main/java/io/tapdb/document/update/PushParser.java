@@ -41,7 +41,7 @@ final class PushParser {
             whole(given.get("$position"), "$position"),
             sort(given.get("$sort"), operand.options().order()),
             whole(given.get("$slice"), "$slice"));
-    return new Push(Elements.of(each), clauses);
+    return new Push(each.doc().values(), clauses);
   }
 
   private static Long whole(Value value, String clause) {

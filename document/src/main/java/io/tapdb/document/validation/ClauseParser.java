@@ -47,11 +47,7 @@ record ClauseParser(ParseContext context) {
   }
 
   private List<Clause> documents(Doc array) {
-    List<Clause> clauses = new ArrayList<>();
-    FieldCursor element = array.fields();
-    while (element.next()) {
-      clauses.add(document(element.value().doc()));
-    }
+    List<Clause> clauses = array.values(element -> document(element.doc()));
     return List.copyOf(clauses);
   }
 

@@ -230,10 +230,10 @@ class ArrayOperatorsTest {
     Doc odd = new DocWriter().put("7", 1).put("7", 2).put("x", 3).build();
     Doc before = new DocWriter().put("a", Value.array(odd)).build();
     Doc pushed = Updates.parse("{$push: {a: 4}}").apply(before, Updates.CONTEXT);
-    assertThat(Elements.of(pushed.get("a"))).hasSize(4);
+    assertThat(pushed.get("a").doc().values()).hasSize(4);
     assertThat(pushed.get("a").doc().get("3").int32()).isEqualTo(4);
     Doc set = Updates.parse("{$set: {'a.1': 9}}").apply(before, Updates.CONTEXT);
-    assertThat(Elements.of(set.get("a")).get(1).int32()).isEqualTo(9);
+    assertThat(set.get("a").doc().values().get(1).int32()).isEqualTo(9);
     Doc popped = Updates.parse("{$pop: {a: -1}}").apply(before, Updates.CONTEXT);
     Updates.assertBytes(popped, Updates.doc("{a: [2, 3]}"));
   }

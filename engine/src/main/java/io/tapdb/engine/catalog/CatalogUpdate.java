@@ -76,7 +76,7 @@ public final class CatalogUpdate {
       case "drop" -> uuid == null ? dropView() : drop();
       case "renameCollection" -> rename();
       case "collMod" -> uuid == null ? defineView(name) : modify();
-      case "createIndexes" -> addIndexes(List.of(optionsAfter("createIndexes")), false);
+      case "createIndexes" -> addIndexes(List.of(command.without("createIndexes")), false);
       case "startIndexBuild" -> addIndexes(documents("indexes"), true);
       case "commitIndexBuild" -> changeIndexes(IndexEntry::finished);
       case "abortIndexBuild", "dropIndexes" -> dropIndexes();
@@ -93,7 +93,7 @@ public final class CatalogUpdate {
             new Namespace(database, command.get("create").string()),
             uuid,
             Tables.id(next, Tables.RECORDS),
-            optionsAfter("create"),
+            command.without("create"),
             List.of(IndexEntry.of(idIndex(), Tables.id(next + 1, Tables.POINT), false)),
             timestamp);
     return changed(created, 2);
@@ -102,7 +102,7 @@ public final class CatalogUpdate {
   /** The entry contains the complete definition. */
   private Outcome defineView(String name) {
     Namespace namespace = new Namespace(database, command.get(name).string());
-    ViewEntry view = new ViewEntry(namespace, optionsAfter(name), timestamp);
+    ViewEntry view = new ViewEntry(namespace, command.without(name), timestamp);
     Row row = new Row(view.key(), view.encode().toByteArray());
     return new Outcome(before.with(view), List.of(row), List.of());
   }
@@ -127,17 +127,6 @@ public final class CatalogUpdate {
         .copyAll(ID_INDEX)
         .put(Collation.FIELD, command.get(Collation.FIELD))
         .build();
-  }
-
-  private Doc optionsAfter(String name) {
-    DocWriter options = new DocWriter();
-    FieldCursor field = command.fields();
-    while (field.next()) {
-      if (!field.nameIs(name)) {
-        options.copy(field);
-      }
-    }
-    return options.build();
   }
 
   private CollectionEntry collection() {
@@ -198,21 +187,11 @@ public final class CatalogUpdate {
   }
 
   private List<Doc> documents(String name) {
-    List<Doc> documents = new ArrayList<>();
-    FieldCursor field = command.get(name).doc().fields();
-    while (field.next()) {
-      documents.add(field.value().doc());
-    }
-    return documents;
+    return command.get(name).doc().documents();
   }
 
   private List<String> names() {
-    List<String> names = new ArrayList<>();
-    FieldCursor field = command.get("names").doc().fields();
-    while (field.next()) {
-      names.add(field.value().string());
-    }
-    return names;
+    return command.get("names").doc().values(Value::string);
   }
 
   private Outcome changeIndexes(UnaryOperator<IndexEntry> change) {

@@ -191,11 +191,7 @@ public record CollectionEntry(
   }
 
   static CollectionEntry decode(Doc row) {
-    List<IndexEntry> indexes = new ArrayList<>();
-    FieldCursor field = row.get("indexes").doc().fields();
-    while (field.next()) {
-      indexes.add(IndexEntry.decode(field.value().doc()));
-    }
+    List<IndexEntry> indexes = row.get("indexes").doc().values(field -> IndexEntry.decode(field.doc()));
     return new CollectionEntry(
         new Namespace(row.get("db").string(), row.get("name").string()),
         Uuids.of(row.get("uuid")),

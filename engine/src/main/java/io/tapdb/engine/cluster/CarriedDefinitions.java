@@ -58,7 +58,7 @@ public final class CarriedDefinitions {
 
   /** The operation without the word that its links have an author. */
   public static Doc unsigned(Doc operation) {
-    return WantedIndexes.without(operation, Set.of(LinkOptions.SIGNED));
+    return operation.without(LinkOptions.SIGNED);
   }
 
   /** Whether the changes of a collection's documents are applied here. */

@@ -162,9 +162,7 @@ final class DefinitionSteps {
   static void beginIndexes(PlanBuilder plan, CollectionEntry collection, List<Doc> specs) {
     if (!specs.isEmpty()) {
       StoredDefinitions.checkRoom(collection, specs.size());
-      DocWriter command = begin("startIndexBuild", collection).openArray("indexes");
-      specs.forEach(command::add);
-      define(plan, collection, command.close(), Doc.EMPTY);
+      define(plan, collection, begin("startIndexBuild", collection).putDocs("indexes", specs), Doc.EMPTY);
     }
   }
 
@@ -172,9 +170,7 @@ final class DefinitionSteps {
   static void dropIndexes(PlanBuilder plan, CollectionEntry collection, List<String> names) {
     List<String> present = names.stream().filter(name -> collection.index(name) != null).toList();
     if (!present.isEmpty()) {
-      DocWriter command = begin("dropIndexes", collection).openArray("names");
-      present.forEach(command::add);
-      define(plan, collection, command.close(), collection.specs(present));
+      DocWriter command = begin("dropIndexes", collection).putTexts("names", present); define(plan, collection, command, collection.specs(present));
     }
   }
 

@@ -58,16 +58,11 @@ public record OriginCatalog(
     }
 
     private Doc encode() {
-      DocWriter fields =
-          named(namespace, LinkOptions.unsigned(options))
+      return named(namespace, LinkOptions.unsigned(options))
               .put(LinkOptions.SIGNED, LinkOptions.isSigned(options) ? Value.TRUE : Value.MISSING)
               .put("uuid", CollectionEntry.valueOf(uuid))
               .put("documents", documents)
-              .openArray("indexes");
-      indexes.forEach(fields::add);
-      fields.close().openArray("building");
-      building.forEach(fields::add);
-      return fields.close().build();
+              .putDocs("indexes", indexes).putTexts("building", building).build();
     }
 
     private static Defined decode(Fields fields, StoredDefinitions stored) {

@@ -136,7 +136,7 @@ sealed interface OriginCommand {
   }
 
   private static Doc options(Fields command) {
-    return WantedIndexes.without(command.document(), Set.of(command.document().firstName()));
+    return command.document().without(command.document().firstName());
   }
 
   private static TapdbException unknown(Fields command) {

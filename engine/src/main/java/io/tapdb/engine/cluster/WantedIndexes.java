@@ -22,11 +22,10 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
   private static final String PREPARE = "prepareUnique";
 
   /** The options that {@code collMod} changes without a look at the keys. */
-  private static final Set<String> ADJUSTABLE = Set.of("hidden", "expireAfterSeconds", PREPARE);
+  private static final String[] ADJUSTABLE = {"hidden", "expireAfterSeconds", PREPARE};
 
   /** Those, and the one that it sets after a look. */
-  private static final Set<String> WITHOUT_EFFECT_ON_KEYS =
-      Set.of("hidden", "expireAfterSeconds", PREPARE, "unique");
+  private static final String[] WITHOUT_EFFECT_ON_KEYS = {"hidden", "expireAfterSeconds", PREPARE, "unique"};
 
   /** The names of the indexes. */
   public List<String> names() {
@@ -101,13 +100,13 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
   }
 
   private static boolean isDifferent(IndexEntry index, Doc spec) {
-    return index != null && !without(index.spec(), ADJUSTABLE).sameBytes(without(spec, ADJUSTABLE));
+    return index != null && !index.spec().without(ADJUSTABLE).sameBytes(spec.without(ADJUSTABLE));
   }
 
   /** Whether an index can get that specification and keep its keys. */
   static boolean hasKeysOf(IndexEntry index, Doc spec) {
     return StoredDefinitions.hasFieldsOf(
-        without(spec, WITHOUT_EFFECT_ON_KEYS), without(index.spec(), WITHOUT_EFFECT_ON_KEYS));
+        spec.without(WITHOUT_EFFECT_ON_KEYS), index.spec().without(WITHOUT_EFFECT_ON_KEYS));
   }
 
   private CollectionEntry present(PlanBuilder plan) {
@@ -119,18 +118,6 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
   }
 
   private static Doc forCopying(Doc spec) {
-    return without(spec, Set.of(PREPARE));
-  }
-
-  /** A document without some of its fields. */
-  static Doc without(Doc document, Set<String> names) {
-    DocWriter rest = new DocWriter();
-    FieldCursor field = document.fields();
-    while (field.next()) {
-      if (!names.contains(field.name())) {
-        rest.copy(field);
-      }
-    }
-    return rest.build();
+    return spec.without(PREPARE);
   }
 }

@@ -167,9 +167,7 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
 
   private List<String> begin(PlanBuilder plan, CollectionEntry collection, List<Doc> missing) {
     DocWriter command =
-        new DocWriter().put("startIndexBuild", namespace.collection()).openArray("indexes");
-    missing.forEach(command::add);
-    plan.define(namespace.database(), collection.uuid(), command.close().build());
+        new DocWriter().put("startIndexBuild", namespace.collection()).putDocs("indexes", missing); plan.define(namespace.database(), collection.uuid(), command.build());
     List<IndexEntry> indexes = plan.catalog().find(collection.uuid()).indexes();
     return indexes.subList(collection.indexes().size(), indexes.size()).stream()
         .map(IndexEntry::name)

@@ -42,12 +42,11 @@ public final class DropIndexes implements WriteTask<Integer> {
     PlanBuilder plan = new PlanBuilder(view);
     if (!names.isEmpty()) {
       DocWriter command =
-          new DocWriter().put("dropIndexes", namespace.collection()).openArray("names");
-      names.forEach(command::add);
+          new DocWriter().put("dropIndexes", namespace.collection()).putTexts("names", names);
       plan.define(
           namespace.database(),
           collection.uuid(),
-          command.close().build(),
+          command.build(),
           collection.specs(names));
     }
     return new Planned<>(plan.build(), collection.indexes().size());

@@ -48,12 +48,11 @@ final class EndIndexBuild implements WriteTask<Boolean> {
               .put(
                   success ? "commitIndexBuild" : "abortIndexBuild",
                   present.namespace().collection())
-              .openArray("names");
-      building.forEach(command::add);
+              .putTexts("names", building);
       plan.define(
           present.namespace().database(),
           collection,
-          command.close().build(),
+          command.build(),
           present.specs(building));
     }
     return new Planned<>(plan.build(), !building.isEmpty());

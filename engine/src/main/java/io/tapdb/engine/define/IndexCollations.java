@@ -40,12 +40,7 @@ final class IndexCollations {
               + " the index with {collation: {locale: 'simple'}}");
     }
     DocWriter stored = new DocWriter();
-    FieldCursor field = spec.fields();
-    while (field.next()) {
-      if (!field.nameIs(Collation.FIELD)) {
-        stored.copy(field);
-      }
-    }
+    stored.copyAllBut(spec, Collation.FIELD);
     return stored.put(Collation.FIELD, collation.stored()).build();
   }
 

@@ -76,13 +76,6 @@ public record StoredDefinitions(DefinitionParser parser) {
   }
 
   static Doc withoutPreparation(Doc spec) {
-    DocWriter rest = new DocWriter();
-    FieldCursor field = spec.fields();
-    while (field.next()) {
-      if (!field.nameIs(UniqueConversion.PREPARE)) {
-        rest.copy(field);
-      }
-    }
-    return rest.build();
+    return spec.without(UniqueConversion.PREPARE);
   }
 }

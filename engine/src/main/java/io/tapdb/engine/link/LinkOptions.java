@@ -55,12 +55,7 @@ public final class LinkOptions {
     if (sources.isMissing()) {
       return List.of();
     }
-    List<CollectionLink> links = new ArrayList<>();
-    FieldCursor source = sources.doc().fields();
-    while (source.next()) {
-      links.add(link(LinkKind.SOURCE, target, uuid, source.value().doc()));
-    }
-    return links;
+    return sources.doc().values(source -> link(LinkKind.SOURCE, target, uuid, source.doc()));
   }
 
   private static CollectionLink link(LinkKind kind, Namespace target, UUID uuid, Doc stored) {
@@ -103,10 +98,7 @@ public final class LinkOptions {
   private static List<Value> asked(Doc command) {
     List<Value> links = new ArrayList<>(List.of(command.get(MIRROR)));
     Value sources = command.get(SOURCES);
-    FieldCursor source = (sources.isArray() ? sources.doc() : Doc.EMPTY).fields();
-    while (source.next()) {
-      links.add(source.value());
-    }
+    if (sources.isArray()) { links.addAll(sources.doc().values()); }
     return links;
   }
 
@@ -142,7 +134,7 @@ public final class LinkOptions {
       return link;
     }
     Doc given = link.isString() ? new DocWriter().put("from", link).build() : link.doc();
-    return Value.of(copyWithout(given, List.of(AUTHOR)).put(AUTHOR, author).build());
+    return Value.of(new DocWriter().copyAllBut(given, AUTHOR).put(AUTHOR, author).build());
   }
 
   /** The options without the authors of their links, as clients and other sets get them. */
@@ -200,7 +192,7 @@ public final class LinkOptions {
     return Value.of(
         new DocWriter()
             .put("from", change.apply(link.doc().get("from").string()))
-            .copyAll(copyWithout(link.doc(), List.of("from")).build())
+            .copyAllBut(link.doc(), "from")
             .build());
   }
 
@@ -215,17 +207,6 @@ public final class LinkOptions {
 
   /** The options without these, for a copy of the collection that is an ordinary one. */
   public static Doc without(Doc options) {
-    return copyWithout(options, NAMES).build();
-  }
-
-  private static DocWriter copyWithout(Doc document, List<String> names) {
-    DocWriter others = new DocWriter();
-    FieldCursor field = document.fields();
-    while (field.next()) {
-      if (!names.contains(field.name())) {
-        others.copy(field);
-      }
-    }
-    return others;
+    return options.without(NAMES.toArray(String[]::new));
   }
 }

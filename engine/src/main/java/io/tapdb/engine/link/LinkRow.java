@@ -173,11 +173,7 @@ public record LinkRow(
   }
 
   static LinkRow decode(Doc row, boolean local) {
-    List<FailedChange> skipped = new ArrayList<>();
-    FieldCursor each = row.get("skipped").doc().fields();
-    while (each.next()) {
-      skipped.add(FailedChange.decode(each.value().doc()));
-    }
+    List<FailedChange> skipped = row.get("skipped").doc().values(each -> FailedChange.decode(each.doc()));
     Value origin = row.get("origin");
     Value copiedTo = row.get("copiedTo");
     return new LinkRow(

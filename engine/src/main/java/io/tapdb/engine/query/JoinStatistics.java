@@ -45,9 +45,7 @@ final class JoinStatistics {
       into.putCount("totalDocsExamined", documents)
           .putCount("totalKeysExamined", keys)
           .putCount("collectionScans", scans)
-          .openArray("indexesUsed");
-      indexes.forEach(into::add);
-      into.close();
+          .putTexts("indexesUsed", indexes);
     }
   }
 }

@@ -40,7 +40,7 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
     List<Value> stages = new ArrayList<>();
     Namespace source = namespace;
     for (ViewEntry view = top; view != null; view = catalog.view(source)) {
-      stages.addAll(0, elements(view.pipeline()));
+      stages.addAll(0, view.pipeline().doc().values());
       source = view.source();
     }
     if (source.isViewList()) {
@@ -49,15 +49,6 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
     }
     return new ResolvedView(
         source, List.copyOf(stages), top == null ? Collation.SIMPLE : Collation.in(top.options()));
-  }
-
-  private static List<Value> elements(Value array) {
-    List<Value> elements = new ArrayList<>();
-    FieldCursor element = array.doc().fields();
-    while (element.next()) {
-      elements.add(element.value());
-    }
-    return elements;
   }
 
   private static Value definitions(Catalog catalog, String database) {
@@ -101,7 +92,7 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
   /** The request with the stages of the view before its own. */
   public AggregateRequest aggregate(AggregateRequest request) {
     DocWriter pipeline = begin();
-    elements(request.pipeline()).forEach(pipeline::add);
+    request.pipeline().doc().values().forEach(pipeline::add);
     return new AggregateRequest(
         collection,
         pipeline.buildArray(),

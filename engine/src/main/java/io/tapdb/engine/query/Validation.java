@@ -73,12 +73,7 @@ public final class Validation {
   /** The damage that {@link #run} finds, each with the collection's name; empty if it is valid. */
   public static List<String> errors(
       CollectionEntry collection, ReadView view, ParseContext parsing) {
-    List<String> errors = new ArrayList<>();
-    FieldCursor each = run(collection, view, parsing).get("errors").doc().fields();
-    while (each.next()) {
-      errors.add(collection.namespace() + ": " + each.value().string());
-    }
-    return errors;
+    return run(collection, view, parsing).get("errors").doc().values(each -> collection.namespace() + ": " + each.string());
   }
 
   /**

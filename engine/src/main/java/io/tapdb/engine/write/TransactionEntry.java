@@ -71,12 +71,7 @@ final class TransactionEntry {
 
   /** The operations of an entry, in order. */
   static List<Doc> operations(Doc entry) {
-    List<Doc> found = new ArrayList<>();
-    FieldCursor each = LogEntryEncoder.object(entry).get(OPERATIONS).doc().fields();
-    while (each.next()) {
-      found.add(each.value().doc());
-    }
-    return found;
+    return LogEntryEncoder.object(entry).get(OPERATIONS).doc().documents();
   }
 
   byte[] bytes() {

@@ -69,9 +69,7 @@ public final class TransactionParts {
       switch (field.name()) {
         case "ts" -> part.putTimestamp("ts", timestamp);
         case "o" -> {
-          part.open("o").openArray(TransactionEntry.OPERATIONS);
-          operations.forEach(part::add);
-          part.close();
+          part.open("o").putDocs(TransactionEntry.OPERATIONS, operations);
           part = count == 0 ? part.put("partialTxn", true) : part.put("count", (long) count);
           part.close();
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.bson.Value;
+
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import java.util.ArrayList;
@@ -31,11 +33,7 @@ public record UnfinishedBuild(UUID collection, List<String> indexes) {
     if (!COMMIT.equals(command.firstName())) {
       return null;
     }
-    List<String> names = new ArrayList<>();
-    FieldCursor name = command.get("names").doc().fields();
-    while (name.next()) {
-      names.add(name.value().string());
-    }
+    List<String> names = command.get("names").doc().values(Value::string);
     return new UnfinishedBuild(entry.collection(), names);
   }
 }

@@ -34,10 +34,7 @@ final class QueryResults {
     Doc cursor = cursorOf(node.run(command), command);
     String batch = "firstBatch";
     while (true) {
-      FieldCursor each = cursor.get(batch).doc().fields();
-      while (each.next()) {
-        found.add(each.value().doc());
-      }
+      found.addAll(cursor.get(batch).doc().documents());
       long id = cursor.get("id").int64();
       if (id == 0) {
         return found;

@@ -57,11 +57,7 @@ public final class ExactlyOnce {
   public List<String> check(List<Doc> lists, List<Doc> singles) {
     Map<Integer, List<Long>> found = new TreeMap<>();
     for (Doc each : lists) {
-      List<Long> numbers = new ArrayList<>();
-      FieldCursor number = each.get("all").doc().fields();
-      while (number.next()) {
-        numbers.add(Numbers.toLong(number.value()));
-      }
+      List<Long> numbers = each.get("all").doc().values(Numbers::toLong);
       found.put(Math.toIntExact(Numbers.toLong(each.get("_id"))), numbers);
     }
     List<String> wrong = new ArrayList<>();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.client;
 
+import io.tapdb.document.bson.Value;
+
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
@@ -66,15 +68,7 @@ final class Replies {
   }
 
   private static boolean hasLabel(Doc reply, String name) {
-    if (reply.get("errorLabels").isArray()) {
-      FieldCursor label = reply.get("errorLabels").doc().fields();
-      while (label.next()) {
-        if (label.value().string().equals(name)) {
-          return true;
-        }
-      }
-    }
-    return false;
+    Value labels = reply.get("errorLabels"); return labels.isArray() && labels.doc().values(Value::string).contains(name);
   }
 
   static long count(Doc reply, String field) {

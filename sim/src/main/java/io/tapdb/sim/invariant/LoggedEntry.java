@@ -20,11 +20,7 @@ public record LoggedEntry(String transaction, List<LoggedChange> changes) {
     if (!entry.get("o").isDocument() || !entry.get("o").doc().has(OPERATIONS)) {
       return new LoggedEntry("", List.of(LoggedChange.in(entry)));
     }
-    List<LoggedChange> changes = new ArrayList<>();
-    FieldCursor operation = entry.get("o").doc().get(OPERATIONS).doc().fields();
-    while (operation.next()) {
-      changes.add(LoggedChange.in(operation.value().doc()));
-    }
+    List<LoggedChange> changes = entry.get("o").doc().get(OPERATIONS).doc().values(operation -> LoggedChange.in(operation.doc()));
     // the task of a link has no session
     String name =
         entry.has("lsid")

@@ -283,11 +283,6 @@ final class RecoveryCheck {
             "{find: '"
                 + collection
                 + "', batchSize: 10000, $readPreference: {mode: 'secondaryPreferred'}}");
-    List<Doc> documents = new ArrayList<>();
-    FieldCursor each = found.get("cursor").doc().get("firstBatch").doc().fields();
-    while (each.next()) {
-      documents.add(each.value().doc());
-    }
-    return documents;
+    return found.get("cursor").doc().get("firstBatch").doc().documents();
   }
 }

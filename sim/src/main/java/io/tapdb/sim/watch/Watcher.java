@@ -184,11 +184,7 @@ public final class Watcher {
   }
 
   private void take(Doc reply, String batch) {
-    List<Doc> shown = new ArrayList<>();
-    FieldCursor each = reply.get("cursor").doc().get(batch).doc().fields();
-    while (each.next()) {
-      shown.add(each.value().doc());
-    }
+    List<Doc> shown = reply.get("cursor").doc().get(batch).doc().documents();
     SimMember member = world.host(host);
     String next = StreamRequests.place(reply);
     long imagesFrom = member.isRunning() ? member.log().first().timestamp() : Long.MAX_VALUE;

@@ -119,9 +119,7 @@ final class Accounts {
   private void merge(List<Doc> accounts, String temporary, String field) {
     try {
       for (int from = 0; from < accounts.size(); from += BATCH) {
-        DocWriter insert = new DocWriter().put("insert", temporary).openArray("documents");
-        accounts.subList(from, Math.min(accounts.size(), from + BATCH)).forEach(insert::add);
-        target.write("admin", insert.close().build());
+        List<Doc> batch = accounts.subList(from, Math.min(accounts.size(), from + BATCH)); target.write("admin", new DocWriter().put("insert", temporary).putDocs("documents", batch).build());
       }
       DocWriter merge = new DocWriter().put("_mergeAuthzCollections", 1).put("db", "");
       target.write("admin", merge.put(field, "admin." + temporary).build());

@@ -57,9 +57,7 @@ final class PartialBackup {
       listed.forEach(each -> copy(copies, each));
       // or the backup would consist of oplog, which is larger and slower to restore
       var unused = node.run("admin", new DocWriter().put("fsync", 1).build());
-      DocWriter partial = new DocWriter().openArray("ns");
-      selection.names().forEach(partial::add);
-      partial.close().copyAll(options).put("begun", begun);
+      DocWriter partial = new DocWriter().putTexts("ns", selection.names()); partial.copyAll(options).put("begun", begun);
       partial.put(
           BackupManifest.PARTIAL_SET, hello.has("setName") ? hello.get("setName").string() : "");
       taking.once(node.peers(), node.address(), partial.build());

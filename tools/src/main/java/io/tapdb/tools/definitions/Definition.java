@@ -31,7 +31,7 @@ record Definition(Listed listed, Map<String, Doc> indexes, List<String> readers)
       for (Doc index : at.all(listed.namespace().database(), list)) {
         String name = index.get("name").string();
         if (!name.equals("_id_") && !index.has("clustered")) {
-          indexes.put(name, CreateIndexes.repeating(Docs.without(index, "v"), listed.options()));
+          indexes.put(name, CreateIndexes.repeating(index.without("v"), listed.options()));
         }
       }
     }

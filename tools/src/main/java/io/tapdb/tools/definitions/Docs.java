@@ -69,17 +69,6 @@ final class Docs {
     return names;
   }
 
-  static Doc without(Doc document, String... names) {
-    DocWriter kept = new DocWriter();
-    FieldCursor field = document.fields();
-    while (field.next()) {
-      if (!List.of(names).contains(field.name())) {
-        kept.copy(field);
-      }
-    }
-    return kept.build();
-  }
-
   /** The document in a field; an empty one if the field is missing. */
   static Doc part(Doc document, String name) {
     Value value = document.get(name);

@@ -35,7 +35,7 @@ final class IndexKeys {
         new DocWriter()
             .put("key", new DocWriter().copyAll(key).put(STAND_IN, 1).build())
             .put("name", index.get("name").string() + STAND_IN)
-            .copyAll(Docs.without(index, "key", "name", "expireAfterSeconds"))
+            .copyAll(index.without("key", "name", "expireAfterSeconds"))
             .build());
   }
 

@@ -80,8 +80,8 @@ enum Setting {
     return config.isEmpty()
         ? config
         : new DocWriter()
-            .copyAll(Docs.without(config, "version", "term", "settings"))
-            .put("settings", Docs.without(Docs.part(config, "settings"), "replicaSetId"))
+            .copyAll(config.without("version", "term", "settings"))
+            .put("settings", Docs.part(config, "settings").without("replicaSetId"))
             .build();
   }
 
@@ -90,13 +90,13 @@ enum Setting {
         new DocWriter().open("getParameter").put("allParameters", true).put("setAt", "runtime");
     Doc all = set.run("admin", runtime.close().build());
     DocWriter file = new DocWriter().open("members");
-    for (String name : Docs.names(Docs.without(all, "ok", "operationTime", "$clusterTime"))) {
+    for (String name : Docs.names(all.without("ok", "operationTime", "$clusterTime"))) {
       file.put(name, name.endsWith("Password") ? Value.MISSING : all.get(name));
     }
     file.close().open("cluster");
     Doc cluster = ifThere(set, new DocWriter().put("getClusterParameter", "*"));
     Docs.byName(cluster, "clusterParameters", "_id")
-        .forEach((name, each) -> file.put(name, Docs.without(each, "_id", "clusterParameterTime")));
+        .forEach((name, each) -> file.put(name, each.without("_id", "clusterParameterTime")));
     file.close().open("concerns");
     Doc concerns = ifThere(set, new DocWriter().put("getDefaultRWConcern", 1));
     for (String name : List.of("defaultReadConcern", "defaultWriteConcern")) {
@@ -124,7 +124,7 @@ enum Setting {
   private static Doc readJobs(Endpoint set) {
     List<Doc> jobs =
         set.documentsOf(Job.STORED).stream()
-            .map(job -> Docs.without(job, "nextRun", "lastRun", Author.FIELD))
+            .map(job -> job.without("nextRun", "lastRun", Author.FIELD))
             .sorted(Comparator.comparing(job -> job.get("_id"), BsonOrder.COMPARATOR))
             .toList();
     return new DocWriter().put("jobs", Docs.array(jobs)).build();

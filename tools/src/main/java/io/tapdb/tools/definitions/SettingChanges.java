@@ -46,7 +46,7 @@ final class SettingChanges {
   private static Doc merged(Doc present, Doc wanted, String subject, List<String> texts) {
     List<String> changed = differences(present, wanted);
     DocWriter merged =
-        new DocWriter().copyAll(Docs.without(present, changed.toArray(String[]::new)));
+        new DocWriter().copyAll(present.without(changed.toArray(String[]::new)));
     for (String name : changed) {
       merged.put(name, wanted.get(name));
       texts.add(subject + Docs.change(name, present, wanted));
@@ -67,7 +67,7 @@ final class SettingChanges {
         .forEach(
             (host, member) -> {
               if (members.containsKey(host)) {
-                Doc attributes = Docs.without(member, "_id");
+                Doc attributes = member.without("_id");
                 members.put(host, merged(members.get(host), attributes, host + " ", texts));
               } else {
                 changes.add(Change.left("set: " + host + " is not a member; rs.add adds it"));
@@ -77,7 +77,7 @@ final class SettingChanges {
     Doc journal = new DocWriter().put(JOURNAL, wanted.get(JOURNAL)).build();
     Doc config =
         new DocWriter()
-            .copyAll(merged(Docs.without(present, "members", "settings"), journal, "", texts))
+            .copyAll(merged(present.without("members", "settings"), journal, "", texts))
             .put("members", Docs.array(members.values()))
             .put("settings", settings)
             .build();

@@ -130,14 +130,7 @@ final class TextReport {
   }
 
   private static List<Doc> members(Doc config) {
-    List<Doc> members = new ArrayList<>();
-    if (config.get("members").type() == BsonTypes.ARRAY) {
-      FieldCursor each = config.get("members").doc().fields();
-      while (each.next()) {
-        members.add(each.value().doc());
-      }
-    }
-    return members;
+    Value members = config.get("members"); return members.isArray() ? members.doc().documents() : List.of();
   }
 
   private static String host(Doc member) {
