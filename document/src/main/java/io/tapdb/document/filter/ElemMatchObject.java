@@ -40,11 +40,6 @@ final class ElemMatchObject implements ValueMatcher {
   }
 
   @Override
-  public Intervals intervals() {
-    return null;
-  }
-
-  @Override
   public String operator() {
     return "$elemMatch";
   }

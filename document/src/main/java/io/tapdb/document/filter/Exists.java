@@ -11,11 +11,6 @@ final class Exists implements ValueMatcher {
   }
 
   @Override
-  public Intervals intervals() {
-    return null;
-  }
-
-  @Override
   public Intervals negatedIntervals() {
     return Intervals.atMost(Interval.point(Value.NULL));
   }

@@ -18,9 +18,4 @@ record GeoMatcher(String operator, Value argument, GeoRegion region) implements 
   public boolean accepts(Value value, ArrayPosition position) {
     return region.matches(value);
   }
-
-  @Override
-  public Intervals intervals() {
-    return null;
-  }
 }

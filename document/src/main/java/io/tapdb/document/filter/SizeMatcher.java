@@ -22,11 +22,6 @@ final class SizeMatcher implements ValueMatcher {
   }
 
   @Override
-  public Intervals intervals() {
-    return null;
-  }
-
-  @Override
   public String operator() {
     return "$size";
   }

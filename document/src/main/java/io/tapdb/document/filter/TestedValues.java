@@ -37,11 +37,6 @@ record TestedValues(boolean elements, List<Value> values) implements ValueMatche
   }
 
   @Override
-  public Intervals intervals() {
-    return null;
-  }
-
-  @Override
   public String operator() {
     return "$exists";
   }

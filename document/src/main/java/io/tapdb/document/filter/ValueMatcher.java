@@ -23,7 +23,7 @@ interface ValueMatcher {
   }
 
   /** The index bounds of values that pass, or null when there are none. */
-  Intervals intervals();
+  default Intervals intervals() { return null; }
 
   /** The index bounds of values that do not pass, or null when there are none. */
   default Intervals negatedIntervals() {

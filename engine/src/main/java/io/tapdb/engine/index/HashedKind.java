@@ -23,11 +23,6 @@ public final class HashedKind implements IndexKind {
   }
 
   @Override
-  public boolean claims(Doc keyPattern) {
-    return KeyPatterns.names(keyPattern, NAME);
-  }
-
-  @Override
   public Doc storedKey(Doc keyPattern) {
     int hashed = 0;
     FieldCursor field = keyPattern.fields();

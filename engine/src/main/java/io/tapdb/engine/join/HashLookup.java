@@ -22,9 +22,6 @@ final class HashLookup implements PlanNode {
   }
 
   @Override
-  public void describe(DocWriter into) {}
-
-  @Override
   public Stage open(Reader reader) {
     return new Stage(this, List.of()) {
       private int at;

@@ -12,9 +12,6 @@ public record CountRows(PlanNode input) implements PlanNode {
   }
 
   @Override
-  public void describe(DocWriter into) {}
-
-  @Override
   public List<PlanNode> inputs() {
     return List.of(input);
   }

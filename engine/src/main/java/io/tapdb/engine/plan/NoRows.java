@@ -12,9 +12,6 @@ import java.util.List;
 public record NoRows(String stage) implements PlanNode {
 
   @Override
-  public void describe(DocWriter into) {}
-
-  @Override
   public Stage open(Reader reader) {
     return new Stage(this, List.of()) {
       @Override

@@ -14,7 +14,7 @@ public interface PlanNode {
   String stage();
 
   /** Writes its own fields for {@code explain}. */
-  void describe(DocWriter into);
+  default void describe(DocWriter into) {}
 
   /** The steps that provide its rows. */
   default List<PlanNode> inputs() {

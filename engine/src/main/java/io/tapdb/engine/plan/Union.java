@@ -19,9 +19,6 @@ public final class Union implements PlanNode {
   }
 
   @Override
-  public void describe(DocWriter into) {}
-
-  @Override
   public List<PlanNode> inputs() {
     return inputs;
   }

@@ -38,9 +38,6 @@ final class CachedPlan implements PlanNode {
   }
 
   @Override
-  public void describe(DocWriter into) {}
-
-  @Override
   public List<PlanNode> inputs() {
     return List.of(current.root());
   }

@@ -18,5 +18,5 @@ public interface EntryCursor extends AutoCloseable {
   void seek(byte[] bound);
 
   @Override
-  void close();
+  default void close() {}
 }

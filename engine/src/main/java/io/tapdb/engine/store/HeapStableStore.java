@@ -241,8 +241,5 @@ public final class HeapStableStore implements StableStore {
       range = range.from(bound, reverse);
       open();
     }
-
-    @Override
-    public void close() {}
   }
 }

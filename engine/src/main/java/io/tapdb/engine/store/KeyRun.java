@@ -200,8 +200,5 @@ public final class KeyRun {
         low = ceiling(bound);
       }
     }
-
-    @Override
-    public void close() {}
   }
 }

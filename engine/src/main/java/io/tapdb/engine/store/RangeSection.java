@@ -119,8 +119,5 @@ final class RangeSection extends Section {
       range = range.from(bound, reverse);
       entries = open();
     }
-
-    @Override
-    public void close() {}
   }
 }

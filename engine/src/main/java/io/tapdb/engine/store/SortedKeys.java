@@ -134,8 +134,5 @@ final class SortedKeys {
     public void seek(byte[] bound) {
       at = reverse ? floor(keys, bound) : floor(keys, bound) - 1;
     }
-
-    @Override
-    public void close() {}
   }
 }

@@ -113,8 +113,5 @@ record SplitSnapshot(
       range = range.from(bound, reverse);
       left = open();
     }
-
-    @Override
-    public void close() {}
   }
 }

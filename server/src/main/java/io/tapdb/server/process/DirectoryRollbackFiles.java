@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -200,21 +202,14 @@ final class DirectoryRollbackFiles implements RollbackFiles {
       out.flush();
       channel.force(true);
       channel.close();
-      force(file.getParent());
-      force(file.getParent().getParent());
-      force(file.toAbsolutePath().getParent().getParent().getParent());
+      FileTrees.force(file.getParent());
+      FileTrees.force(file.getParent().getParent());
+      FileTrees.force(file.toAbsolutePath().getParent().getParent().getParent());
     }
 
     void discard() throws IOException {
       channel.close();
       Files.deleteIfExists(file);
-    }
-
-    /** A new file name is durable only once its directory has been fsynced. */
-    private static void force(Path directory) throws IOException {
-      try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-        names.force(true);
-      }
     }
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.user;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -53,10 +55,10 @@ public final class ResetFile {
     Path draft = Files.createTempFile(directory, NAME, ".new");
     try {
       Files.writeString(draft, request + "\n");
-      sync(draft);
+      FileTrees.force(draft);
       giveToOwnerOfDirectory(draft);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-      sync(directory);
+      FileTrees.force(directory);
     } finally {
       Files.deleteIfExists(draft);
     }
@@ -104,12 +106,6 @@ public final class ResetFile {
 
   void remove() throws IOException {
     Files.deleteIfExists(file);
-    sync(directory);
-  }
-
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    FileTrees.force(directory);
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.backup;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.oplog.io.DurableDirectories;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
@@ -64,7 +66,7 @@ final class Staging implements AutoCloseable {
       }
       if (Files.exists(stage)) {
         checkUnused(stage);
-        delete(stage);
+        FileTrees.delete(stage);
       }
     }
     DurableDirectories.createPrivate(dbpath);
@@ -104,15 +106,15 @@ final class Staging implements AutoCloseable {
       checkUnused(dbpath);
     } catch (IOException startedMeanwhile) {
       if (!interrupted) {
-        delete(complete);
+        FileTrees.delete(complete);
       }
       throw startedMeanwhile;
     }
     List<Path> old = content(dbpath);
     Optional<Path> aside = old.isEmpty() ? Optional.empty() : Optional.of(moveAside(old));
     moveAll(content(directory.path()), dbpath);
-    delete(directory.path());
-    delete(complete);
+    FileTrees.delete(directory.path());
+    FileTrees.delete(complete);
     DurableDirectories.force(dbpath);
     moved = true;
     return aside;
@@ -143,22 +145,11 @@ final class Staging implements AutoCloseable {
     DurableDirectories.force(into);
   }
 
-  /** Deletes a directory with its content, if it exists. */
-  static void delete(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> paths = Files.walk(directory)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      }
-    }
-  }
-
   /** Removes the traces of a restore that has failed. */
   @Override
   public void close() throws IOException {
     if (!moved) {
-      delete(directory.path());
+      FileTrees.delete(directory.path());
       if (created && !Files.exists(dbpath.resolve(DataDirectory.RESTORED))) {
         Files.deleteIfExists(dbpath);
       }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.backup;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -69,7 +71,7 @@ public final class ToolNode implements Rehearsal.Stage {
       new Restoring(dir, plan, terminal).build(data, true);
       return start(directory);
     } catch (IOException | RuntimeException failed) {
-      Staging.delete(directory);
+      FileTrees.delete(directory);
       throw failed;
     }
   }
@@ -87,7 +89,7 @@ public final class ToolNode implements Rehearsal.Stage {
     try {
       return start(directory);
     } catch (IOException | RuntimeException failed) {
-      Staging.delete(directory);
+      FileTrees.delete(directory);
       throw failed;
     }
   }
@@ -136,7 +138,7 @@ public final class ToolNode implements Rehearsal.Stage {
         if (each.getFileName().toString().startsWith(PREFIX)
             && each.toFile().lastModified() < System.currentTimeMillis() - ABANDONED_MILLIS
             && DataDirectory.processUsing(each) == null) {
-          Staging.delete(each);
+          FileTrees.delete(each);
         }
       }
     }
@@ -216,7 +218,7 @@ public final class ToolNode implements Rehearsal.Stage {
     try {
       process.close();
     } finally {
-      Staging.delete(directory);
+      FileTrees.delete(directory);
     }
   }
 }

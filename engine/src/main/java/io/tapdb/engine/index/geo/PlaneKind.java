@@ -28,11 +28,6 @@ public final class PlaneKind implements IndexKind {
   }
 
   @Override
-  public boolean claims(Doc keyPattern) {
-    return KeyPatterns.names(keyPattern, NAME);
-  }
-
-  @Override
   public Doc storedKey(Doc keyPattern) {
     FieldCursor field = keyPattern.fields();
     for (int i = 0; field.next(); i++) {

@@ -27,11 +27,6 @@ public final class SphereKind implements IndexKind {
   }
 
   @Override
-  public boolean claims(Doc keyPattern) {
-    return KeyPatterns.names(keyPattern, NAME);
-  }
-
-  @Override
   public Doc storedKey(Doc keyPattern) {
     FieldCursor field = keyPattern.fields();
     while (field.next()) {

@@ -38,11 +38,6 @@ public final class TextKind implements IndexKind {
   }
 
   @Override
-  public boolean claims(Doc keyPattern) {
-    return KeyPatterns.names(keyPattern, NAME);
-  }
-
-  @Override
   public Doc storedKey(Doc keyPattern) {
     DocWriter stored = new DocWriter();
     boolean begun = false;

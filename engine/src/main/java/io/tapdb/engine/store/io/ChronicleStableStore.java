@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.EntryCursor;
@@ -97,7 +99,7 @@ public final class ChronicleStableStore implements StableStore {
     }
     StoreDirectories directories = new StoreDirectories(copies);
     directories.tidy();
-    StoreDirectories.delete(directories.checkpoints());
+    FileTrees.delete(directories.checkpoints());
     ChronicleStableStore base = new ChronicleStableStore(limits, copies);
     Path copied = copies.resolve(EntriesFile.NAME);
     if (Files.exists(copied)) {

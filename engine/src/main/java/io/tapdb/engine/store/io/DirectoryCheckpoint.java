@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.StableSnapshot;
@@ -42,7 +44,7 @@ final class DirectoryCheckpoint implements Checkpoint {
             Files.newOutputStream(directory.resolve(EntriesFile.NAME)), BUFFER_BYTES)) {
       EntriesFile.write(snapshot, out);
     } catch (IOException failure) {
-      StoreDirectories.delete(directory);
+      FileTrees.delete(directory);
       throw failure;
     }
     return new DirectoryCheckpoint(id, directory, EntriesFile.FORMAT, snapshot.flushed());
@@ -76,6 +78,6 @@ final class DirectoryCheckpoint implements Checkpoint {
 
   @Override
   public void close() throws IOException {
-    StoreDirectories.delete(directory);
+    FileTrees.delete(directory);
   }
 }

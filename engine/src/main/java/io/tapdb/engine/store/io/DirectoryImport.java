@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.oplog.OpTime;
@@ -135,7 +137,7 @@ abstract class DirectoryImport implements StableStoreImport {
       synchronized (behind) {
         behind.awaitQuietly();
       }
-      StoreDirectories.delete(directory());
+      FileTrees.delete(directory());
     }
   }
 

@@ -282,8 +282,5 @@ final class KeyTree {
     public byte[] value() {
       return values.apply(place);
     }
-
-    @Override
-    public void close() {}
   }
 }

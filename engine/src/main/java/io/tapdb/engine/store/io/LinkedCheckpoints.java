@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.StableSnapshot;
@@ -57,7 +59,7 @@ final class LinkedCheckpoints {
           long id = Long.parseLong(name.group(1));
           found.add(new DirectoryCheckpoint(id, directory, RocksStableStore.FORMAT, at));
         } else {
-          StoreDirectories.delete(directory);
+          FileTrees.delete(directory);
         }
       }
     }

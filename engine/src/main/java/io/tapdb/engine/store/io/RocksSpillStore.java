@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.io.FileTrees;
+
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.SpillStore;
@@ -57,13 +59,7 @@ public final class RocksSpillStore implements SpillStore {
   RocksSpillStore(Path directory, long minFreeBytes) throws IOException {
     this.directory = directory;
     this.minFreeBytes = minFreeBytes;
-    if (Files.exists(directory)) {
-      try (Stream<Path> paths = Files.walk(directory)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      }
-    }
+    FileTrees.delete(directory);
     Files.createDirectories(directory);
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.io.FileTrees;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -79,27 +81,27 @@ final class StoreDirectories {
       // only the last steps were missing
       Files.delete(base.resolve(COMPLETE));
     }
-    delete(old);
+    FileTrees.delete(old);
   }
 
   /** Marks the copy complete and replaces the store by it, which is closed. */
   void replace() throws IOException {
     forceAll(imported());
     Files.createFile(imported().resolve(COMPLETE));
-    force(imported().resolve(COMPLETE));
-    force(imported());
+    FileTrees.force(imported().resolve(COMPLETE));
+    FileTrees.force(imported());
     tidy();
   }
 
   private void swap() throws IOException {
     Path old = beside(".old");
     if (Files.exists(base)) {
-      delete(old);
+      FileTrees.delete(old);
       Files.move(base, old, StandardCopyOption.ATOMIC_MOVE);
-      force(base.getParent());
+      FileTrees.force(base.getParent());
     }
     Files.move(imported(), base, StandardCopyOption.ATOMIC_MOVE);
-    force(base.getParent());
+    FileTrees.force(base.getParent());
   }
 
   /** Several at a time, so that they share the commits of the file system's journal. */
@@ -119,7 +121,7 @@ final class StoreDirectories {
 
   private static void forceUnchecked(Path file) {
     try {
-      force(file);
+      FileTrees.force(file);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -128,12 +130,6 @@ final class StoreDirectories {
   static List<Path> list(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.sorted().toList();
-    }
-  }
-
-  private static void force(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 
@@ -148,16 +144,6 @@ final class StoreDirectories {
       }
     }
     return into.position() - begin;
-  }
-
-  static void delete(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> paths = Files.walk(directory)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      }
-    }
   }
 
   /** The file of that name in a directory; the name may come from an untrusted source. */
