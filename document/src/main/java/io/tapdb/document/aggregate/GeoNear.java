@@ -20,21 +20,13 @@ import java.util.List;
  *
  * <p>It is parsed into two stages. A {@link Match} with a {@link NearFilter} is answered by the
  * collection's index; this stage then copies distance and location from the metadata into fields.
+ *
+ * @param failure why the search is invalid, if that depends on the values of variables; otherwise
+ *     null
  */
-final class GeoNear implements Stage {
+record GeoNear(Value specification, GeoNearArguments arguments, TapdbException failure)
+    implements Stage {
   static final String NAME = "$geoNear";
-
-  private final Value specification;
-  private final GeoNearArguments arguments;
-
-  /** Why the search is invalid, if that depends on the values of variables; otherwise null. */
-  private final TapdbException failure;
-
-  private GeoNear(Value specification, GeoNearArguments arguments, TapdbException failure) {
-    this.specification = specification;
-    this.arguments = arguments;
-    this.failure = failure;
-  }
 
   static List<Stage> parse(Value specification, PipelineContext context) {
     GeoNearArguments arguments = new GeoNearArguments(specification, context.expressions());

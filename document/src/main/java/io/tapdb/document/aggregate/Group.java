@@ -20,20 +20,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** {@code $group}: one row per distinct key. A missing key counts as null. */
-final class Group implements Stage {
+record Group(Value specification, Expression id, GroupFields fields, Collation collation)
+    implements Stage {
   private static final Set<String> COMPARISONS = Set.of("$eq", "$in", "$gt", "$gte", "$lt", "$lte");
-
-  private final Value specification;
-  private final Expression id;
-  private final GroupFields fields;
-  private final Collation collation;
-
-  private Group(Value specification, Expression id, GroupFields fields, Collation collation) {
-    this.collation = collation;
-    this.specification = specification;
-    this.id = id;
-    this.fields = fields;
-  }
 
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
@@ -70,10 +59,6 @@ final class Group implements Stage {
     return value.isMissing() ? Value.NULL : value;
   }
 
-  Collation collation() {
-    return collation;
-  }
-
   /**
    * Which one row of each group gives the same result as all; null unless the key is a field and
    * the accumulators are all {@code $first} or all {@code $last}.
@@ -95,10 +80,6 @@ final class Group implements Stage {
       return new OnePerValue(path, OnePerValue.Pick.FIRST);
     }
     return operators.equals(Set.of("$last")) ? new OnePerValue(path, OnePerValue.Pick.LAST) : null;
-  }
-
-  GroupFields fields() {
-    return fields;
   }
 
   @Override

@@ -10,23 +10,13 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 
 /** {@code $limit}: the first n rows. */
-final class Limit implements Stage {
-  private final long count;
-
-  Limit(long count) {
-    this.count = count;
-  }
-
+record Limit(long count) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     long count = Counts.parse("$limit", specification, QueryErrorCode.LIMIT_NOT_NUMBER);
     if (count <= 0) {
       throw new TapdbException(QueryErrorCode.LIMIT_NOT_POSITIVE, "the limit must be positive");
     }
     return new Limit(count);
-  }
-
-  long count() {
-    return count;
   }
 
   @Override

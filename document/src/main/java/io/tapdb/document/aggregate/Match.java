@@ -12,23 +12,13 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 
 /** {@code $match}: the rows that match a filter. */
-final class Match implements Stage {
-  private final Filter filter;
-
-  Match(Filter filter) {
-    this.filter = filter;
-  }
-
+record Match(Filter filter) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(
           QueryErrorCode.MATCH_NOT_OBJECT, "the match filter must be an expression in an object");
     }
     return new Match(Filters.parseForMatch(specification.doc(), context.expressions()));
-  }
-
-  Filter filter() {
-    return filter;
   }
 
   @Override

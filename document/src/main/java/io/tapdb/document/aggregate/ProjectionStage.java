@@ -21,17 +21,7 @@ import java.util.List;
  * {@code $project}, {@code $addFields}, {@code $set} and {@code $unset}: applies a projection to
  * each row.
  */
-final class ProjectionStage implements Stage {
-  private final String name;
-  private final Value specification;
-  private final Projection projection;
-
-  private ProjectionStage(String name, Value specification, Projection projection) {
-    this.name = name;
-    this.specification = specification;
-    this.projection = projection;
-  }
-
+record ProjectionStage(String name, Value specification, Projection projection) implements Stage {
   static Stage project(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(

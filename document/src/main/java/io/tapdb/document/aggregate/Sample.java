@@ -16,14 +16,7 @@ import io.tapdb.document.sort.KeyedDoc;
 import io.tapdb.document.sort.Sorter;
 
 /** {@code $sample}: a uniform random sample of the rows. */
-final class Sample implements Stage {
-
-  private final long size;
-
-  private Sample(long size) {
-    this.size = size;
-  }
-
+record Sample(long size) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ValueLimits;

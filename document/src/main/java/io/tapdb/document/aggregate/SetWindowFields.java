@@ -115,7 +115,9 @@ final class SetWindowFields implements Stage {
     if (keyPath != null) {
       writer.put(keyPath, 1);
     }
-    if (!order.isMissing()) { writer.copyAllBut(order.doc(), keyPath); }
+    if (!order.isMissing()) {
+      writer.copyAllBut(order.doc(), keyPath);
+    }
     Doc pattern = writer.build();
     return pattern.isEmpty()
         ? List.of(stage)

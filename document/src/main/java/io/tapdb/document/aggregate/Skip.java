@@ -10,13 +10,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 
 /** {@code $skip}: all rows except the first n. */
-final class Skip implements Stage {
-  private final long count;
-
-  Skip(long count) {
-    this.count = count;
-  }
-
+record Skip(long count) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     long count = Counts.parse("$skip", specification, QueryErrorCode.SKIP_NOT_NUMBER);
     if (count < 0) {
@@ -24,10 +18,6 @@ final class Skip implements Stage {
           QueryErrorCode.SKIP_NEGATIVE, "Argument to $skip cannot be negative: " + count);
     }
     return new Skip(count);
-  }
-
-  long count() {
-    return count;
   }
 
   @Override

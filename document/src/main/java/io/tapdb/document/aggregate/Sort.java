@@ -15,31 +15,16 @@ import io.tapdb.document.sort.Sorter;
 /**
  * {@code $sort}: sorts the rows, or returns the first few in order if a limit has been merged into
  * it.
+ *
+ * @param limit the limit merged into the sort, 0 for none
  */
-final class Sort implements Stage {
-  private final SortPattern pattern;
-  private final long limit;
-
-  Sort(SortPattern pattern, long limit) {
-    this.pattern = pattern;
-    this.limit = limit;
-  }
-
+record Sort(SortPattern pattern, long limit) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(
           QueryErrorCode.SORT_NOT_OBJECT, "the $sort key specification must be an object");
     }
     return new Sort(SortPattern.parse(specification.doc(), context.expressions().collation()), 0);
-  }
-
-  SortPattern pattern() {
-    return pattern;
-  }
-
-  /** The limit merged into the sort, 0 for none. */
-  long limit() {
-    return limit;
   }
 
   Sort limited(long count) {

@@ -18,7 +18,8 @@ import java.util.Comparator;
 import java.util.TreeSet;
 
 /** {@code $top $topN $bottom $bottomN}: values of the first or last rows in a sort order. */
-final class TopBottom implements Accumulator {
+record TopBottom(Kind kind, SortPattern pattern, Expression output, long count)
+    implements Accumulator {
   /** The end of the sort order, and whether the result is an array. */
   enum Kind {
     TOP("$top", true, true),
@@ -50,18 +51,6 @@ final class TopBottom implements Accumulator {
     long bytes() {
       return (long) key.length + value.length() + OVERHEAD;
     }
-  }
-
-  private final Kind kind;
-  private final SortPattern pattern;
-  private final Expression output;
-  private final long count;
-
-  private TopBottom(Kind kind, SortPattern pattern, Expression output, long count) {
-    this.kind = kind;
-    this.pattern = pattern;
-    this.output = output;
-    this.count = count;
   }
 
   static Accumulator parse(Kind kind, Value argument, ParseContext context) {

@@ -14,17 +14,7 @@ import io.tapdb.document.expression.Dependencies;
 import java.util.List;
 
 /** {@code $unionWith}: the rows, followed by those of another collection. */
-final class UnionWith implements Stage {
-  private final Value specification;
-  private final String collection;
-  private final Pipeline pipeline;
-
-  private UnionWith(Value specification, String collection, Pipeline pipeline) {
-    this.specification = specification;
-    this.collection = collection;
-    this.pipeline = pipeline;
-  }
-
+record UnionWith(Value specification, String collection, Pipeline pipeline) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     PipelineContext inside = context.deeper();
     if (specification.isString()) {

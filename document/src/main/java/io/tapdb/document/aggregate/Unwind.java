@@ -15,19 +15,8 @@ import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ExpressionPaths;
 
 /** {@code $unwind}: one row per element of an array. */
-final class Unwind implements Stage {
-  private final Value specification;
-  private final FieldPath path;
-  private final FieldPath indexPath;
-  private final boolean preserve;
-
-  private Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean preserve) {
-    this.specification = specification;
-    this.path = path;
-    this.indexPath = indexPath;
-    this.preserve = preserve;
-  }
-
+record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean preserve)
+    implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     if (specification.isString()) {
       return new Unwind(specification, path(specification), null, false);
@@ -140,10 +129,6 @@ final class Unwind implements Stage {
         return super.heldBytes() + (elements == null ? 0 : row.length());
       }
     };
-  }
-
-  FieldPath path() {
-    return path;
   }
 
   /** Whether a row without elements is passed on. */

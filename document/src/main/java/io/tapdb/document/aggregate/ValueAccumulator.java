@@ -9,7 +9,7 @@ import io.tapdb.document.expression.Variables;
 import java.util.function.Supplier;
 
 /** An accumulator over the values of one expression. */
-final class ValueAccumulator implements Accumulator {
+record ValueAccumulator(Expression expression, Supplier<ValueFold> folds) implements Accumulator {
   /** The state of the accumulator for one group. */
   interface ValueFold {
     /**
@@ -20,14 +20,6 @@ final class ValueAccumulator implements Accumulator {
     long add(Value value);
 
     Value result();
-  }
-
-  private final Expression expression;
-  private final Supplier<ValueFold> folds;
-
-  ValueAccumulator(Expression expression, Supplier<ValueFold> folds) {
-    this.expression = expression;
-    this.folds = folds;
   }
 
   @Override

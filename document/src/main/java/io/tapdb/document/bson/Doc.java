@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
-import java.util.function.Function;
-
 import java.util.ArrayList;
-
-import java.util.List;
-
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * A BSON document (or array) in place: an immutable slice of a byte array.
@@ -91,20 +88,30 @@ public sealed class Doc permits AnnotatedDoc {
     return count;
   }
 
-/** The values of the fields, or the elements of an array, in a new list. */
-public List<Value> values() { return values(Function.identity()); }
+  /** The values of the fields, or the elements of an array, in a new list. */
+  public List<Value> values() {
+    return values(Function.identity());
+  }
 
-/** What the function makes of each value, in a new list. */
-public <T> List<T> values(Function<Value, T> reader) {
-List<T> values = new ArrayList<>(); FieldCursor field = fields();
-while (field.next()) { values.add(reader.apply(field.value())); }
-return values; }
+  /** What the function makes of each value, in a new list. */
+  public <T> List<T> values(Function<Value, T> reader) {
+    List<T> values = new ArrayList<>();
+    FieldCursor field = fields();
+    while (field.next()) {
+      values.add(reader.apply(field.value()));
+    }
+    return values;
+  }
 
-/** The elements of an array of documents, in a new list. */
-public List<Doc> documents() { return values(Value::doc); }
+  /** The elements of an array of documents, in a new list. */
+  public List<Doc> documents() {
+    return values(Value::doc);
+  }
 
-/** A copy without the fields of these names. */
-public Doc without(String... names) { return new DocWriter().copyAllBut(this, names).build(); }
+  /** A copy without the fields of these names. */
+  public Doc without(String... names) {
+    return new DocWriter().copyAllBut(this, names).build();
+  }
 
   /** The name of the first field, or null in an empty document. */
   public String firstName() {

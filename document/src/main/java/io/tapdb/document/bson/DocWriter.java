@@ -222,11 +222,19 @@ public final class DocWriter {
     return eight(name, BsonTypes.TIMESTAMP, timestamp);
   }
 
-/** Writes an array of strings. */
-public DocWriter putTexts(String name, Iterable<String> texts) { openArray(name); texts.forEach(this::add); return close(); }
+  /** Writes an array of strings. */
+  public DocWriter putTexts(String name, Iterable<String> texts) {
+    openArray(name);
+    texts.forEach(this::add);
+    return close();
+  }
 
-/** Writes an array of documents. */
-public DocWriter putDocs(String name, Iterable<Doc> documents) { openArray(name); documents.forEach(this::add); return close(); }
+  /** Writes an array of documents. */
+  public DocWriter putDocs(String name, Iterable<Doc> documents) {
+    openArray(name);
+    documents.forEach(this::add);
+    return close();
+  }
 
   /** Copies the field at the cursor, name and value, without decoding it. */
   public DocWriter copy(FieldCursor field) {
@@ -240,11 +248,16 @@ public DocWriter putDocs(String name, Iterable<Doc> documents) { openArray(name)
     return this;
   }
 
-/** Copies the fields of the document, except those of these names. */
-public DocWriter copyAllBut(Doc document, String... names) {
-FieldCursor field = document.fields();
-while (field.next()) { if (Arrays.stream(names).noneMatch(field::nameIs)) { copy(field); } }
-return this; }
+  /** Copies the fields of the document, except those of these names. */
+  public DocWriter copyAllBut(Doc document, String... names) {
+    FieldCursor field = document.fields();
+    while (field.next()) {
+      if (Arrays.stream(names).noneMatch(field::nameIs)) {
+        copy(field);
+      }
+    }
+    return this;
+  }
 
   public DocWriter open(String name) {
     element(BsonTypes.DOCUMENT, name);

@@ -84,8 +84,12 @@ public final class Value {
     return new Value(BsonTypes.ARRAY, elements.bytes(), elements.offset(), elements.length());
   }
 
-/** An array of these elements. */
-public static Value arrayOf(Iterable<Value> elements) { DocWriter array = DocWriter.array(); elements.forEach(array::add); return array.buildArray(); }
+  /** An array of these elements. */
+  public static Value arrayOf(Iterable<Value> elements) {
+    DocWriter array = DocWriter.array();
+    elements.forEach(array::add);
+    return array.buildArray();
+  }
 
   /** A date, in milliseconds since the epoch. */
   public static Value date(long millis) {

@@ -5,15 +5,9 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
 /** An expression with the same value for every document. */
-final class Constant implements Expression {
+record Constant(Value value) implements Expression {
   static final Expression MISSING = new Constant(Value.MISSING);
   static final Expression NULL = new Constant(Value.NULL);
-
-  private final Value value;
-
-  Constant(Value value) {
-    this.value = value;
-  }
 
   @Override
   public Value evaluate(Doc root, Variables variables) {

@@ -10,16 +10,10 @@ import java.time.temporal.IsoFields;
 import java.util.Locale;
 
 /** A date format with specifiers such as {@code %Y}, validated when created. */
-final class DateFormat {
+record DateFormat(String format) {
   private static final String WRITTEN = "bBdGHjLmMSuUVYzZw%";
   private static final String READ = "bBdGHjLmMSuVYzZ%";
   private static final int LAST_YEAR = 9999;
-
-  private final String format;
-
-  private DateFormat(String format) {
-    this.format = format;
-  }
 
   /** A format for {@code $dateToString}. */
   static DateFormat of(String format) {

@@ -5,13 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
 /** A reference to a variable in scope, such as {@code $$this}. */
-final class VariableReference implements Expression {
-  private final int slot;
-
-  VariableReference(int slot) {
-    this.slot = slot;
-  }
-
+record VariableReference(int slot) implements Expression {
   @Override
   public Value evaluate(Doc root, Variables variables) {
     return variables.get(slot);

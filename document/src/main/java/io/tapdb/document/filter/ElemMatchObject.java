@@ -6,15 +6,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 
 /** {@code $elemMatch} with a filter: matches arrays in which at least one document matches it. */
-final class ElemMatchObject implements ValueMatcher {
-  private final Value argument;
-  private final Filter filter;
-
-  ElemMatchObject(Value argument, Filter filter) {
-    this.argument = argument;
-    this.filter = filter;
-  }
-
+record ElemMatchObject(Value argument, Filter filter) implements ValueMatcher {
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
     if (!value.isArray()) {
@@ -42,11 +34,6 @@ final class ElemMatchObject implements ValueMatcher {
   @Override
   public String operator() {
     return "$elemMatch";
-  }
-
-  @Override
-  public Value argument() {
-    return argument;
   }
 
   @Override

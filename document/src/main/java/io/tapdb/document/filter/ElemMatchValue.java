@@ -8,15 +8,7 @@ import io.tapdb.document.bson.Value;
  * {@code $elemMatch} with operators: matches arrays in which at least one element passes all of
  * them.
  */
-final class ElemMatchValue implements ValueMatcher {
-  private final Value argument;
-  private final ValueMatcher test;
-
-  ElemMatchValue(Value argument, ValueMatcher test) {
-    this.argument = argument;
-    this.test = test;
-  }
-
+record ElemMatchValue(Value argument, ValueMatcher test) implements ValueMatcher {
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
     if (!value.isArray()) {
@@ -48,10 +40,5 @@ final class ElemMatchValue implements ValueMatcher {
   @Override
   public String operator() {
     return "$elemMatch";
-  }
-
-  @Override
-  public Value argument() {
-    return argument;
   }
 }

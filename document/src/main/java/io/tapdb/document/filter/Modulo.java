@@ -5,19 +5,9 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 
 /** {@code $mod}: matches numbers with this remainder, after truncation. */
-final class Modulo implements ValueMatcher {
+record Modulo(Value argument, long divisor, long remainder) implements ValueMatcher {
   private static final Value LEAST = Value.of(-0x1p63);
   private static final Value TOO_MUCH = Value.of(0x1p63);
-
-  private final Value argument;
-  private final long divisor;
-  private final long remainder;
-
-  Modulo(Value argument, long divisor, long remainder) {
-    this.argument = argument;
-    this.divisor = divisor;
-    this.remainder = remainder;
-  }
 
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
@@ -38,10 +28,5 @@ final class Modulo implements ValueMatcher {
   @Override
   public String operator() {
     return "$mod";
-  }
-
-  @Override
-  public Value argument() {
-    return argument;
   }
 }

@@ -5,17 +5,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 
 /** Negates a test of a single value. */
-final class NotMatcher implements ValueMatcher {
-  private final ValueMatcher test;
-
-  NotMatcher(ValueMatcher test) {
-    this.test = test;
-  }
-
-  ValueMatcher test() {
-    return test;
-  }
-
+record NotMatcher(ValueMatcher test) implements ValueMatcher {
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
     return !test.accepts(value, null);

@@ -4,13 +4,7 @@ package io.tapdb.document.filter;
 import io.tapdb.document.bson.Value;
 
 /** {@code $size}: matches arrays with this number of elements. */
-final class SizeMatcher implements ValueMatcher {
-  private final int size;
-
-  SizeMatcher(int size) {
-    this.size = size;
-  }
-
+record SizeMatcher(int size) implements ValueMatcher {
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
     return value.isArray() && value.doc().size() == size;

@@ -23,7 +23,9 @@ interface ValueMatcher {
   }
 
   /** The index bounds of values that pass, or null when there are none. */
-  default Intervals intervals() { return null; }
+  default Intervals intervals() {
+    return null;
+  }
 
   /** The index bounds of values that do not pass, or null when there are none. */
   default Intervals negatedIntervals() {

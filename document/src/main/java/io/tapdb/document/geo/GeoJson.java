@@ -8,7 +8,6 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ package io.tapdb.document.geo;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The condition of {@code $geoWithin} or {@code $geoIntersects} on one value. Immutable. */

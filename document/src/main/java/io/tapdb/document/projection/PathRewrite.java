@@ -8,24 +8,13 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import java.util.function.UnaryOperator;
 
-/** Replaces the arrays at a path of a document and copies everything else. */
-final class PathRewrite {
-  private final FieldPath path;
-  private final boolean firstArray;
-  private final UnaryOperator<Value> replacement;
-
-  /**
-   * The replacement at one path.
-   *
-   * @param firstArray whether to replace the first array found on the path, rather than arrays at
-   *     its end
-   */
-  PathRewrite(FieldPath path, boolean firstArray, UnaryOperator<Value> replacement) {
-    this.path = path;
-    this.firstArray = firstArray;
-    this.replacement = replacement;
-  }
-
+/**
+ * Replaces the arrays at a path of a document and copies everything else.
+ *
+ * @param firstArray whether to replace the first array found on the path, rather than arrays at its
+ *     end
+ */
+record PathRewrite(FieldPath path, boolean firstArray, UnaryOperator<Value> replacement) {
   Doc apply(Doc document) {
     return document(document, 0);
   }

@@ -11,15 +11,7 @@ import io.tapdb.document.filter.ArrayPosition;
 import io.tapdb.document.filter.Filter;
 
 /** {@code path.$}: reduces the array at the path to the element that matched the filter. */
-final class PositionalProjection {
-  private final FieldPath path;
-  private final Filter filter;
-
-  PositionalProjection(FieldPath path, Filter filter) {
-    this.path = path;
-    this.filter = filter;
-  }
-
+record PositionalProjection(FieldPath path, Filter filter) {
   Doc apply(Doc document) {
     ArrayPosition position = new ArrayPosition();
     boolean matches = filter.matches(document, position);

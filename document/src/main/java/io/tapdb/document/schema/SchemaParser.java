@@ -118,7 +118,9 @@ final class SchemaParser {
   }
 
   List<Schema> schemas(String keyword, Value argument) {
-    return typed(keyword, argument, BsonTypes.ARRAY).doc().values(element -> schema(keyword, element));
+    return typed(keyword, argument, BsonTypes.ARRAY)
+        .doc()
+        .values(element -> schema(keyword, element));
   }
 
   /** The schema for additional items or properties; null if there must be none. */

@@ -12,17 +12,9 @@ import java.util.function.Predicate;
  * <p>A filter such as {@code {"name.grade": {$gt: 5}}} is evaluated on the document {@code {name:
  * element}}.
  */
-final class ArrayFilter {
+record ArrayFilter(String name, Predicate<Doc> condition) {
   /** Matches all elements: {@code $[]}. */
   static final ArrayFilter ALL = new ArrayFilter("", document -> true);
-
-  private final String name;
-  private final Predicate<Doc> condition;
-
-  ArrayFilter(String name, Predicate<Doc> condition) {
-    this.name = name;
-    this.condition = condition;
-  }
 
   boolean matches(Value element) {
     return this == ALL

@@ -5,7 +5,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Nesting;
 import io.tapdb.document.bson.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 

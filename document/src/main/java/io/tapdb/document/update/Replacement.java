@@ -8,13 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
 /** An update that replaces the whole document except {@code _id}, which stays and comes first. */
-final class Replacement implements Update {
-  private final Doc document;
-
-  Replacement(Doc document) {
-    this.document = document;
-  }
-
+record Replacement(Doc document) implements Update {
   @Override
   public Doc apply(Doc old, UpdateContext context) {
     if (!context.inserting()) {

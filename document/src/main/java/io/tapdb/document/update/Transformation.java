@@ -5,13 +5,7 @@ import io.tapdb.document.bson.Doc;
 import java.util.function.UnaryOperator;
 
 /** An update by a function of the whole document, such as a pipeline; {@code _id} is immutable. */
-final class Transformation implements Update {
-  private final UnaryOperator<Doc> transform;
-
-  Transformation(UnaryOperator<Doc> transform) {
-    this.transform = transform;
-  }
-
+record Transformation(UnaryOperator<Doc> transform) implements Update {
   @Override
   public Doc apply(Doc old, UpdateContext context) {
     return Replacement.replace(old, transform.apply(old), context);

@@ -6,15 +6,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A parsed window function. Immutable. */
-public final class WindowFunction {
-  private final Function<Partition, Column> columns;
-  private final Consumer<Dependencies> dependencies;
-
-  WindowFunction(Function<Partition, Column> columns, Consumer<Dependencies> dependencies) {
-    this.columns = columns;
-    this.dependencies = dependencies;
-  }
-
+public record WindowFunction(
+    Function<Partition, Column> columns, Consumer<Dependencies> dependencies) {
   Column open(Partition partition) {
     return columns.apply(partition);
   }

@@ -66,7 +66,8 @@ final class TinyLanguage implements QueryLanguage {
       case "$gt" -> value -> comparable(value, operand) && BsonOrder.compare(value, operand) > 0;
       case "$gte" -> value -> comparable(value, operand) && BsonOrder.compare(value, operand) >= 0;
       case "$lt" -> value -> comparable(value, operand) && BsonOrder.compare(value, operand) < 0;
-      case "$in" -> value -> operand.doc().values().stream().anyMatch(o -> BsonOrder.equal(o, value));
+      case "$in" ->
+          value -> operand.doc().values().stream().anyMatch(o -> BsonOrder.equal(o, value));
       default -> throw new TapdbException(ErrorCode.BAD_VALUE, "unknown operator: " + name);
     };
   }

@@ -5,7 +5,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.store.Tables;

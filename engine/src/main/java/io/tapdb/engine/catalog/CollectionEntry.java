@@ -7,7 +7,6 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
@@ -191,7 +190,8 @@ public record CollectionEntry(
   }
 
   static CollectionEntry decode(Doc row) {
-    List<IndexEntry> indexes = row.get("indexes").doc().values(field -> IndexEntry.decode(field.doc()));
+    List<IndexEntry> indexes =
+        row.get("indexes").doc().values(field -> IndexEntry.decode(field.doc()));
     return new CollectionEntry(
         new Namespace(row.get("db").string(), row.get("name").string()),
         Uuids.of(row.get("uuid")),

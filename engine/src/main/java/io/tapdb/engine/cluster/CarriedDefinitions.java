@@ -33,7 +33,6 @@ import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 
 /**

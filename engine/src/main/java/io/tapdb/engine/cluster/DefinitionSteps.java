@@ -162,7 +162,11 @@ final class DefinitionSteps {
   static void beginIndexes(PlanBuilder plan, CollectionEntry collection, List<Doc> specs) {
     if (!specs.isEmpty()) {
       StoredDefinitions.checkRoom(collection, specs.size());
-      define(plan, collection, begin("startIndexBuild", collection).putDocs("indexes", specs), Doc.EMPTY);
+      define(
+          plan,
+          collection,
+          begin("startIndexBuild", collection).putDocs("indexes", specs),
+          Doc.EMPTY);
     }
   }
 
@@ -170,7 +174,8 @@ final class DefinitionSteps {
   static void dropIndexes(PlanBuilder plan, CollectionEntry collection, List<String> names) {
     List<String> present = names.stream().filter(name -> collection.index(name) != null).toList();
     if (!present.isEmpty()) {
-      DocWriter command = begin("dropIndexes", collection).putTexts("names", present); define(plan, collection, command, collection.specs(present));
+      DocWriter command = begin("dropIndexes", collection).putTexts("names", present);
+      define(plan, collection, command, collection.specs(present));
     }
   }
 

@@ -59,10 +59,12 @@ public record OriginCatalog(
 
     private Doc encode() {
       return named(namespace, LinkOptions.unsigned(options))
-              .put(LinkOptions.SIGNED, LinkOptions.isSigned(options) ? Value.TRUE : Value.MISSING)
-              .put("uuid", CollectionEntry.valueOf(uuid))
-              .put("documents", documents)
-              .putDocs("indexes", indexes).putTexts("building", building).build();
+          .put(LinkOptions.SIGNED, LinkOptions.isSigned(options) ? Value.TRUE : Value.MISSING)
+          .put("uuid", CollectionEntry.valueOf(uuid))
+          .put("documents", documents)
+          .putDocs("indexes", indexes)
+          .putTexts("building", building)
+          .build();
     }
 
     private static Defined decode(Fields fields, StoredDefinitions stored) {

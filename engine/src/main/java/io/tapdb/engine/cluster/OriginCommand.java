@@ -13,7 +13,6 @@ import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.MemoryApplier;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 
 /** A DDL operation of the origin, read and checked as input from outside. */

@@ -2,14 +2,11 @@
 package io.tapdb.engine.cluster;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -25,7 +22,9 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
   private static final String[] ADJUSTABLE = {"hidden", "expireAfterSeconds", PREPARE};
 
   /** Those, and the one that it sets after a look. */
-  private static final String[] WITHOUT_EFFECT_ON_KEYS = {"hidden", "expireAfterSeconds", PREPARE, "unique"};
+  private static final String[] WITHOUT_EFFECT_ON_KEYS = {
+    "hidden", "expireAfterSeconds", PREPARE, "unique"
+  };
 
   /** The names of the indexes. */
   public List<String> names() {

@@ -167,7 +167,8 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
 
   private List<String> begin(PlanBuilder plan, CollectionEntry collection, List<Doc> missing) {
     DocWriter command =
-        new DocWriter().put("startIndexBuild", namespace.collection()).putDocs("indexes", missing); plan.define(namespace.database(), collection.uuid(), command.build());
+        new DocWriter().put("startIndexBuild", namespace.collection()).putDocs("indexes", missing);
+    plan.define(namespace.database(), collection.uuid(), command.build());
     List<IndexEntry> indexes = plan.catalog().find(collection.uuid()).indexes();
     return indexes.subList(collection.indexes().size(), indexes.size()).stream()
         .map(IndexEntry::name)

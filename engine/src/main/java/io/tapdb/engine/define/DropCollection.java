@@ -16,13 +16,7 @@ import java.util.List;
  * Drops a collection or view; returns how many indexes it had, or -1 if it did not exist. Dropping
  * {@code system.views} drops all views of the database.
  */
-public final class DropCollection implements WriteTask<Integer> {
-  private final Namespace namespace;
-
-  public DropCollection(Namespace namespace) {
-    this.namespace = namespace;
-  }
-
+public record DropCollection(Namespace namespace) implements WriteTask<Integer> {
   @Override
   public Planned<Integer> plan(ReadView readView) {
     CollectionEntry collection = readView.catalog().find(namespace);

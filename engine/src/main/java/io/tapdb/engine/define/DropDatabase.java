@@ -9,21 +9,12 @@ import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
 import java.util.Collection;
 
-/** Drops every collection and view of a database; returns whether the database existed. */
-public final class DropDatabase implements WriteTask<Boolean> {
-  private final String database;
-  private final boolean exists;
-
-  /**
-   * Creates the request.
-   *
-   * @param exists whether the database exists even if it has no replicated collection
-   */
-  public DropDatabase(String database, boolean exists) {
-    this.database = database;
-    this.exists = exists;
-  }
-
+/**
+ * Drops every collection and view of a database; returns whether the database existed.
+ *
+ * @param exists whether the database exists even if it has no replicated collection
+ */
+public record DropDatabase(String database, boolean exists) implements WriteTask<Boolean> {
   @Override
   public Planned<Boolean> plan(ReadView readView) {
     PlanBuilder plan = new PlanBuilder(readView);

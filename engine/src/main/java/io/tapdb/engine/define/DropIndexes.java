@@ -16,21 +16,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Drops indexes; returns how many the collection had before. */
-public final class DropIndexes implements WriteTask<Integer> {
-  private final Namespace namespace;
-  private final Value which;
-
-  /**
-   * Creates the request.
-   *
-   * @param which a name, {@code "*"}, a list of names, or a key pattern
-   */
-  public DropIndexes(Namespace namespace, Value which) {
-    this.namespace = namespace;
-    this.which = which;
-  }
-
+/**
+ * Drops indexes; returns how many the collection had before.
+ *
+ * @param which a name, {@code "*"}, a list of names, or a key pattern
+ */
+public record DropIndexes(Namespace namespace, Value which) implements WriteTask<Integer> {
   @Override
   public Planned<Integer> plan(ReadView view) {
     CollectionEntry collection = view.find(namespace);
@@ -44,10 +35,7 @@ public final class DropIndexes implements WriteTask<Integer> {
       DocWriter command =
           new DocWriter().put("dropIndexes", namespace.collection()).putTexts("names", names);
       plan.define(
-          namespace.database(),
-          collection.uuid(),
-          command.build(),
-          collection.specs(names));
+          namespace.database(), collection.uuid(), command.build(), collection.specs(names));
     }
     return new Planned<>(plan.build(), collection.indexes().size());
   }

@@ -15,17 +15,8 @@ import java.util.UUID;
 /**
  * Makes filled indexes usable, or drops them after a failure; returns whether they still existed.
  */
-final class EndIndexBuild implements WriteTask<Boolean> {
-  private final UUID collection;
-  private final List<Integer> tables;
-  private final boolean success;
-
-  EndIndexBuild(UUID collection, List<Integer> tables, boolean success) {
-    this.collection = collection;
-    this.tables = tables;
-    this.success = success;
-  }
-
+record EndIndexBuild(UUID collection, List<Integer> tables, boolean success)
+    implements WriteTask<Boolean> {
   @Override
   public Planned<Boolean> plan(ReadView view) {
     CollectionEntry present = view.catalog().find(collection);
@@ -50,10 +41,7 @@ final class EndIndexBuild implements WriteTask<Boolean> {
                   present.namespace().collection())
               .putTexts("names", building);
       plan.define(
-          present.namespace().database(),
-          collection,
-          command.build(),
-          present.specs(building));
+          present.namespace().database(), collection, command.build(), present.specs(building));
     }
     return new Planned<>(plan.build(), !building.isEmpty());
   }

@@ -20,8 +20,14 @@ import java.util.UUID;
 /**
  * Fills a chunk of records into indexes that are being built; returns the progress. The keys are
  * not logged: each member fills its own indexes from its own records.
+ *
+ * @param tables the tables of the indexes, whose names could meanwhile belong to other indexes
+ * @param afterRecordId the last record of the previous chunk
+ * @param mayFail false if the log says that the build has succeeded, so that no limit applies
  */
-public final class FillIndexes implements WriteTask<FillIndexes.Progress> {
+public record FillIndexes(
+    UUID collection, List<Integer> tables, long afterRecordId, boolean mayFail)
+    implements WriteTask<FillIndexes.Progress> {
   private static final int CHUNK_RECORDS = 500;
   private static final int CHUNK_BYTES = 1 << 20;
 
@@ -33,25 +39,6 @@ public final class FillIndexes implements WriteTask<FillIndexes.Progress> {
    * @param done whether it was the last chunk
    */
   public record Progress(long lastRecordId, int records, boolean done) {}
-
-  private final UUID collection;
-  private final List<Integer> tables;
-  private final long afterRecordId;
-  private final boolean mayFail;
-
-  /**
-   * Creates the task for a chunk.
-   *
-   * @param tables the tables of the indexes, whose names could meanwhile belong to other indexes
-   * @param afterRecordId the last record of the previous chunk
-   * @param mayFail false if the log says that the build has succeeded, so that no limit applies
-   */
-  public FillIndexes(UUID collection, List<Integer> tables, long afterRecordId, boolean mayFail) {
-    this.collection = collection;
-    this.tables = tables;
-    this.afterRecordId = afterRecordId;
-    this.mayFail = mayFail;
-  }
 
   @Override
   public Planned<Progress> plan(ReadView view) {

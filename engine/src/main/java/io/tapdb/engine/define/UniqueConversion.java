@@ -21,17 +21,12 @@ import java.util.List;
  * duplicates. So once a scan of any later snapshot finds none, the index is unique, and writes need
  * not wait for that scan.
  */
-final class UniqueConversion {
+record UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView view, Scan scan) {
   static final String PREPARE = "prepareUnique";
   static final String UNIQUE = "unique";
 
   private static final int MAX_REPORTED_BYTES = 1 << 20;
   private static final int CHECK_EVERY = 1024;
-
-  private final CollectionEntry collection;
-  private final IndexEntry index;
-  private final ReadView view;
-  private final Scan scan;
 
   /**
    * The one scan of a request. Any change of the catalog has the request planned again, possibly on
@@ -46,13 +41,6 @@ final class UniqueConversion {
     Scan(Operation operation) {
       this.operation = operation;
     }
-  }
-
-  UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView view, Scan scan) {
-    this.collection = collection;
-    this.index = index;
-    this.view = view;
-    this.scan = scan;
   }
 
   /**

@@ -22,8 +22,11 @@ import java.util.Objects;
  *
  * <p>A task ends before the first entry or document that cannot be written. That one is then a task
  * by itself, which fails until it can be written or is skipped.
+ *
+ * @param skip whether to take only the next entry or document, without the changes that fail
  */
-public final class FollowOrigin implements WriteTask<TaskOutcome> {
+public record FollowOrigin(LinkTarget target, OriginBatch batch, boolean skip, Setting setting)
+    implements WriteTask<TaskOutcome> {
   /**
    * What a task needs from its node.
    *
@@ -31,23 +34,6 @@ public final class FollowOrigin implements WriteTask<TaskOutcome> {
    * @param maxBytesAtOnce the size of the largest entry that the log takes
    */
   public record Setting(WriteContext context, long maxBytesAtOnce, LinkRules rules) {}
-
-  private final LinkTarget target;
-  private final OriginBatch batch;
-  private final boolean skip;
-  private final Setting setting;
-
-  /**
-   * Creates the task.
-   *
-   * @param skip whether to take only the next entry or document, without the changes that fail
-   */
-  public FollowOrigin(LinkTarget target, OriginBatch batch, boolean skip, Setting setting) {
-    this.target = target;
-    this.batch = batch;
-    this.skip = skip;
-    this.setting = setting;
-  }
 
   @Override
   public Planned<TaskOutcome> plan(ReadView view) {

@@ -17,7 +17,9 @@ public interface IndexKind {
   String name();
 
   /** Whether a key pattern, given or stored, asks for this kind. */
-  default boolean claims(Doc keyPattern) { return KeyPatterns.names(keyPattern, name()); }
+  default boolean claims(Doc keyPattern) {
+    return KeyPatterns.names(keyPattern, name());
+  }
 
   /**
    * Validates a key pattern and returns it as it is stored.

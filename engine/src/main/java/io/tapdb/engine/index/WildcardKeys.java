@@ -22,36 +22,18 @@ import java.util.List;
  *
  * <p>The paths with arrays are unlimited, so the multikey bits are a Bloom filter of them: a path
  * is at worst taken for one with arrays, which only costs speed.
+ *
+ * @param position the number of the field that holds the path; the next holds the value
  */
-public final class WildcardKeys implements KeySource {
+public record WildcardKeys(
+    List<IndexField> fields, int position, WildcardPaths paths, Collation collation)
+    implements KeySource {
   /** The field that holds the path. */
   static final IndexField PATH =
       new IndexField(FieldPath.of("$_path"), false, IndexField.Form.DERIVED);
 
   /** Each level of a document holds a copy of its path while it is walked. */
   private static final int MAX_PATH_LENGTH = 1 << 16;
-
-  private final List<IndexField> fields;
-  private final int position;
-  private final WildcardPaths paths;
-  private final Collation collation;
-
-  WildcardKeys(List<IndexField> fields, int position, WildcardPaths paths, Collation collation) {
-    this.collation = collation;
-    this.fields = fields;
-    this.position = position;
-    this.paths = paths;
-  }
-
-  @Override
-  public List<IndexField> fields() {
-    return fields;
-  }
-
-  /** The number of the field that holds the path; the next holds the value. */
-  public int position() {
-    return position;
-  }
 
   /** Whether the values at this path are indexed. */
   public boolean covers(FieldPath path) {

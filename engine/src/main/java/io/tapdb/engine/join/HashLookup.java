@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.join;
 
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;

@@ -98,7 +98,9 @@ public final class LinkOptions {
   private static List<Value> asked(Doc command) {
     List<Value> links = new ArrayList<>(List.of(command.get(MIRROR)));
     Value sources = command.get(SOURCES);
-    if (sources.isArray()) { links.addAll(sources.doc().values()); }
+    if (sources.isArray()) {
+      links.addAll(sources.doc().values());
+    }
     return links;
   }
 

@@ -4,7 +4,6 @@ package io.tapdb.engine.link;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.oplog.OpTime;
@@ -173,7 +172,8 @@ public record LinkRow(
   }
 
   static LinkRow decode(Doc row, boolean local) {
-    List<FailedChange> skipped = row.get("skipped").doc().values(each -> FailedChange.decode(each.doc()));
+    List<FailedChange> skipped =
+        row.get("skipped").doc().values(each -> FailedChange.decode(each.doc()));
     Value origin = row.get("origin");
     Value copiedTo = row.get("copiedTo");
     return new LinkRow(

@@ -11,23 +11,13 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
 import java.util.List;
 
-/** Reads every document of a collection in natural order and returns those that match. */
-public final class CollectionScan implements PlanNode {
-  private final CollectionEntry collection;
-  private final Filter filter;
-  private final boolean backward;
-
-  /**
-   * Creates a collection scan.
-   *
-   * @param filter null accepts everything
-   */
-  public CollectionScan(CollectionEntry collection, Filter filter, boolean backward) {
-    this.collection = collection;
-    this.filter = filter;
-    this.backward = backward;
-  }
-
+/**
+ * Reads every document of a collection in natural order and returns those that match.
+ *
+ * @param filter null accepts everything
+ */
+public record CollectionScan(CollectionEntry collection, Filter filter, boolean backward)
+    implements PlanNode {
   @Override
   public String stage() {
     return "COLLSCAN";

@@ -7,21 +7,12 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import java.util.List;
 
-/** Reads the documents of rows found by an index, and returns those that match. */
-public final class Fetch implements PlanNode {
-  private final PlanNode input;
-  private final Filter filter;
-
-  /**
-   * Creates a fetch.
-   *
-   * @param filter the condition that the index does not cover, or null
-   */
-  public Fetch(PlanNode input, Filter filter) {
-    this.input = input;
-    this.filter = filter;
-  }
-
+/**
+ * Reads the documents of rows found by an index, and returns those that match.
+ *
+ * @param filter the condition that the index does not cover, or null
+ */
+public record Fetch(PlanNode input, Filter filter) implements PlanNode {
   /** The rows before their documents are read, if no condition is tested here; otherwise this. */
   public PlanNode withoutNeedless() {
     return filter == null ? input : this;

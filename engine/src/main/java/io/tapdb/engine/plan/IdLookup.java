@@ -11,29 +11,13 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.store.Tables;
 import java.util.List;
 
-/** Finds documents by the values of their {@code _id}: the fastest plan. */
-public final class IdLookup implements PlanNode {
-  private final IndexEntry index;
-  private final List<Value> ids;
-  private final Filter filter;
-
-  /**
-   * Creates a lookup.
-   *
-   * @param ids values in ascending order without duplicates
-   * @param filter a further condition, or null
-   */
-  public IdLookup(IndexEntry index, List<Value> ids, Filter filter) {
-    this.index = index;
-    this.ids = ids;
-    this.filter = filter;
-  }
-
-  @Override
-  public IndexEntry index() {
-    return index;
-  }
-
+/**
+ * Finds documents by the values of their {@code _id}: the fastest plan.
+ *
+ * @param ids values in ascending order without duplicates
+ * @param filter a further condition, or null
+ */
+public record IdLookup(IndexEntry index, List<Value> ids, Filter filter) implements PlanNode {
   @Override
   public String stage() {
     return "IDHACK";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
-import io.tapdb.document.bson.DocWriter;
 import java.util.List;
 
 /**

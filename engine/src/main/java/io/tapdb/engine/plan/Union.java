@@ -1,26 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
-import io.tapdb.document.bson.DocWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Returns the rows of several steps one after another, each document once: for {@code $or}. */
-public final class Union implements PlanNode {
-  private final List<PlanNode> inputs;
-
-  public Union(List<PlanNode> inputs) {
-    this.inputs = inputs;
-  }
-
+public record Union(List<PlanNode> inputs) implements PlanNode {
   @Override
   public String stage() {
     return "OR";
-  }
-
-  @Override
-  public List<PlanNode> inputs() {
-    return inputs;
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PipelineContext;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;

@@ -5,7 +5,6 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.validation.Validator;
@@ -73,7 +72,10 @@ public final class Validation {
   /** The damage that {@link #run} finds, each with the collection's name; empty if it is valid. */
   public static List<String> errors(
       CollectionEntry collection, ReadView view, ParseContext parsing) {
-    return run(collection, view, parsing).get("errors").doc().values(each -> collection.namespace() + ": " + each.string());
+    return run(collection, view, parsing)
+        .get("errors")
+        .doc()
+        .values(each -> collection.namespace() + ": " + each.string());
   }
 
   /**

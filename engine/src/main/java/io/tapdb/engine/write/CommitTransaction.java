@@ -16,22 +16,8 @@ import io.tapdb.engine.session.StatementMark;
  * All writes of a transaction as one write with one log entry. Its documents cannot have changed
  * since, because nobody else may write them; definitions of collections can have.
  */
-final class CommitTransaction implements WriteTask<Integer> {
-  private final Transaction transaction;
-  private final TransactionRules rules;
-  private final Operation operation;
-
-  CommitTransaction(Transaction transaction, TransactionRules rules, Operation operation) {
-    this.transaction = transaction;
-    this.rules = rules;
-    this.operation = operation;
-  }
-
-  @Override
-  public Operation operation() {
-    return operation;
-  }
-
+record CommitTransaction(Transaction transaction, TransactionRules rules, Operation operation)
+    implements WriteTask<Integer> {
   @Override
   public Planned<Integer> plan(ReadView readView) {
     operation.checkForInterrupt();

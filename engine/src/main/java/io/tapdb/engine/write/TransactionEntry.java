@@ -3,13 +3,11 @@ package io.tapdb.engine.write;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.oplog.OpTime;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 

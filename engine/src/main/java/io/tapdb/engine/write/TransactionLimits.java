@@ -6,15 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CollectionEntry;
 
 /** What one transaction may contain, and how large it may become. */
-final class TransactionLimits {
-  private final Transactions.Settings settings;
-  private final Journal journal;
-
-  TransactionLimits(Transactions.Settings settings, Journal journal) {
-    this.settings = settings;
-    this.journal = journal;
-  }
-
+record TransactionLimits(Transactions.Settings settings, Journal journal) {
   /**
    * Checks whether a transaction may contain these writes, whatever others do.
    *

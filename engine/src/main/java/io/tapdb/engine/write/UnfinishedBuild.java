@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
-import io.tapdb.document.bson.Value;
-
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
-import java.util.ArrayList;
+import io.tapdb.document.bson.Value;
 import java.util.List;
 import java.util.UUID;
 

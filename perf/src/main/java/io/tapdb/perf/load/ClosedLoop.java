@@ -71,29 +71,13 @@ public final class ClosedLoop {
   }
 
   /** One slot of the loop, with one running operation at a time. */
-  private static final class Lane {
-    private final Histogram latencies;
-    private final Supplier<CompletableFuture<?>> operation;
-    private final long from;
-    private final long until;
-    private final AtomicReference<Throwable> failure;
-    private final CountDownLatch ended;
-
-    Lane(
-        Supplier<CompletableFuture<?>> operation,
-        Histogram latencies,
-        long from,
-        long until,
-        AtomicReference<Throwable> failure,
-        CountDownLatch ended) {
-      this.operation = operation;
-      this.latencies = latencies;
-      this.from = from;
-      this.until = until;
-      this.failure = failure;
-      this.ended = ended;
-    }
-
+  private record Lane(
+      Supplier<CompletableFuture<?>> operation,
+      Histogram latencies,
+      long from,
+      long until,
+      AtomicReference<Throwable> failure,
+      CountDownLatch ended) {
     /**
      * Loops while operations complete immediately; otherwise their completion continues the loop.
      */

@@ -14,20 +14,10 @@ import org.bson.BsonDocument;
 import org.bson.codecs.BsonDocumentCodec;
 
 /** Clients that insert market data in batches of a thousand documents. */
-final class BulkLoad {
+record BulkLoad(String uri, String collection, int clients) {
   static final String DATABASE = "bulk";
 
   private static final int BATCH = 1000;
-
-  private final String uri;
-  private final String collection;
-  private final int clients;
-
-  BulkLoad(String uri, String collection, int clients) {
-    this.uri = uri;
-    this.collection = collection;
-    this.clients = clients;
-  }
 
   /** Inserts this many documents in total. */
   void run(int documents) throws InterruptedException {

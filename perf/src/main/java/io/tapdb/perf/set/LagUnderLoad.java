@@ -15,22 +15,12 @@ import org.bson.Document;
  * Measures the lag of the members by stage, under the maximum load of inserts that do not wait for
  * them.
  */
-final class LagUnderLoad {
+record LagUnderLoad(Report report, int inFlight, double seconds) {
   private static final String NAME = "full load, w: 1: ";
   private static final double EQUAL_WITHIN_SECONDS = 5;
 
   /** With more idle time the load was too low to prove that the members keep up. */
   private static final double MAX_IDLE_PERCENT = 10;
-
-  private final Report report;
-  private final int inFlight;
-  private final double seconds;
-
-  LagUnderLoad(Report report, int inFlight, double seconds) {
-    this.report = report;
-    this.inFlight = inFlight;
-    this.seconds = seconds;
-  }
 
   /** Measures and evaluates the lag; returns the insert rate of the primary. */
   LoadResult run(TestCluster set, TapClient client, CpuCost bill)

@@ -18,7 +18,7 @@ import org.bson.Document;
  * so it has to keep all newer versions. Its heap is small, so that a short run writes more than
  * fits.
  */
-final class LonePrimary {
+record LonePrimary(Report report, double warmUp, double aloneSeconds) {
   private static final int WRITERS = 64;
   private static final int HEAP_MEGABYTES = 384;
   private static final int CACHE_MEGABYTES = 64;
@@ -29,18 +29,8 @@ final class LonePrimary {
   private static final double MAX_GROWTH_PERCENT = 20;
   private static final String NAME = "arbiter set without its secondary: ";
 
-  private final Report report;
-  private final double warmUp;
-  private final double aloneSeconds;
-
   /** One sample per second; memory in megabytes. */
   private record Second(double writes, long resident, long heap) {}
-
-  LonePrimary(Report report, double warmUp, double aloneSeconds) {
-    this.report = report;
-    this.warmUp = warmUp;
-    this.aloneSeconds = aloneSeconds;
-  }
 
   void run() throws IOException {
     SetShape shape = SetShape.of(3).withArbiter().withMemory(HEAP_MEGABYTES, CACHE_MEGABYTES);

@@ -7,13 +7,7 @@ import java.nio.file.Path;
 import org.bson.Document;
 
 /** One set as the target of bulk loads. */
-final class SetBulkTarget implements BulkTarget {
-  private final TestCluster set;
-
-  SetBulkTarget(TestCluster set) {
-    this.set = set;
-  }
-
+record SetBulkTarget(TestCluster set) implements BulkTarget {
   static SetBulkTarget start(Path directory, int members) throws IOException {
     return new SetBulkTarget(TestCluster.start(directory, SetShape.of(members)));
   }

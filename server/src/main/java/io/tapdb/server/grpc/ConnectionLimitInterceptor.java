@@ -15,13 +15,7 @@ import io.tapdb.server.port.PortListener;
  * Refuses calls on connections over the limit. Only the called method shows whether a connection
  * belongs to a client or to another member.
  */
-final class ConnectionLimitInterceptor implements ServerInterceptor {
-  private final PortListener port;
-
-  ConnectionLimitInterceptor(PortListener port) {
-    this.port = port;
-  }
-
+record ConnectionLimitInterceptor(PortListener port) implements ServerInterceptor {
   @Override
   public <A, B> ServerCall.Listener<A> interceptCall(
       ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {

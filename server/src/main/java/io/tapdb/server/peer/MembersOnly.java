@@ -14,17 +14,11 @@ import io.tapdb.server.port.CallerLookup;
  * Refuses the calls of {@link ReplicationService} on connections that no member has logged in. A
  * user who has may send commands, which need privileges as they do for any client.
  */
-final class MembersOnly implements ServerInterceptor {
+record MembersOnly(PeerContext context) implements ServerInterceptor {
   static final String REASON =
       "members have to log in: start each with the same --keyFile, or with x.509";
 
   private static final int LOG_REFUSED = 7312222;
-
-  private final PeerContext context;
-
-  MembersOnly(PeerContext context) {
-    this.context = context;
-  }
 
   @Override
   public <A, B> ServerCall.Listener<A> interceptCall(

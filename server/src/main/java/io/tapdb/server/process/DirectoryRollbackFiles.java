@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
-import io.tapdb.engine.io.FileTrees;
-
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.io.FileTrees;
 import io.tapdb.replica.port.RollbackFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

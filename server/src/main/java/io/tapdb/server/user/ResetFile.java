@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.user;
 
-import io.tapdb.engine.io.FileTrees;
-
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -11,18 +9,17 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.MalformedJson;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.io.FileTrees;
 import io.tapdb.replica.auth.account.AccountFields;
 import io.tapdb.replica.auth.account.UserEdits;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.port.UserRequests;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** The file in a data directory that asks for a user's new password. It has only SCRAM's keys. */

@@ -13,7 +13,7 @@ import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 
 /** Completes the names of helpers, collections and databases. */
-final class NameCompleter implements Completer {
+record NameCompleter(ScriptEngine engine, Names names) implements Completer {
   private static final Pattern WORDS = Pattern.compile("^\\s*(show|use)\\s+\\S*$");
   private static final Pattern AFTER_DB = Pattern.compile("\\bdb\\.\\w*$");
   private static final Pattern AFTER_COLLECTION =
@@ -21,14 +21,6 @@ final class NameCompleter implements Completer {
   private static final Pattern AFTER_QUERY = Pattern.compile("\\)\\.\\w*$");
   private static final Pattern AFTER_RS = Pattern.compile("\\brs\\.\\w*$");
   private static final Pattern AFTER_POINT = Pattern.compile("\\.\\w*$");
-
-  private final ScriptEngine engine;
-  private final Names names;
-
-  NameCompleter(ScriptEngine engine, Names names) {
-    this.engine = engine;
-    this.names = names;
-  }
 
   @Override
   public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {

@@ -7,13 +7,7 @@ import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
 /** Tells the line editor whether a statement is complete, and which word is at the cursor. */
-final class StatementParser implements Parser {
-  private final Completeness completeness;
-
-  StatementParser(Completeness completeness) {
-    this.completeness = completeness;
-  }
-
+record StatementParser(Completeness completeness) implements Parser {
   @Override
   public ParsedLine parse(String line, int cursor, ParseContext context) {
     if (context == ParseContext.ACCEPT_LINE && !completeness.isComplete(line)) {

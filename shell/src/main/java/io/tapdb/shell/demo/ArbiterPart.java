@@ -8,17 +8,7 @@ import java.util.Locale;
 import org.bson.Document;
 
 /** The second part: a set whose third member is an arbiter. */
-final class ArbiterPart {
-  private final DemoOutput story;
-  private final LocalCluster set;
-  private final TapClient client;
-
-  ArbiterPart(DemoOutput story, LocalCluster set, TapClient client) {
-    this.story = story;
-    this.set = set;
-    this.client = client;
-  }
-
+record ArbiterPart(DemoOutput story, LocalCluster set, TapClient client) {
   void run() throws IOException, InterruptedException {
     Document concern = client.database("admin").runCommand(new Document("getDefaultRWConcern", 1));
     story.result(

@@ -9,14 +9,7 @@ import java.util.List;
  * Every acknowledged write is present, no document is half-written, and no version that a crash
  * lost reappears.
  */
-public final class LedgerHolds implements NodeInvariant {
-  private final Workload workload;
-
-  /** Checks against the writes that were acknowledged to these clients. */
-  public LedgerHolds(Workload workload) {
-    this.workload = workload;
-  }
-
+public record LedgerHolds(Workload workload) implements NodeInvariant {
   @Override
   public List<String> afterEvent(SimNode node) {
     return workload.surprises();

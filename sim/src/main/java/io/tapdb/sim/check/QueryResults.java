@@ -3,7 +3,6 @@ package io.tapdb.sim.check;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.sim.member.SimNode;
 import java.util.ArrayList;
 import java.util.List;

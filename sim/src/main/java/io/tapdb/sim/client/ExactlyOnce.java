@@ -2,7 +2,6 @@
 package io.tapdb.sim.client;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.client;
 
-import io.tapdb.document.bson.Value;
-
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -68,7 +66,8 @@ final class Replies {
   }
 
   private static boolean hasLabel(Doc reply, String name) {
-    Value labels = reply.get("errorLabels"); return labels.isArray() && labels.doc().values(Value::string).contains(name);
+    Value labels = reply.get("errorLabels");
+    return labels.isArray() && labels.doc().values(Value::string).contains(name);
   }
 
   static long count(Doc reply, String field) {

@@ -16,16 +16,7 @@ import java.util.Optional;
  * before it. A primary advances the commit point only to an entry of its own term, and counts only
  * what members reported in that term.
  */
-public final class CommitIsOnMajority implements Invariant {
-  private final LogMatching book;
-  private final SimNetwork network;
-
-  /** Checks these logs. */
-  public CommitIsOnMajority(LogMatching book, SimNetwork network) {
-    this.book = book;
-    this.network = network;
-  }
-
+public record CommitIsOnMajority(LogMatching book, SimNetwork network) implements Invariant {
   @Override
   public List<String> after(SimMember member) {
     OpTime committed = member.committed();

@@ -2,8 +2,6 @@
 package io.tapdb.sim.invariant;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -20,7 +18,13 @@ public record LoggedEntry(String transaction, List<LoggedChange> changes) {
     if (!entry.get("o").isDocument() || !entry.get("o").doc().has(OPERATIONS)) {
       return new LoggedEntry("", List.of(LoggedChange.in(entry)));
     }
-    List<LoggedChange> changes = entry.get("o").doc().get(OPERATIONS).doc().values(operation -> LoggedChange.in(operation.doc()));
+    List<LoggedChange> changes =
+        entry
+            .get("o")
+            .doc()
+            .get(OPERATIONS)
+            .doc()
+            .values(operation -> LoggedChange.in(operation.doc()));
     // the task of a link has no session
     String name =
         entry.has("lsid")

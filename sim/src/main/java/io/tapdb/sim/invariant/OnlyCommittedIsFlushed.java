@@ -6,14 +6,7 @@ import io.tapdb.sim.member.SimMember;
 import java.util.List;
 
 /** The store on disk holds committed entries only, because it is never rolled back. */
-public final class OnlyCommittedIsFlushed implements Invariant {
-  private final LogMatching book;
-
-  /** Checks these logs. */
-  public OnlyCommittedIsFlushed(LogMatching book) {
-    this.book = book;
-  }
-
+public record OnlyCommittedIsFlushed(LogMatching book) implements Invariant {
   @Override
   public List<String> after(SimMember member) {
     OpTime flushed = member.flushed();

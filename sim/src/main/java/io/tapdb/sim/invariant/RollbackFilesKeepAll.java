@@ -15,16 +15,7 @@ import java.util.Set;
  * Every document that the entries cut by a rollback had written is in a rollback file of that
  * member, as those entries left it.
  */
-public final class RollbackFilesKeepAll implements Invariant {
-  private final LogMatching book;
-  private final Coverage coverage;
-
-  /** Checks these logs, and counts documents in rollback files. */
-  public RollbackFilesKeepAll(LogMatching book, Coverage coverage) {
-    this.book = book;
-    this.coverage = coverage;
-  }
-
+public record RollbackFilesKeepAll(LogMatching book, Coverage coverage) implements Invariant {
   @Override
   public List<String> after(SimMember member) {
     List<LoggedChange> cut = book.copy(member.place()).takeCut();

@@ -2,7 +2,6 @@
 package io.tapdb.sim.set;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.election.config.Member;
@@ -14,7 +13,6 @@ import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.NetworkFaultRates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 

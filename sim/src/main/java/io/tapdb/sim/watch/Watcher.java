@@ -2,7 +2,6 @@
 package io.tapdb.sim.watch;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.SimNetwork;

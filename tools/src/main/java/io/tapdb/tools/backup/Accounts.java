@@ -119,7 +119,9 @@ final class Accounts {
   private void merge(List<Doc> accounts, String temporary, String field) {
     try {
       for (int from = 0; from < accounts.size(); from += BATCH) {
-        List<Doc> batch = accounts.subList(from, Math.min(accounts.size(), from + BATCH)); target.write("admin", new DocWriter().put("insert", temporary).putDocs("documents", batch).build());
+        List<Doc> batch = accounts.subList(from, Math.min(accounts.size(), from + BATCH));
+        target.write(
+            "admin", new DocWriter().put("insert", temporary).putDocs("documents", batch).build());
       }
       DocWriter merge = new DocWriter().put("_mergeAuthzCollections", 1).put("db", "");
       target.write("admin", merge.put(field, "admin." + temporary).build());

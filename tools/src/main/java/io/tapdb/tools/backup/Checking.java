@@ -8,15 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Checks a backup directory, and says what it covers and what is damaged. */
-final class Checking {
-  private final BackupDirectory directory;
-  private final Terminal terminal;
-
-  Checking(BackupDirectory directory, Terminal terminal) {
-    this.directory = directory;
-    this.terminal = terminal;
-  }
-
+record Checking(BackupDirectory directory, Terminal terminal) {
   /** Returns whether all is well. */
   boolean run() throws IOException {
     long begun = System.nanoTime();

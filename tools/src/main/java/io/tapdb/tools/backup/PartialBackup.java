@@ -20,17 +20,7 @@ import java.util.List;
  * Backups of less than everything. An empty node inside the tool clones the parts, and its files
  * are stored as those of any backup.
  */
-final class PartialBackup {
-  private final PartOptions parts;
-  private final Path dir;
-  private final Terminal terminal;
-
-  PartialBackup(PartOptions parts, Path dir, Terminal terminal) {
-    this.parts = parts;
-    this.dir = dir;
-    this.terminal = terminal;
-  }
-
+record PartialBackup(PartOptions parts, Path dir, Terminal terminal) {
   void run(Remote remote, TakeBackup taking) throws IOException {
     Selection selection = parts.selection();
     Doc options = parts.cloneFields();
@@ -57,7 +47,8 @@ final class PartialBackup {
       listed.forEach(each -> copy(copies, each));
       // or the backup would consist of oplog, which is larger and slower to restore
       var unused = node.run("admin", new DocWriter().put("fsync", 1).build());
-      DocWriter partial = new DocWriter().putTexts("ns", selection.names()); partial.copyAll(options).put("begun", begun);
+      DocWriter partial = new DocWriter().putTexts("ns", selection.names());
+      partial.copyAll(options).put("begun", begun);
       partial.put(
           BackupManifest.PARTIAL_SET, hello.has("setName") ? hello.get("setName").string() : "");
       taking.once(node.peers(), node.address(), partial.build());

@@ -20,12 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Restores collections into a running set, from a woken backup or from another set. */
-final class SetRestore {
-  private final Endpoint source;
-  private final Endpoint target;
-  private final Terminal terminal;
-  private final Wishes wishes;
-
+record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wishes) {
   /**
    * What is to be restored, and how.
    *
@@ -37,13 +32,6 @@ final class SetRestore {
     boolean replace() {
       return options.has("drop") || options.has("upsert");
     }
-  }
-
-  SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wishes) {
-    this.source = source;
-    this.target = target;
-    this.terminal = terminal;
-    this.wishes = wishes;
   }
 
   /**

@@ -2,7 +2,6 @@
 package io.tapdb.tools.backup;
 
 import io.tapdb.engine.io.FileTrees;
-
 import io.tapdb.oplog.io.DurableDirectories;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
@@ -13,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -6,23 +6,12 @@ import io.tapdb.shell.cli.Terminals;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 
-/** Where the tools write for people. */
-public final class Terminal {
-  private final PrintWriter out;
-  private final PrintWriter err;
-  private final boolean redraws;
-
-  /**
-   * A terminal on those streams.
-   *
-   * @param redraws whether a line of the output can be written again
-   */
-  public Terminal(PrintWriter out, PrintWriter err, boolean redraws) {
-    this.out = out;
-    this.err = err;
-    this.redraws = redraws;
-  }
-
+/**
+ * Where the tools write for people.
+ *
+ * @param redraws whether a line of the output can be written again
+ */
+public record Terminal(PrintWriter out, PrintWriter err, boolean redraws) {
   /** The streams of a command; the launcher says whether its output is a terminal. */
   static Terminal of(CommandLine line, boolean noProgress) {
     return new Terminal(line.getOut(), line.getErr(), Terminals.isOutput() && !noProgress);

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.backup;
 
-import io.tapdb.engine.io.FileTrees;
-
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.engine.io.FileTrees;
 import io.tapdb.oplog.io.DurableDirectories;
 import io.tapdb.replica.ReplicaNode;
 import io.tapdb.replica.backup.BackupManifest;

@@ -45,8 +45,7 @@ final class SettingChanges {
 
   private static Doc merged(Doc present, Doc wanted, String subject, List<String> texts) {
     List<String> changed = differences(present, wanted);
-    DocWriter merged =
-        new DocWriter().copyAll(present.without(changed.toArray(String[]::new)));
+    DocWriter merged = new DocWriter().copyAll(present.without(changed.toArray(String[]::new)));
     for (String name : changed) {
       merged.put(name, wanted.get(name));
       texts.add(subject + Docs.change(name, present, wanted));

@@ -10,16 +10,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 
 /** Prints oplog entries as Extended JSON, one per line. */
-final class EntryPrinter {
+record EntryPrinter(LogInspection oplog, PrintWriter out) {
   private static final long CHECK_EVERY = 1000;
-
-  private final LogInspection oplog;
-  private final PrintWriter out;
-
-  EntryPrinter(LogInspection oplog, PrintWriter out) {
-    this.oplog = oplog;
-    this.out = out;
-  }
 
   /**
    * Prints the first entry at that position.

@@ -2,9 +2,7 @@
 package io.tapdb.tools.inspect;
 
 import io.tapdb.document.Printable;
-import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.StoredData;
@@ -15,7 +13,6 @@ import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.config.StoredFormat;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;
@@ -130,7 +127,8 @@ final class TextReport {
   }
 
   private static List<Doc> members(Doc config) {
-    Value members = config.get("members"); return members.isArray() ? members.doc().documents() : List.of();
+    Value members = config.get("members");
+    return members.isArray() ? members.doc().documents() : List.of();
   }
 
   private static String host(Doc member) {

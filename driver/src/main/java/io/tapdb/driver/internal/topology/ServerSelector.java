@@ -10,18 +10,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Selects the servers that match a read preference: a pure function of the topology description.
  */
-final class ServerSelector {
-  private final TopologyDescription known;
-  private final TapReadPreference preference;
-  private final long heartbeatMillis;
-
-  private ServerSelector(
-      TopologyDescription known, TapReadPreference preference, long heartbeatMillis) {
-    this.known = known;
-    this.preference = preference;
-    this.heartbeatMillis = heartbeatMillis;
-  }
-
+record ServerSelector(
+    TopologyDescription known, TapReadPreference preference, long heartbeatMillis) {
   /** The matching servers within the latency threshold. */
   static List<ServerDescription> of(
       TopologyDescription known, TapReadPreference preference, TopologySettings.Times times) {

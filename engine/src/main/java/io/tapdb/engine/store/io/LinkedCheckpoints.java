@@ -2,7 +2,6 @@
 package io.tapdb.engine.store.io;
 
 import io.tapdb.engine.io.FileTrees;
-
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.StableSnapshot;
