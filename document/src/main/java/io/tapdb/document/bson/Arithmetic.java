@@ -13,7 +13,7 @@ public final class Arithmetic {
   /** The sum, or null when it overflows an int64. */
   public static Value add(Value a, Value b) {
     return switch (widest(a, b)) {
-      case BsonTypes.INT32 -> whole((long) a.int32() + b.int32());
+      case BsonTypes.INT32 -> Value.intOrLong((long) a.int32() + b.int32());
       case BsonTypes.INT64 -> add(Numbers.toLong(a), Numbers.toLong(b));
       case BsonTypes.DOUBLE -> Value.of(Numbers.toDouble(a) + Numbers.toDouble(b));
       default -> Value.of(Decimals.add(Numbers.toDecimal(a), Numbers.toDecimal(b)));
@@ -23,7 +23,7 @@ public final class Arithmetic {
   /** The product, or null when it overflows an int64. */
   public static Value multiply(Value a, Value b) {
     return switch (widest(a, b)) {
-      case BsonTypes.INT32 -> whole((long) a.int32() * b.int32());
+      case BsonTypes.INT32 -> Value.intOrLong((long) a.int32() * b.int32());
       case BsonTypes.INT64 -> multiply(Numbers.toLong(a), Numbers.toLong(b));
       case BsonTypes.DOUBLE -> Value.of(Numbers.toDouble(a) * Numbers.toDouble(b));
       default -> Value.of(Decimals.multiply(Numbers.toDecimal(a), Numbers.toDecimal(b)));
@@ -40,10 +40,6 @@ public final class Arithmetic {
     long product = a * b;
     boolean fits = Math.multiplyHigh(a, b) == product >> 63;
     return fits ? Value.of(product) : null;
-  }
-
-  private static Value whole(long result) {
-    return result == (int) result ? Value.of((int) result) : Value.of(result);
   }
 
   private static byte widest(Value a, Value b) {

@@ -3,6 +3,7 @@ package io.tapdb.document.bson;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.bson.types.ObjectId;
 
 /**
@@ -248,11 +249,12 @@ public final class DocWriter {
     return this;
   }
 
-  /** Copies the fields of the document, except those of these names. */
+  /** Copies the fields of the document, except those of these names; null names no field. */
   public DocWriter copyAllBut(Doc document, String... names) {
+    List<String> omitted = Arrays.asList(names);
     FieldCursor field = document.fields();
     while (field.next()) {
-      if (Arrays.stream(names).noneMatch(field::nameIs)) {
+      if (!omitted.contains(field.name())) {
         copy(field);
       }
     }

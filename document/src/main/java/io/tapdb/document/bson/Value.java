@@ -101,6 +101,11 @@ public final class Value {
     return eight(BsonTypes.TIMESTAMP, timestamp);
   }
 
+  /** The number as an int32 if it fits, otherwise as an int64. */
+  public static Value intOrLong(long number) {
+    return number == (int) number ? of((int) number) : of(number);
+  }
+
   /** Binary data of this subtype. */
   public static Value binary(int subtype, byte[] data) {
     byte[] bytes = new byte[5 + data.length];

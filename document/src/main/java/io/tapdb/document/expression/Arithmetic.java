@@ -153,7 +153,7 @@ final class Arithmetic {
     if (inexact) {
       return Value.of(product);
     }
-    return wide ? Value.of(whole) : Numeric.intOrLong(whole);
+    return wide ? Value.of(whole) : Value.intOrLong(whole);
   }
 
   private static Value divide(Value dividend, Value divisor) {

@@ -35,8 +35,6 @@ final class ArrayExpression extends ScopedExpression {
 
   @Override
   public void addDependencies(Dependencies needed) {
-    for (Expression element : elements) {
-      element.addDependencies(needed);
-    }
+    needed.addAll(elements);
   }
 }

@@ -114,11 +114,7 @@ final class ArrayZip extends ScopedExpression {
 
   @Override
   public void addDependencies(Dependencies needed) {
-    for (Expression input : inputs) {
-      input.addDependencies(needed);
-    }
-    for (Expression filler : defaults) {
-      filler.addDependencies(needed);
-    }
+    needed.addAll(inputs);
+    needed.addAll(defaults);
   }
 }

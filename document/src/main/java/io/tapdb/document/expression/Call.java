@@ -67,10 +67,6 @@ final class Call implements Expression {
 
   @Override
   public void addDependencies(Dependencies needed) {
-    for (Expression operand : operands) {
-      if (operand != null) {
-        operand.addDependencies(needed);
-      }
-    }
+    needed.addAll(operands);
   }
 }

@@ -23,10 +23,8 @@ final class DateDifference {
             .optional("timezone")
             .optional("startOfWeek"),
         (operands, variables) -> {
-          for (Value operand : operands) {
-            if (operand != null && operand.isNullish()) {
-              return Value.NULL;
-            }
+          if (Dates.anyNullish(operands)) {
+            return Value.NULL;
           }
           long start = Dates.millis(operands[0], QueryErrorCode.DATE_DIFF_OF_NON_DATE);
           long end = Dates.millis(operands[1], QueryErrorCode.DATE_DIFF_OF_NON_DATE);

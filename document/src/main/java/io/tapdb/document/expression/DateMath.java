@@ -26,10 +26,8 @@ final class DateMath {
             .required("amount")
             .optional("timezone"),
         (operands, variables) -> {
-          for (Value operand : operands) {
-            if (operand != null && operand.isNullish()) {
-              return Value.NULL;
-            }
+          if (Dates.anyNullish(operands)) {
+            return Value.NULL;
           }
           long start = Dates.millis(operands[0], QueryErrorCode.DATE_MOVE_START);
           DateUnit unit = DateUnit.of(operands[1]);

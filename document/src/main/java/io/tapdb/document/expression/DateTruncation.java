@@ -30,10 +30,8 @@ final class DateTruncation {
             .optional("timezone")
             .optional("startOfWeek"),
         (operands, variables) -> {
-          for (Value operand : operands) {
-            if (operand != null && operand.isNullish()) {
-              return Value.NULL;
-            }
+          if (Dates.anyNullish(operands)) {
+            return Value.NULL;
           }
           long date = Dates.millis(operands[0], QueryErrorCode.DATE_TRUNC_OF_NON_DATE);
           DateUnit unit = DateUnit.of(operands[1]);

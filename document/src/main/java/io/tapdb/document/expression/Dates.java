@@ -51,6 +51,16 @@ final class Dates {
     return new TapdbException(ErrorCode.OVERFLOW, "a date is out of range");
   }
 
+  /** Whether an operand that was not omitted is null or missing. */
+  static boolean anyNullish(Value[] operands) {
+    for (Value operand : operands) {
+      if (operand != null && operand.isNullish()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /**
    * The time zone that an operand names: an identifier of the time zone database or an offset such
    * as {@code +02:00}.

@@ -53,6 +53,15 @@ public final class Dependencies {
     }
   }
 
+  /** Adds what these expressions need; null stands for an operand that was omitted. */
+  void addAll(Expression[] operands) {
+    for (Expression operand : operands) {
+      if (operand != null) {
+        operand.addDependencies(this);
+      }
+    }
+  }
+
   public boolean isWhole() {
     return whole;
   }

@@ -57,9 +57,7 @@ final class Let extends ScopedExpression {
 
   @Override
   public void addDependencies(Dependencies needed) {
-    for (Expression value : values) {
-      value.addDependencies(needed);
-    }
+    needed.addAll(values);
     in.addDependencies(needed);
   }
 }

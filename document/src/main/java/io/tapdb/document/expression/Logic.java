@@ -37,8 +37,6 @@ final class Logic implements Expression {
 
   @Override
   public void addDependencies(Dependencies needed) {
-    for (Expression operand : operands) {
-      operand.addDependencies(needed);
-    }
+    needed.addAll(operands);
   }
 }

@@ -12,16 +12,11 @@ import org.bson.types.Decimal128;
 final class Numeric {
   private Numeric() {}
 
-  /** The number as an int32 if it fits, otherwise as an int64. */
-  static Value intOrLong(long number) {
-    return number == (int) number ? Value.of((int) number) : Value.of(number);
-  }
-
   /** The number as an int64 when one of the operands was one, otherwise as narrow as it fits. */
   static Value whole(long number, Value a, Value b) {
     return a.type() == BsonTypes.INT64 || b.type() == BsonTypes.INT64
         ? Value.of(number)
-        : intOrLong(number);
+        : Value.intOrLong(number);
   }
 
   static boolean anyDecimal(Value a, Value b) {

@@ -42,8 +42,6 @@ final class ObjectExpression extends ScopedExpression {
 
   @Override
   public void addDependencies(Dependencies needed) {
-    for (Expression value : values) {
-      value.addDependencies(needed);
-    }
+    needed.addAll(values);
   }
 }

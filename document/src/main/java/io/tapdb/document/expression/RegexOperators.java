@@ -152,10 +152,6 @@ final class RegexOperators extends ScopedExpression {
 
   @Override
   public void addDependencies(Dependencies needed) {
-    for (Expression operand : operands) {
-      if (operand != null) {
-        operand.addDependencies(needed);
-      }
-    }
+    needed.addAll(operands);
   }
 }

@@ -39,7 +39,7 @@ final class Rounding {
       return Value.NULL;
     }
     return switch (number.type()) {
-      case BsonTypes.INT32 -> Numeric.intOrLong(Math.abs((long) number.int32()));
+      case BsonTypes.INT32 -> Value.intOrLong(Math.abs((long) number.int32()));
       case BsonTypes.INT64 -> {
         if (number.int64() == Long.MIN_VALUE) {
           throw new TapdbException(
@@ -88,7 +88,7 @@ final class Rounding {
       case BsonTypes.DOUBLE -> Value.of(round(number.float64(), digits, mode));
       case BsonTypes.DECIMAL128 -> Value.of(Decimals.round(number.decimal128(), digits, mode));
       case BsonTypes.INT64 -> Value.of(round(number.int64(), digits, mode));
-      default -> Numeric.intOrLong(round(number.int32(), digits, mode));
+      default -> Value.intOrLong(round(number.int32(), digits, mode));
     };
   }
 

@@ -71,11 +71,6 @@ public final class Projection {
     return root.isInclusion();
   }
 
-  /** Whether documents are returned unchanged. */
-  public boolean isIdentity() {
-    return !root.isInclusion() && root.isEmpty() && slices.isEmpty() && positional == null;
-  }
-
   /** The paths that the projection reads; the whole document unless this is an inclusion. */
   public Dependencies dependencies() {
     Dependencies needed = computedDependencies();

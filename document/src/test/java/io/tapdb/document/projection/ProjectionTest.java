@@ -255,9 +255,6 @@ class ProjectionTest {
     Filter filter = Filters.parse(doc("{a: 1, c: 2}"), context());
     assertThat(Projection.find(doc("{'a.$': 1, _id: 0}"), filter, context()).dependencies())
         .hasToString("[a, c]");
-    assertThat(find("{}").isIdentity()).isTrue();
-    assertThat(find("{_id: 0}").isIdentity()).isFalse();
-    assertThat(find("{a: {$slice: 1}}").isIdentity()).isFalse();
     assertThat(find("{a: 1}").isInclusion()).isTrue();
     assertThat(
             Projection.addFields(doc("{x: '$a', 'y.z': '$b'}"), context()).computedDependencies())

@@ -90,7 +90,8 @@ final class MongoBinding extends DB {
   public Status update(String table, String key, Map<String, ByteIterator> values) {
     List<Bson> sets = new ArrayList<>();
     values.forEach((field, value) -> sets.add(Updates.set(field, new BsonBinary(value.toArray()))));
-    return one(rows(table).updateOne(byKey(key), Updates.combine(sets)).getMatchedCount(), key);
+    return TapDbBinding.one(
+        rows(table).updateOne(byKey(key), Updates.combine(sets)).getMatchedCount(), key);
   }
 
   @Override
@@ -101,13 +102,6 @@ final class MongoBinding extends DB {
 
   @Override
   public Status delete(String table, String key) {
-    return one(rows(table).deleteOne(byKey(key)).getDeletedCount(), key);
-  }
-
-  private static Status one(long found, String key) {
-    if (found != 1) {
-      throw new IllegalStateException("no row " + key);
-    }
-    return Status.OK;
+    return TapDbBinding.one(rows(table).deleteOne(byKey(key)).getDeletedCount(), key);
   }
 }

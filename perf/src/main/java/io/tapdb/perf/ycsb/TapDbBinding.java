@@ -116,7 +116,7 @@ final class TapDbBinding extends DB {
     return one(rows(table).deleteOne(byKey(key)).deletedCount(), key);
   }
 
-  private static Status one(long found, String key) {
+  static Status one(long found, String key) {
     if (found != 1) {
       throw new IllegalStateException("no row " + key);
     }

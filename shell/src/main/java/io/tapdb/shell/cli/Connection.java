@@ -104,6 +104,12 @@ public final class Connection {
     return failure.getCause() == null ? failure : rootOf(failure.getCause());
   }
 
+  /** Says why a tool has failed, and returns its exit code. */
+  public static int failed(String why) {
+    System.err.println("tapdb: " + why);
+    return FAILED;
+  }
+
   /** How long to wait for a server, in milliseconds. */
   public static long timeoutMillis(String uri) {
     Matcher given = TIMEOUT.matcher(uri);

@@ -137,7 +137,7 @@ public final class ClusterCommand implements Runnable {
       throws InterruptedException {
     String launcher = System.getProperty("tapdb.launcher");
     if (launcher == null) {
-      return failed("a set has to be started by ./tapdb");
+      return Connection.failed("a set has to be started by ./tapdb");
     }
     if (spares < 0 || spares > MAX_MEMBERS) {
       throw new ParameterException(spec.commandLine(), "--spares must be from 0 to " + MAX_MEMBERS);
@@ -158,7 +158,7 @@ public final class ClusterCommand implements Runnable {
       }
       return 0;
     } catch (ClusterFailure | IOException failed) {
-      return failed(failed.getMessage());
+      return Connection.failed(failed.getMessage());
     }
   }
 
@@ -258,7 +258,7 @@ public final class ClusterCommand implements Runnable {
     try {
       rows = place.existing().status();
     } catch (ClusterFailure | IOException failed) {
-      return failed(failed.getMessage());
+      return Connection.failed(failed.getMessage());
     }
     if (json) {
       System.out.println(asJson(rows));
@@ -306,12 +306,7 @@ public final class ClusterCommand implements Runnable {
       System.out.println("All members have ended; their data are in " + place.directory());
       return 0;
     } catch (ClusterFailure | IOException failed) {
-      return failed(failed.getMessage());
+      return Connection.failed(failed.getMessage());
     }
-  }
-
-  private static int failed(String why) {
-    System.err.println("tapdb: " + why);
-    return Connection.FAILED;
   }
 }

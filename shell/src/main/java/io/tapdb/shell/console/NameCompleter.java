@@ -31,13 +31,9 @@ record NameCompleter(ScriptEngine engine, Names names) implements Completer {
 
   /** The matching names, given the text before the cursor and its last word. */
   List<String> candidates(String before, String word) {
-    List<String> fitting = new ArrayList<>();
-    for (String name : all(before)) {
-      if (name.startsWith(word) && Printable.line(name).equals(name)) {
-        fitting.add(name);
-      }
-    }
-    return fitting;
+    return all(before).stream()
+        .filter(name -> name.startsWith(word) && Printable.line(name).equals(name))
+        .toList();
   }
 
   private List<String> all(String before) {

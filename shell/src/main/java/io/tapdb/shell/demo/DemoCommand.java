@@ -49,10 +49,10 @@ public final class DemoCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     String launcher = System.getProperty("tapdb.launcher");
     if (launcher == null) {
-      return refused("the demo has to be run by ./tapdb");
+      return Connection.failed("the demo has to be run by ./tapdb");
     }
     if (data != null && !Files.isReadable(Path.of(data))) {
-      return refused("there is no file " + data);
+      return Connection.failed("there is no file " + data);
     }
     Path directory = Files.createTempDirectory("tapdb-demo-");
     Demo demo = new Demo(List.of(launcher, "start"), directory, System.out);
@@ -74,11 +74,6 @@ public final class DemoCommand implements Callable<Integer> {
       }
       return Connection.FAILED;
     }
-  }
-
-  private static int refused(String why) {
-    System.err.println("tapdb: " + why);
-    return Connection.FAILED;
   }
 
   private void finish(Demo demo, Path directory) throws IOException, InterruptedException {

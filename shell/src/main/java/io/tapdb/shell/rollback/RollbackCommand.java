@@ -126,7 +126,7 @@ public final class RollbackCommand implements Runnable {
       try {
         return selection.forEach((saved, namespace) -> putBack(client, saved, namespace, mode));
       } catch (TapException | IllegalArgumentException refused) {
-        return Selection.failed(refused.getMessage());
+        return Connection.failed(refused.getMessage());
       }
     } catch (TapException | IllegalArgumentException unreachable) {
       System.err.println("tapdb: cannot connect: " + unreachable.getMessage());

@@ -41,7 +41,7 @@ final class Selection {
    */
   int forEach(Work work) {
     if (!Files.isDirectory(dbpath)) {
-      return failed("there is no directory " + dbpath);
+      return Connection.failed("there is no directory " + dbpath);
     }
     int code = 0;
     boolean any = false;
@@ -64,7 +64,8 @@ final class Selection {
 
   private int nothingFound() {
     if (id != null || namespace != null) {
-      return failed("no rollback file in " + dbpath + " matches; tapdb rollback list shows all");
+      return Connection.failed(
+          "no rollback file in " + dbpath + " matches; tapdb rollback list shows all");
     }
     System.err.println("There are no rollback files in " + dbpath);
     return 0;
@@ -77,14 +78,9 @@ final class Selection {
   }
 
   private static int failed(IOException failure) {
-    return failed(
+    return Connection.failed(
         failure instanceof AccessDeniedException
             ? "there is no permission to open " + failure.getMessage()
             : failure.getMessage());
-  }
-
-  static int failed(String why) {
-    System.err.println("tapdb: " + why);
-    return Connection.FAILED;
   }
 }

@@ -5,7 +5,6 @@ import io.tapdb.driver.TapOptions;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.driver.TapReadPreference;
 import io.tapdb.driver.TapWriteConcern;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -95,11 +94,7 @@ final class OptionReader {
     if (!value.isArray()) {
       throw new IllegalArgumentException("'" + name + "' must be an array of documents");
     }
-    List<BsonDocument> all = new ArrayList<>();
-    for (BsonValue element : value.asArray()) {
-      all.add(document(name, element));
-    }
-    return all;
+    return value.asArray().stream().map(element -> document(name, element)).toList();
   }
 
   /** The write concern in the options, or null. */

@@ -93,7 +93,8 @@ final class AppendChecker {
     private void compare(int list, List<Long> numbers) {
       lengths.put(list, numbers.size());
       List<Long> longest = shown.getOrDefault(list, List.of());
-      if (!isBeginning(longest, numbers) && !isBeginning(numbers, longest)) {
+      if (!ListChecker.isBeginning(longest, numbers)
+          && !ListChecker.isBeginning(numbers, longest)) {
         problems.add("list " + list + " was shown as " + longest + " and as " + numbers);
       }
       if (numbers.size() > longest.size()) {
@@ -105,10 +106,6 @@ final class AppendChecker {
     public String toString() {
       return "transaction " + id + " " + appended;
     }
-  }
-
-  private static boolean isBeginning(List<Long> some, List<Long> all) {
-    return some.size() <= all.size() && all.subList(0, some.size()).equals(some);
   }
 
   /** Checks the final lists. */
@@ -128,7 +125,7 @@ final class AppendChecker {
     shown.forEach(
         (list, beginning) -> {
           List<Long> end = found.getOrDefault(list, List.of());
-          if (!isBeginning(beginning, end)) {
+          if (!ListChecker.isBeginning(beginning, end)) {
             all.add("list " + list + " was shown as " + beginning + " and ends as " + end);
           }
         });

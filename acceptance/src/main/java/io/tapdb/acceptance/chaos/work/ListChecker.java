@@ -53,7 +53,7 @@ final class ListChecker {
     }
   }
 
-  private static boolean isBeginning(List<Long> some, List<Long> all) {
+  static boolean isBeginning(List<Long> some, List<Long> all) {
     return some.size() <= all.size() && all.subList(0, some.size()).equals(some);
   }
 
