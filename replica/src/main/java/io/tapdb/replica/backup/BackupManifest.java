@@ -123,9 +123,7 @@ public record BackupManifest(
     parts.forEach(
         (part, of) ->
             OpTimeField.put(all.open(part).put("format", of.format), "at", of.at).close());
-    all.close().openArray("omitted");
-    omitted.forEach(all::add);
-    all.close().openArray("files");
+    all.close().putTexts("omitted", omitted).openArray("files");
     files.forEach(file -> all.add(file.fields()));
     return all.close().build();
   }

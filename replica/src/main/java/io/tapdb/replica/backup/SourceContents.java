@@ -94,9 +94,7 @@ public final class SourceContents {
     DocWriter row =
         new DocWriter().put("ns", name.toString()).put("options", listed.get("options"));
     if (size != null && indexes != null) {
-      row.put("documents", size.documents()).put("bytes", size.bytes()).openArray("indexes");
-      indexes.forEach(row::add);
-      row.close();
+      row.put("documents", size.documents()).put("bytes", size.bytes()).putDocs("indexes", indexes);
     }
     return row.build();
   }

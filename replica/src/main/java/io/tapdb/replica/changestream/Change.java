@@ -5,7 +5,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import java.lang.ref.WeakReference;
 import java.util.Set;
@@ -249,19 +248,19 @@ final class Change {
     switch (type) {
       case "create" ->
           event
-              .put("operationDescription", without(command, command.firstName()))
+              .put("operationDescription", command.without(command.firstName()))
               .put("nsType", isOfView() ? "view" : "collection");
       case "createIndexes", "dropIndexes" -> {
         event.open("operationDescription");
         if (about.isDocument()) {
           event.copyAll(about.doc());
         } else {
-          event.openArray("indexes").add(without(command, command.firstName())).close();
+          event.openArray("indexes").add(command.without(command.firstName())).close();
         }
         event.close();
       }
       case "modify" -> {
-        event.put("operationDescription", without(command, command.firstName()));
+        event.put("operationDescription", command.without(command.firstName()));
         if (!isOfView()) {
           event.open("stateBeforeChange");
           event.put("collectionOptions", about.doc().get("options"));
@@ -275,16 +274,5 @@ final class Change {
       }
       default -> {}
     }
-  }
-
-  private static Doc without(Doc document, String name) {
-    DocWriter rest = new DocWriter();
-    FieldCursor field = document.fields();
-    while (field.next()) {
-      if (!field.nameIs(name)) {
-        rest.copy(field);
-      }
-    }
-    return rest.build();
   }
 }

@@ -100,7 +100,7 @@ public final class Diagnosis {
               + up
               + " of the voting members are reachable from here; unreachable: "
               + String.join(", ", silent),
-          hosts(numbers, silent));
+          numbers.putTexts("hosts", silent));
       return;
     }
     List<String> able = new ArrayList<>();
@@ -122,14 +122,8 @@ public final class Diagnosis {
               + config.settings().timeouts().electionTimeoutMillis()
               + " ms; electable members: "
               + String.join(", ", able),
-          hosts(numbers, able));
+          numbers.putTexts("hosts", able));
     }
-  }
-
-  private static DocWriter hosts(DocWriter into, List<String> hosts) {
-    into.openArray("hosts");
-    hosts.forEach(into::add);
-    return into.close();
   }
 
   private void self() {
@@ -271,12 +265,11 @@ public final class Diagnosis {
               + config.dataVoters().size()
               + " data-bearing voters have it, and change streams wait for that; lagging: "
               + String.join(", ", holding),
-          hosts(
-              new DocWriter()
-                  .put("lagMillis", committedBehind)
-                  .put("needed", config.writeMajority())
-                  .put("dataVoters", config.dataVoters().size()),
-              holding));
+          new DocWriter()
+              .put("lagMillis", committedBehind)
+              .put("needed", config.writeMajority())
+              .put("dataVoters", config.dataVoters().size())
+              .putTexts("hosts", holding));
     }
   }
 

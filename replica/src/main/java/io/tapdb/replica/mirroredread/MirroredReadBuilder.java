@@ -41,9 +41,11 @@ final class MirroredReadBuilder {
    * @param maxTimeMillis time limit for all of them together
    */
   static Doc message(List<Doc> copies, int maxTimeMillis) {
-    DocWriter message = new DocWriter().put(COMMAND, 1).openArray("copies");
-    copies.forEach(message::add);
-    return message.close().put("maxTimeMS", maxTimeMillis).build();
+    return new DocWriter()
+        .put(COMMAND, 1)
+        .putDocs("copies", copies)
+        .put("maxTimeMS", maxTimeMillis)
+        .build();
   }
 
   /**

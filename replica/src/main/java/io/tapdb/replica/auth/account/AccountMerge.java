@@ -6,7 +6,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.modify.StoredDocuments;
@@ -105,13 +104,7 @@ public record AccountMerge(Map<Namespace, Namespace> sources, String database, b
       return restored;
     }
     DocWriter user = new DocWriter().put("_id", restored.get("_id")).put(USER_ID, userId);
-    FieldCursor field = restored.fields();
-    while (field.next()) {
-      if (!field.nameIs("_id") && !field.nameIs(USER_ID)) {
-        user.copy(field);
-      }
-    }
-    return user.build();
+    return user.copyAllBut(restored, "_id", USER_ID).build();
   }
 
   private void dropOthers(DocumentEdit edit, Namespace target, Set<String> kept) {

@@ -7,7 +7,6 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.slow.Secrets;
 import io.tapdb.replica.slow.UriPasswords;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -179,13 +178,8 @@ final class CommandEvents {
   }
 
   private List<Value> elements(String field) {
-    List<Value> elements = new ArrayList<>();
     Value array = command.get(field);
-    FieldCursor each = (array.isArray() ? array.doc() : Doc.EMPTY).fields();
-    while (each.next()) {
-      elements.add(each.value());
-    }
-    return elements;
+    return array.isArray() ? array.doc().values() : List.of();
   }
 
   private static DocWriter with(String field, String text) {

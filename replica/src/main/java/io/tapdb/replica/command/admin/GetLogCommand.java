@@ -53,8 +53,6 @@ public final class GetLogCommand extends Command {
   }
 
   private static void write(ProcessFacts.LogLines lines, DocWriter reply) {
-    reply.put("totalLinesWritten", lines.written()).openArray("log");
-    lines.newest().forEach(reply::add);
-    reply.close();
+    reply.put("totalLinesWritten", lines.written()).putTexts("log", lines.newest());
   }
 }

@@ -39,9 +39,7 @@ public final class ListCommandsCommand extends Command {
           .put("secondaryOk", !each.writes())
           .put("adminOnly", each.has(CommandSpec.Trait.ADMIN_ONLY));
       if (!each.aliases().isEmpty()) {
-        reply.openArray("aliases");
-        each.aliases().forEach(reply::add);
-        reply.close();
+        reply.putTexts("aliases", each.aliases());
       }
       reply.close();
     }

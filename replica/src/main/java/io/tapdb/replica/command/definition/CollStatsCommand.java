@@ -77,9 +77,10 @@ public final class CollStatsCommand extends Command {
         .putCount("totalSize", (size.storageBytes() + indexBytes) / scale)
         .open("indexSizes");
     size.indexBytes().forEach((name, bytes) -> reply.putCount(name, bytes / scale));
-    reply.close().put("nindexes", size.indexBytes().size()).openArray("indexBuilds");
-    size.building().forEach(reply::add);
-    reply.close();
+    reply
+        .close()
+        .put("nindexes", size.indexBytes().size())
+        .putTexts("indexBuilds", size.building());
     capped(size.options(), scale, reply);
   }
 

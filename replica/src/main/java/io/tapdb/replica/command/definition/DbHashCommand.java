@@ -51,9 +51,7 @@ public final class DbHashCommand extends Command {
         data.engine().listings().digests(invocation.database(), names, invocation.operation());
     DocWriter reply = new DocWriter().put("host", process.hostAndPort()).open("collections");
     digests.byName().forEach(reply::put);
-    reply.close().openArray("capped");
-    digests.capped().forEach(reply::add);
-    reply.close().open("uuids");
+    reply.close().putTexts("capped", digests.capped()).open("uuids");
     digests.uuids().forEach(reply::put);
     invocation.reply(
         reply

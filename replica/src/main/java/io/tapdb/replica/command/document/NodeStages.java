@@ -92,9 +92,7 @@ public final class NodeStages {
   /** The request with these rows as input, instead of its first {@code without} stages. */
   private static AggregateRequest over(List<Doc> rows, AggregateRequest request, int without) {
     DocWriter pipeline = DocWriter.array();
-    pipeline.addOpen().open("$documents").openArray("$literal");
-    rows.forEach(pipeline::add);
-    pipeline.close().close().close();
+    pipeline.addOpen().open("$documents").putDocs("$literal", rows).close().close();
     FieldCursor stage = request.pipeline().doc().fields();
     for (int i = 0; stage.next(); i++) {
       if (i >= without) {

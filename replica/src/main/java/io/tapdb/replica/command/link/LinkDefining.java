@@ -128,9 +128,7 @@ final class LinkDefining {
   private Doc remarks() {
     DocWriter reply = new DocWriter(16);
     if (!warnings.isEmpty()) {
-      reply.openArray("warnings");
-      warnings.forEach(reply::add);
-      reply.close();
+      reply.putTexts("warnings", warnings);
     }
     return reply.build();
   }

@@ -188,9 +188,7 @@ public final class HelloCommand extends Command {
       }
     }
     if (!common.isEmpty()) {
-      reply.openArray("compression");
-      common.forEach(reply::add);
-      reply.close();
+      reply.putTexts("compression", common);
     }
   }
 

@@ -66,23 +66,22 @@ final class RepairUsersAndRolesCommand extends Command {
 
   /** The reply may never arrive, and a second run cannot tell what the first has found. */
   private List<String> logged(Namespace collection, List<String> lost) {
-    DocWriter facts = new DocWriter().put("namespace", collection.toString()).openArray("lost");
-    lost.forEach(facts::add);
+    DocWriter facts =
+        new DocWriter().put("namespace", collection.toString()).putTexts("lost", lost);
     log.warn(
         NodeLog.Component.ACCESS,
         LOG_REBUILDING,
         "Rebuilding a damaged collection of users or roles",
-        facts.close());
+        facts);
     return lost;
   }
 
   private static DocWriter reply(Map<Namespace, List<String>> lost) {
     DocWriter reply = new DocWriter().openArray("repaired");
     lost.keySet().forEach(each -> reply.add(each.toString()));
-    reply.close().openArray("lostUsers");
-    lost.getOrDefault(User.STORED, List.of()).forEach(reply::add);
-    reply.close().openArray("lostRoles");
-    lost.getOrDefault(Role.STORED, List.of()).forEach(reply::add);
-    return reply.close();
+    return reply
+        .close()
+        .putTexts("lostUsers", lost.getOrDefault(User.STORED, List.of()))
+        .putTexts("lostRoles", lost.getOrDefault(Role.STORED, List.of()));
   }
 }

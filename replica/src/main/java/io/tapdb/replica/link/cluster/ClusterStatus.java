@@ -105,9 +105,7 @@ public final class ClusterStatus {
         .put("lagSeconds", link.lag() == null ? Value.NULL : Value.of(link.lag().seconds()))
         .putCount("lastFinishedTaskId", link.row().task());
     replication.progress().write(link.row(), reply);
-    reply.openArray("tasks");
-    TaskRows.of(link, tasks).forEach(reply::add);
-    reply.close();
+    reply.putDocs("tasks", TaskRows.of(link, tasks));
     link.writeSkipped(reply);
     metrics(link, seconds);
   }
@@ -149,9 +147,10 @@ public final class ClusterStatus {
       if (ReplicaNote.isOfReplica(reader)) {
         ReplicaNote note = new ReplicaNote(reader.note());
         note.write(reply.addOpen().put("name", reader.name()).put("label", note.label(reader)));
-        reply.putDate("lastPullTime", reader.lastSeenMillis()).openArray("tasks");
-        tasksOf(note).forEach(reply::add);
-        reply.close().close();
+        reply
+            .putDate("lastPullTime", reader.lastSeenMillis())
+            .putDocs("tasks", tasksOf(note))
+            .close();
       }
     }
     reply.close();

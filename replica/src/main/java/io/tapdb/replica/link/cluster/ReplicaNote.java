@@ -28,20 +28,9 @@ record ReplicaNote(Doc note) {
             .put(FormerPosition.FIELD, status.row().notes().get(FormerPosition.FIELD))
             .openArray("tasks");
     for (Doc task : TaskRows.of(status, MAX_TASKS)) {
-      note.add(task.length() > MAX_TASK_BYTES ? withoutDetails(task) : task);
+      note.add(task.length() > MAX_TASK_BYTES ? task.without("details") : task);
     }
     return note.close().build();
-  }
-
-  private static Doc withoutDetails(Doc task) {
-    DocWriter rest = new DocWriter();
-    FieldCursor field = task.fields();
-    while (field.next()) {
-      if (!field.nameIs("details")) {
-        rest.copy(field);
-      }
-    }
-    return rest.build();
   }
 
   /** Whether a reader of this set's feeds is a replica. */

@@ -30,7 +30,7 @@ public record CopiedReader(String name, OptionalLong after) {
 
   static void write(List<CopiedReader> readers, DocWriter about) {
     if (!readers.isEmpty()) {
-      FeedFormat.putDocs(about, FIELD, readers.stream().map(CopiedReader::toDoc).toList());
+      about.putDocs(FIELD, readers.stream().map(CopiedReader::toDoc).toList());
     }
   }
 

@@ -9,7 +9,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.OpTime;
-import java.util.List;
 
 /** What the formats of feeds share. Whatever is malformed in them is a protocol error. */
 final class FeedFormat {
@@ -39,18 +38,6 @@ final class FeedFormat {
 
   static DocWriter put(DocWriter into, String name, OpTime opTime) {
     return into.open(name).putTimestamp("ts", opTime.timestamp()).put("t", opTime.term()).close();
-  }
-
-  static DocWriter putTexts(DocWriter into, String name, List<String> texts) {
-    into.openArray(name);
-    texts.forEach(into::add);
-    return into.close();
-  }
-
-  static DocWriter putDocs(DocWriter into, String name, List<Doc> documents) {
-    into.openArray(name);
-    documents.forEach(into::add);
-    return into.close();
   }
 
   /** The fields {@code ts} and {@code t}. */

@@ -88,7 +88,7 @@ public final class FeedHolds {
 
     Doc toDoc() {
       DocWriter row = new DocWriter().put("_id", name).put("target", target);
-      FeedFormat.put(FeedFormat.putTexts(row, "namespaces", namespaces), "held", held);
+      FeedFormat.put(row.putTexts("namespaces", namespaces), "held", held);
       row.putDate("lastSeen", lastSeenMillis).put("note", note);
       return (user.isEmpty() ? row : row.put("user", user)).build();
     }

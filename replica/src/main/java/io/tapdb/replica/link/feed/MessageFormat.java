@@ -27,7 +27,7 @@ final class MessageFormat {
     for (FeedEntry entry : message.entries()) {
       reply.addOpen().putTimestamp("ts", entry.opTime().timestamp());
       reply.put("t", entry.opTime().term()).putDate("wall", entry.wallMillis());
-      FeedFormat.putDocs(reply, "ops", entry.operations()).close();
+      reply.putDocs("ops", entry.operations()).close();
     }
     reply.close();
     if (message.range() != null) {
@@ -36,7 +36,9 @@ final class MessageFormat {
     reply.put("passed", message.passed()).putTimestamp("exactFrom", message.exactFrom());
     reply.openArray("collections");
     message.definitions().collections().forEach(each -> write(each, reply.addOpen()).close());
-    return FeedFormat.putDocs(reply.close(), "views", message.definitions().views())
+    return reply
+        .close()
+        .putDocs("views", message.definitions().views())
         .put("dropped", message.definitions().dropped())
         .put("about", message.about());
   }
@@ -57,7 +59,7 @@ final class MessageFormat {
   private static DocWriter write(FeedOrigin origin, DocWriter into) {
     into.put("setName", origin.setName()).put("setId", origin.setId());
     into.put("process", origin.process()).put("me", origin.me()).put("primary", origin.primary());
-    FeedFormat.putTexts(into, "members", origin.members());
+    into.putTexts("members", origin.members());
     return FeedFormat.put(into, "committed", origin.committed());
   }
 
@@ -75,7 +77,7 @@ final class MessageFormat {
     into.put("uuid", CollectionEntry.valueOf(collection.uuid()));
     into.put("db", collection.namespace().database());
     into.put("name", collection.namespace().collection()).put("options", collection.options());
-    return FeedFormat.putDocs(into, "indexes", collection.indexes())
+    return into.putDocs("indexes", collection.indexes())
         .put("documents", collection.documents())
         .put("bytes", collection.bytes())
         .put("lastRecordId", collection.lastRecordId())

@@ -25,7 +25,8 @@ final class RequestFormat {
     switch (request.subject()) {
       case FeedSubject.OneCollection one -> write(one, command.open("collection")).close();
       case FeedSubject.Databases databases ->
-          FeedFormat.putTexts(command, "databases", databases.names())
+          command
+              .putTexts("databases", databases.names())
               .put("ofReplica", databases.ofReplica() ? Value.of(true) : Value.MISSING);
     }
     write(request.position(), command);
@@ -44,7 +45,7 @@ final class RequestFormat {
 
   private static DocWriter write(FeedSubject.OneCollection one, DocWriter into) {
     into.put("ns", one.namespace().toString()).put("filter", one.filter());
-    return FeedFormat.putTexts(into, "fields", one.fields())
+    return into.putTexts("fields", one.fields())
         .put("start", one.start().kind().name())
         .put("startAt", one.start().value())
         .put("deletes", one.deletes().name())

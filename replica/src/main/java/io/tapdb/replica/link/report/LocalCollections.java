@@ -60,7 +60,7 @@ final class LocalCollections {
   }
 
   private static List<String> localIn(Doc part) {
-    return ReportRows.of(part, "collections").stream()
+    return part.get("collections").doc().documents().stream()
         .map(row -> row.get("ns").string())
         .filter(name -> name.startsWith("local."))
         .toList();

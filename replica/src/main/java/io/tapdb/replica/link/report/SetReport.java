@@ -45,7 +45,7 @@ final class SetReport {
 
   /** The rows that count: all of the leading member, and the local ones of the others. */
   private List<Doc> counted(Doc report, String array, String field) {
-    return ReportRows.of(report, array).stream()
+    return report.get(array).doc().documents().stream()
         .filter(row -> host(report).equals(host(leading)) || isLocal(row, field))
         .toList();
   }
@@ -69,11 +69,11 @@ final class SetReport {
     Map<String, List<String>> holders = new TreeMap<>();
     Map<String, Long> lost = new TreeMap<>();
     for (Doc report : members) {
-      for (Doc row : ReportRows.of(report, "collections")) {
+      for (Doc row : report.get("collections").doc().documents()) {
         String name = row.get("ns").string();
         holders.computeIfAbsent(name, any -> new ArrayList<>()).add(host(report));
       }
-      for (Doc row : ReportRows.of(report, "lost")) {
+      for (Doc row : report.get("lost").doc().documents()) {
         lost.merge(row.get("ns").string(), Numbers.toLong(row.get("documents")), Long::sum);
       }
     }

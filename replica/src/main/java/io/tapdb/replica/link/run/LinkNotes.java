@@ -2,7 +2,6 @@
 package io.tapdb.replica.link.run;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkRow;
@@ -21,13 +20,7 @@ public final class LinkNotes {
 
   /** The row with one field of its notes replaced; a missing value removes it. */
   public static LinkRow with(LinkRow row, String name, Value value) {
-    DocWriter notes = new DocWriter();
-    FieldCursor field = row.notes().fields();
-    while (field.next()) {
-      if (!field.name().equals(name)) {
-        notes.copy(field);
-      }
-    }
+    DocWriter notes = new DocWriter().copyAllBut(row.notes(), name);
     return row.withNotes(notes.put(name, value).build());
   }
 

@@ -97,9 +97,10 @@ final class Upstream implements FeedGate {
 
   /** A collection of another set, as a link names it. */
   private static Doc elsewhere(OriginName from) {
-    DocWriter place = new DocWriter().put("ns", from.namespace().toString()).openArray("hosts");
-    from.hosts().forEach(place::add);
-    return place.close().build();
+    return new DocWriter()
+        .put("ns", from.namespace().toString())
+        .putTexts("hosts", from.hosts())
+        .build();
   }
 
   private static Value array(List<Doc> places) {
