@@ -3,7 +3,6 @@ package io.tapdb.replica;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Rows;
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.oplog.OpTime;
@@ -353,18 +352,12 @@ public final class ReplicaNode implements AutoCloseable {
         .begin(
             context.parameters().shutdownMillis.get(),
             true,
-            new AdminReply() {
-              @Override
-              public void done(String note) {
-                gone.run();
-              }
-
-              @Override
-              public void refused(TapdbException why) {
-                // no other member to hand over to
-                gone.run();
-              }
-            });
+            AdminReply.of(
+                note -> gone.run(),
+                why -> {
+                  // no other member to hand over to
+                  gone.run();
+                }));
   }
 
   /** Ends requests, flushes everything and closes the files. */

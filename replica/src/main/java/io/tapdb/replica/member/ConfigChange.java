@@ -106,19 +106,15 @@ final class ConfigChange {
 
   /** Wraps an answer so that it also ends the change; called on any thread. */
   private AdminReply ending(AdminReply answer) {
-    return new AdminReply() {
-      @Override
-      public void done(String note) {
-        member.execute(() -> busy = false);
-        answer.done(note);
-      }
-
-      @Override
-      public void refused(TapdbException why) {
-        member.execute(() -> busy = false);
-        answer.refused(why);
-      }
-    };
+    return AdminReply.of(
+        note -> {
+          member.execute(() -> busy = false);
+          answer.done(note);
+        },
+        why -> {
+          member.execute(() -> busy = false);
+          answer.refused(why);
+        });
   }
 
   /**

@@ -181,22 +181,16 @@ final class ElectionMessages {
         to,
         BsonDocuments.bytes(effect.question().toBson()),
         effect.timeoutMillis(),
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            events.accept(voteEvent(effect, reply));
-          }
-
-          @Override
-          public void failed(String reason) {
-            log.debug(
-                NodeLog.Component.ELECTION,
-                LOG_NO_VOTE,
-                "A vote request failed",
-                () -> of(to).put("reason", reason));
-            events.accept(new Event.VoteFailed(effect.memberId(), effect.round()));
-          }
-        });
+        Peers.ReplyListener.of(
+            reply -> events.accept(voteEvent(effect, reply)),
+            reason -> {
+              log.debug(
+                  NodeLog.Component.ELECTION,
+                  LOG_NO_VOTE,
+                  "A vote request failed",
+                  () -> of(to).put("reason", reason));
+              events.accept(new Event.VoteFailed(effect.memberId(), effect.round()));
+            }));
   }
 
   private static Event voteEvent(Effect.AskVote effect, Doc reply) {
@@ -232,19 +226,13 @@ final class ElectionMessages {
         to,
         command,
         STEP_UP_MILLIS,
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            if (!isOk(reply)) {
-              events.accept(new Event.StepUpRefused(memberId));
-            }
-          }
-
-          @Override
-          public void failed(String reason) {
-            events.accept(new Event.StepUpRefused(memberId));
-          }
-        });
+        Peers.ReplyListener.of(
+            reply -> {
+              if (!isOk(reply)) {
+                events.accept(new Event.StepUpRefused(memberId));
+              }
+            },
+            reason -> events.accept(new Event.StepUpRefused(memberId))));
   }
 
   /** Sends {@code hello} to test the connection. */
@@ -253,20 +241,15 @@ final class ElectionMessages {
         to,
         new DocWriter().put("hello", 1).build(),
         timeoutMillis,
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            // any answer shows that it is reachable
-            answer.done("");
-          }
-
-          @Override
-          public void failed(String reason) {
-            answer.refused(
-                new TapdbException(
-                    ErrorCode.HOST_UNREACHABLE, to + " cannot be reached: " + reason));
-          }
-        });
+        Peers.ReplyListener.of(
+            reply -> {
+              // any answer shows that it is reachable
+              answer.done("");
+            },
+            reason ->
+                answer.refused(
+                    new TapdbException(
+                        ErrorCode.HOST_UNREACHABLE, to + " cannot be reached: " + reason))));
   }
 
   static boolean isOk(Doc reply) {

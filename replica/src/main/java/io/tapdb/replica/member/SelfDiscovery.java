@@ -104,17 +104,9 @@ final class SelfDiscovery {
           host,
           hello,
           ANSWER_MILLIS,
-          new Peers.ReplyListener() {
-            @Override
-            public void replied(Doc reply) {
-              loop.execute(() -> answered(host, isOurs(reply)));
-            }
-
-            @Override
-            public void failed(String reason) {
-              loop.execute(Round.this::failed);
-            }
-          });
+          Peers.ReplyListener.of(
+              reply -> loop.execute(() -> answered(host, isOurs(reply))),
+              reason -> loop.execute(Round.this::failed)));
     }
 
     private boolean isOurs(Doc reply) {

@@ -248,20 +248,13 @@ public final class FeatureLevels {
     private void claim() {
       member.requireLevel(
           level,
-          new AdminReply() {
-            @Override
-            public void done(String note) {
-              onData(Raise.this::write);
-            }
-
-            @Override
-            public void refused(TapdbException why) {
-              refused.accept(
-                  why.code() == ErrorCode.NOT_IMPLEMENTED
-                      ? new TapdbException(why.code(), need() + why.getMessage())
-                      : why);
-            }
-          });
+          AdminReply.of(
+              note -> onData(Raise.this::write),
+              why ->
+                  refused.accept(
+                      why.code() == ErrorCode.NOT_IMPLEMENTED
+                          ? new TapdbException(why.code(), need() + why.getMessage())
+                          : why)));
     }
 
     private String need() {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.node;
 
-import io.tapdb.document.TapdbException;
 import io.tapdb.election.core.Event;
 import io.tapdb.replica.port.AdminReply;
 
@@ -40,17 +39,7 @@ public final class ShutdownSequence {
     node.member()
         .ask(
             token -> new Event.ShutdownAsked(token, seconds, force),
-            new AdminReply() {
-              @Override
-              public void done(String note) {
-                depart(answer);
-              }
-
-              @Override
-              public void refused(TapdbException why) {
-                answer.refused(why);
-              }
-            });
+            AdminReply.of(note -> depart(answer), answer::refused));
   }
 
   private void depart(AdminReply answer) {

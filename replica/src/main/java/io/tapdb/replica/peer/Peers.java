@@ -34,6 +34,21 @@ public interface Peers {
      * @param reason for the log and for {@code lastHeartbeatMessage}
      */
     void failed(String reason);
+
+    /** A listener made of two callbacks. */
+    static ReplyListener of(Consumer<Doc> replied, Consumer<String> failed) {
+      return new ReplyListener() {
+        @Override
+        public void replied(Doc reply) {
+          replied.accept(reply);
+        }
+
+        @Override
+        public void failed(String reason) {
+          failed.accept(reason);
+        }
+      };
+    }
   }
 
   /**

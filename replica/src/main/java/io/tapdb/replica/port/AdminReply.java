@@ -2,6 +2,7 @@
 package io.tapdb.replica.port;
 
 import io.tapdb.document.TapdbException;
+import java.util.function.Consumer;
 
 /** Called once with the outcome of a request to the member; on any thread. */
 public interface AdminReply {
@@ -14,4 +15,19 @@ public interface AdminReply {
 
   /** The request failed. */
   void refused(TapdbException why);
+
+  /** An answer made of two callbacks. */
+  static AdminReply of(Consumer<String> done, Consumer<TapdbException> refused) {
+    return new AdminReply() {
+      @Override
+      public void done(String note) {
+        done.accept(note);
+      }
+
+      @Override
+      public void refused(TapdbException why) {
+        refused.accept(why);
+      }
+    };
+  }
 }

@@ -130,21 +130,15 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         PROBE,
         PROBE_MILLIS,
-        new ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            if (reply.get("code").sameBytes(TOO_OLD.get("code"))) {
-              listener.replied(TOO_OLD);
-            } else {
-              listener.failed(reason);
-            }
-          }
-
-          @Override
-          public void failed(String other) {
-            listener.failed(reason);
-          }
-        });
+        ReplyListener.of(
+            reply -> {
+              if (reply.get("code").sameBytes(TOO_OLD.get("code"))) {
+                listener.replied(TOO_OLD);
+              } else {
+                listener.failed(reason);
+              }
+            },
+            other -> listener.failed(reason)));
   }
 
   /** The reply for a connection that failed over its login; null for other failures. */

@@ -137,17 +137,8 @@ public final class SimClient {
   private void askForPrimary() {
     int asked = anybody();
     Peers.ReplyListener listener =
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            received(asked, reply);
-          }
-
-          @Override
-          public void failed(String reason) {
-            thinkFor(BETWEEN_HELLOS_MILLIS);
-          }
-        };
+        Peers.ReplyListener.of(
+            reply -> received(asked, reply), reason -> thinkFor(BETWEEN_HELLOS_MILLIS));
     world
         .network()
         .request(
@@ -183,23 +174,19 @@ public final class SimClient {
   /** Sends a command for that database; the next one follows its reply. */
   void send(int to, String database, Doc command, Consumer<Doc> onReply, Runnable onFailure) {
     Peers.ReplyListener listener =
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            if (to == primary && Replies.isRefusedForNow(reply)) {
+        Peers.ReplyListener.of(
+            reply -> {
+              if (to == primary && Replies.isRefusedForNow(reply)) {
+                primary = NOBODY;
+              }
+              onReply.accept(reply);
+              think();
+            },
+            reason -> {
               primary = NOBODY;
-            }
-            onReply.accept(reply);
-            think();
-          }
-
-          @Override
-          public void failed(String reason) {
-            primary = NOBODY;
-            onFailure.run();
-            think();
-          }
-        };
+              onFailure.run();
+              think();
+            });
     world
         .network()
         .request(run, to, new SimNetwork.Request(database, command, COMMAND_MILLIS), listener);

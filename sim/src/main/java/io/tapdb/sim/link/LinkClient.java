@@ -56,17 +56,11 @@ final class LinkClient {
             set.operator(),
             to.place(),
             new SimNetwork.Request(database, command, TIMEOUT_MILLIS),
-            new Peers.ReplyListener() {
-              @Override
-              public void replied(Doc reply) {
-                onReply.accept(reply);
-              }
-
-              @Override
-              public void failed(String reason) {
-                onReply.accept(new DocWriter().put("code", UNKNOWN).put("errmsg", reason).build());
-              }
-            });
+            Peers.ReplyListener.of(
+                onReply,
+                reason ->
+                    onReply.accept(
+                        new DocWriter().put("code", UNKNOWN).put("errmsg", reason).build())));
   }
 
   SimMember anyHost() {

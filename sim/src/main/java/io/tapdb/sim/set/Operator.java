@@ -34,17 +34,7 @@ final class Operator {
         run,
         to.place(),
         new SimNetwork.Request(database, command, TIMEOUT_MILLIS),
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            onReply.accept(reply);
-          }
-
-          @Override
-          public void failed(String reason) {
-            onReply.accept(null);
-          }
-        });
+        Peers.ReplyListener.of(onReply, reason -> onReply.accept(null)));
   }
 
   static boolean isOk(Doc reply) {

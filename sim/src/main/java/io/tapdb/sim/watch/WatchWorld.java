@@ -30,20 +30,7 @@ public record WatchWorld(
   /** Sends a command; the reply is null if there was none. */
   void send(ProcessRun from, int to, SimNetwork.Request request, Consumer<Doc> onReply) {
     network.request(
-        from,
-        to,
-        request,
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            onReply.accept(reply);
-          }
-
-          @Override
-          public void failed(String reason) {
-            onReply.accept(null);
-          }
-        });
+        from, to, request, Peers.ReplyListener.of(onReply, reason -> onReply.accept(null)));
   }
 
   static boolean isOk(Doc reply) {

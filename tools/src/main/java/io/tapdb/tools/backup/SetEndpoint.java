@@ -158,19 +158,13 @@ final class SetEndpoint implements Endpoint {
         host,
         command,
         millis,
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            answer.complete(reply);
-          }
-
-          @Override
-          public void failed(String reason) {
-            int code = ErrorCode.HOST_UNREACHABLE.code();
-            answer.complete(
-                new DocWriter().put("code", code).put("errmsg", host + ": " + reason).build());
-          }
-        });
+        Peers.ReplyListener.of(
+            answer::complete,
+            reason -> {
+              int code = ErrorCode.HOST_UNREACHABLE.code();
+              answer.complete(
+                  new DocWriter().put("code", code).put("errmsg", host + ": " + reason).build());
+            }));
     Doc reply = answer.join();
     if (reply.has("errmsg")) {
       throw Endpoint.error(reply);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.admin;
 
-import io.tapdb.document.TapdbException;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -48,17 +47,11 @@ public final class ShutdownCommand extends Command {
     leave.begin(
         Math.min(seconds, Integer.MAX_VALUE / 1000) * 1000,
         force,
-        new AdminReply() {
-          @Override
-          public void done(String note) {
-            invocation.replyOk();
-            process.shutDown(0);
-          }
-
-          @Override
-          public void refused(TapdbException why) {
-            invocation.fail(why);
-          }
-        });
+        AdminReply.of(
+            note -> {
+              invocation.replyOk();
+              process.shutDown(0);
+            },
+            invocation::fail));
   }
 }

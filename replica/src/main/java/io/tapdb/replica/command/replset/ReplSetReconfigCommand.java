@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.replset;
 
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -65,37 +64,27 @@ public final class ReplSetReconfigCommand extends SetCommand {
   private AdminReply audited(Invocation invocation, SetConfig present, Doc wanted) {
     Doc old = BsonDocuments.bytes(present.toPublicBson());
     AdminReply answer = answer(invocation);
-    return new AdminReply() {
-      @Override
-      public void done(String note) {
-        audit.reconfigured(invocation.operation(), old, wanted, 0);
-        answer.done(note);
-      }
-
-      @Override
-      public void refused(TapdbException why) {
-        audit.reconfigured(invocation.operation(), old, wanted, why.code().code());
-        answer.refused(why);
-      }
-    };
+    return AdminReply.of(
+        note -> {
+          audit.reconfigured(invocation.operation(), old, wanted, 0);
+          answer.done(note);
+        },
+        why -> {
+          audit.reconfigured(invocation.operation(), old, wanted, why.code().code());
+          answer.refused(why);
+        });
   }
 
   private AdminReply warning(String missing, AdminReply answer) {
-    return new AdminReply() {
-      @Override
-      public void done(String note) {
-        log.warn(
-            NodeLog.Component.REPL,
-            LOG_NO_PORT,
-            "The new configuration has a member without a port",
-            new DocWriter().put("note", missing));
-        answer.done(note.isEmpty() ? missing : note + ". " + missing);
-      }
-
-      @Override
-      public void refused(TapdbException why) {
-        answer.refused(why);
-      }
-    };
+    return AdminReply.of(
+        note -> {
+          log.warn(
+              NodeLog.Component.REPL,
+              LOG_NO_PORT,
+              "The new configuration has a member without a port",
+              new DocWriter().put("note", missing));
+          answer.done(note.isEmpty() ? missing : note + ". " + missing);
+        },
+        answer::refused);
   }
 }

@@ -123,16 +123,6 @@ abstract class SetCommand extends Command {
    * @param reply makes the reply from the note, which may be empty
    */
   static AdminReply answer(Invocation invocation, Function<String, DocWriter> reply) {
-    return new AdminReply() {
-      @Override
-      public void done(String note) {
-        invocation.reply(reply.apply(note));
-      }
-
-      @Override
-      public void refused(TapdbException why) {
-        invocation.fail(why);
-      }
-    };
+    return AdminReply.of(note -> invocation.reply(reply.apply(note)), invocation::fail);
   }
 }

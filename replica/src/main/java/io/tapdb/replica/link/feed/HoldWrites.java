@@ -81,17 +81,13 @@ final class HoldWrites {
   void forward(FeedHolds.Row row) {
     Doc command = new DocWriter().put(FeedHolds.COMMAND, row.toDoc()).build();
     Peers.ReplyListener ignored =
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            // the row is sent again while it differs from the stored one
-          }
-
-          @Override
-          public void failed(String reason) {
-            // likewise
-          }
-        };
+        Peers.ReplyListener.of(
+            reply -> {
+              // the row is sent again while it differs from the stored one
+            },
+            reason -> {
+              // likewise
+            });
     context
         .member()
         .view()

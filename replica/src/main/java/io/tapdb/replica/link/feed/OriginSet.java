@@ -77,17 +77,13 @@ public final class OriginSet implements FeedSource {
         host,
         PING,
         MIN_TIMEOUT_MILLIS,
-        new Peers.ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            ifSlow.run();
-          }
-
-          @Override
-          public void failed(String reason) {
-            // unreachable, not slow
-          }
-        });
+        Peers.ReplyListener.of(
+            reply -> {
+              ifSlow.run();
+            },
+            reason -> {
+              // unreachable, not slow
+            }));
   }
 
   /** The calls for one request, one after the other. */
