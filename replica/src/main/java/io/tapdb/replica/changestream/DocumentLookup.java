@@ -14,27 +14,12 @@ import java.util.function.LongSupplier;
 /**
  * Adds to change events the documents that the oplog does not have: the current one, or those
  * before and after the change.
+ *
+ * @param committed the timestamp of the commit point
  */
-final class DocumentLookup {
+record DocumentLookup(
+    NodeData data, LongSupplier committed, StreamRequest request, LeadingFilter filter) {
   private static final int MAX_BYTES = 1 << 16;
-
-  private final NodeData data;
-  private final LongSupplier committed;
-  private final StreamRequest request;
-  private final LeadingFilter filter;
-
-  /**
-   * The lookup of a stream.
-   *
-   * @param committed the timestamp of the commit point
-   */
-  DocumentLookup(
-      NodeData data, LongSupplier committed, StreamRequest request, LeadingFilter filter) {
-    this.filter = filter;
-    this.data = data;
-    this.committed = committed;
-    this.request = request;
-  }
 
   /**
    * The event of a change with all documents that the client asked for; as it is if the client's

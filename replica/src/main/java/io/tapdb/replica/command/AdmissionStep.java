@@ -4,13 +4,7 @@ package io.tapdb.replica.command;
 import io.tapdb.replica.port.OperationTimes;
 
 /** Refuses a request that was stopped while it waited, or that this member must not run. */
-public final class AdmissionStep implements Step {
-  private final Admission admission;
-
-  public AdmissionStep(Admission admission) {
-    this.admission = admission;
-  }
-
+public record AdmissionStep(Admission admission) implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     invocation.operation().ended(OperationTimes.Part.QUEUE);

@@ -20,7 +20,13 @@ import io.tapdb.replica.session.ClusterClock;
 /**
  * Delays a read until this member has applied the oplog up to the cluster time in its read concern.
  */
-public final class ClusterTimeWaitStep implements Step {
+public record ClusterTimeWaitStep(
+    NodeData data,
+    Membership member,
+    ClusterClock clock,
+    ReadConcern readConcern,
+    Watching watching)
+    implements Step {
   private static final long ANY_TIME = 0;
   private static final Doc MESSAGE = new DocWriter().put("msg", "a read waits for it").build();
 
@@ -37,25 +43,6 @@ public final class ClusterTimeWaitStep implements Step {
           }
         }
       };
-
-  private final NodeData data;
-  private final Membership member;
-  private final ClusterClock clock;
-  private final ReadConcern readConcern;
-  private final Watching watching;
-
-  public ClusterTimeWaitStep(
-      NodeData data,
-      Membership member,
-      ClusterClock clock,
-      ReadConcern readConcern,
-      Watching watching) {
-    this.data = data;
-    this.member = member;
-    this.clock = clock;
-    this.readConcern = readConcern;
-    this.watching = watching;
-  }
 
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {

@@ -14,17 +14,8 @@ import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.Workers;
 
 /** Fails or delays requests, or closes their connections, as the fail points of a test say. */
-public final class FailPointStep implements Step {
-  private final FailPoints failPoints;
-  private final OperationRegistry operations;
-  private final Workers workers;
-
-  public FailPointStep(FailPoints failPoints, OperationRegistry operations, Workers workers) {
-    this.failPoints = failPoints;
-    this.operations = operations;
-    this.workers = workers;
-  }
-
+public record FailPointStep(FailPoints failPoints, OperationRegistry operations, Workers workers)
+    implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     if (failPoints.isQuiet() || invocation.spec().name().equals("configureFailPoint")) {

@@ -2,13 +2,7 @@
 package io.tapdb.replica.command;
 
 /** Checks the fields that any request may have, and sets its time limit. */
-public final class FieldsStep implements Step {
-  private final boolean inSet;
-
-  public FieldsStep(boolean inSet) {
-    this.inSet = inSet;
-  }
-
+public record FieldsStep(boolean inSet) implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     invocation.fields(GenericFields.prepare(invocation.spec(), invocation.operation(), inSet));

@@ -9,22 +9,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.function.Consumer;
 
-/** Ends requests that fail because of a fault in the node, and logs the fault. */
-public final class InternalErrors {
+/**
+ * Ends requests that fail because of a fault in the node, and logs the fault.
+ *
+ * @param onFault called for broken invariants, which stop the node
+ */
+public record InternalErrors(NodeLog log, Consumer<Throwable> onFault) {
   private static final int LOG_INTERNAL_ERROR = 7310001;
-
-  private final NodeLog log;
-  private final Consumer<Throwable> onFault;
-
-  /**
-   * Logs to that log.
-   *
-   * @param onFault called for broken invariants, which stop the node
-   */
-  public InternalErrors(NodeLog log, Consumer<Throwable> onFault) {
-    this.log = log;
-    this.onFault = onFault;
-  }
 
   void fail(Invocation invocation, RuntimeException broken) {
     report(invocation, broken);

@@ -7,17 +7,8 @@ import io.tapdb.replica.concern.ReadConcern;
 import io.tapdb.replica.data.NodeData;
 
 /** Has a linearizable read prove, before its reply, that this member was the primary. */
-public final class LinearizableStep implements Step {
-  private final ReadConcern readConcern;
-  private final NodeData data;
-  private final ConcernWaiters waiters;
-
-  public LinearizableStep(ReadConcern readConcern, NodeData data, ConcernWaiters waiters) {
-    this.readConcern = readConcern;
-    this.data = data;
-    this.waiters = waiters;
-  }
-
+public record LinearizableStep(ReadConcern readConcern, NodeData data, ConcernWaiters waiters)
+    implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     if (invocation.fields().hasReadConcern()

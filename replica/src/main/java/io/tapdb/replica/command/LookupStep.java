@@ -9,17 +9,9 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.node.OpCounters;
 
 /** Finds the command that a request names, and checks that it can run on that database. */
-public final class LookupStep implements Step {
+public record LookupStep(CommandTable commands, OpCounters counters) implements Step {
   /** The database of users that an external service authenticates; it has no data. */
   private static final String EXTERNAL = "$external";
-
-  private final CommandTable commands;
-  private final OpCounters counters;
-
-  public LookupStep(CommandTable commands, OpCounters counters) {
-    this.commands = commands;
-    this.counters = counters;
-  }
 
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {

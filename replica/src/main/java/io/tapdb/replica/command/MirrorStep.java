@@ -4,13 +4,7 @@ package io.tapdb.replica.command;
 import io.tapdb.replica.mirroredread.ReadMirror;
 
 /** Passes reads to the mirror, which sends a sample of them to other members. */
-public final class MirrorStep implements Step {
-  private final ReadMirror mirror;
-
-  public MirrorStep(ReadMirror mirror) {
-    this.mirror = mirror;
-  }
-
+public record MirrorStep(ReadMirror mirror) implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     if (invocation.spec().has(CommandSpec.Trait.MIRRORED)) {

@@ -5,13 +5,7 @@ import io.tapdb.document.WouldBlock;
 import io.tapdb.replica.session.TransactionUse;
 
 /** Moves a request to a worker thread unless its command can run on the thread that it is on. */
-public final class PlacementStep implements Step {
-  private final RequestQueue queue;
-
-  public PlacementStep(RequestQueue queue) {
-    this.queue = queue;
-  }
-
+public record PlacementStep(RequestQueue queue) implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     return switch (placement(invocation)) {

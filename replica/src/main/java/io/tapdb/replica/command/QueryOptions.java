@@ -13,17 +13,7 @@ import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.Limits;
 
 /** The options of queries, by the limits and parameters of the node and the request's fields. */
-public final class QueryOptions {
-  private final Limits limits;
-  private final Parameters parameters;
-  private final ReadConcern concern;
-
-  public QueryOptions(Limits limits, Parameters parameters, ReadConcern concern) {
-    this.limits = limits;
-    this.parameters = parameters;
-    this.concern = concern;
-  }
-
+public record QueryOptions(Limits limits, Parameters parameters, ReadConcern concern) {
   /** The options of a query that sees the newest data. */
   public FindRequest.Options newest(boolean allowDiskUse, boolean tailable) {
     long memory = Math.min(limits.sortBytes(), parameters.sortMemoryBytes.get());

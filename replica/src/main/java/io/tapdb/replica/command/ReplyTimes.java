@@ -12,19 +12,8 @@ import io.tapdb.replica.session.ClusterClock;
  * Adds the cluster time and the operation time to replies, for causal consistency. Clients that use
  * sessions or send a cluster time get them.
  */
-public final class ReplyTimes {
-  private final ClusterClock clock;
-  private final NodeData data;
-  private final Membership member;
-  private final ReadConcern readConcern;
-
-  public ReplyTimes(ClusterClock clock, NodeData data, Membership member, ReadConcern readConcern) {
-    this.clock = clock;
-    this.data = data;
-    this.member = member;
-    this.readConcern = readConcern;
-  }
-
+public record ReplyTimes(
+    ClusterClock clock, NodeData data, Membership member, ReadConcern readConcern) {
   /** Adds the times to a reply. */
   void write(Invocation invocation, DocWriter reply) {
     if (invocation.includesTimes()) {

@@ -5,13 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.replica.port.Workers;
 
 /** Hands new requests to worker threads; the number of waiting requests is limited. */
-public final class RequestQueue {
-  private final Workers workers;
-
-  public RequestQueue(Workers workers) {
-    this.workers = workers;
-  }
-
+public record RequestQueue(Workers workers) {
   /**
    * Runs a task on a worker.
    *

@@ -4,13 +4,7 @@ package io.tapdb.replica.command;
 import io.tapdb.replica.data.NodeData;
 
 /** The last step: runs the command, and keeps the data open meanwhile if it uses them. */
-public final class RunStep implements Step {
-  private final NodeData data;
-
-  public RunStep(NodeData data) {
-    this.data = data;
-  }
-
+public record RunStep(NodeData data) implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     Command command = invocation.found();

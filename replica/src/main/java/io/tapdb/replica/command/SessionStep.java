@@ -8,17 +8,8 @@ import io.tapdb.replica.session.Sessions;
 import io.tapdb.replica.session.TransactionFields;
 
 /** Records which session a request belongs to, and that the session is in use. */
-public final class SessionStep implements Step {
-  private final Sessions sessions;
-  private final OpenTransactions transactions;
-  private final boolean inSet;
-
-  public SessionStep(Sessions sessions, OpenTransactions transactions, boolean inSet) {
-    this.transactions = transactions;
-    this.sessions = sessions;
-    this.inSet = inSet;
-  }
-
+public record SessionStep(Sessions sessions, OpenTransactions transactions, boolean inSet)
+    implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     if (invocation.clearance() == Clearance.ANONYMOUS) {

@@ -8,14 +8,8 @@ import io.tapdb.replica.port.OperationTimes;
 import io.tapdb.replica.port.RunningOperation;
 
 /** While other members lag, delays users' writes until they get a flow control ticket. */
-public final class TicketStep implements Step {
+public record TicketStep(FlowControl flow) implements Step {
   private static final String LOCAL = "local";
-
-  private final FlowControl flow;
-
-  public TicketStep(FlowControl flow) {
-    this.flow = flow;
-  }
 
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {

@@ -11,15 +11,7 @@ import io.tapdb.replica.session.TransactionUse;
  * Has the requests of a transaction run one after another, and the first transaction of a set wait
  * until all members can read what it will log.
  */
-public final class TransactionStep implements Step {
-  private final FeatureLevels levels;
-  private final Membership member;
-
-  public TransactionStep(FeatureLevels levels, Membership member) {
-    this.levels = levels;
-    this.member = member;
-  }
-
+public record TransactionStep(FeatureLevels levels, Membership member) implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     TransactionUse use = invocation.transactionUse();

@@ -13,20 +13,8 @@ import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.parameter.Parameters;
 
 /** Maps read concerns to snapshots of the data. */
-public final class ReadConcern {
-  private final NodeData data;
-  private final Membership member;
-  private final Parameters parameters;
-  private final ConcernDefaults defaults;
-
-  public ReadConcern(
-      NodeData data, Membership member, Parameters parameters, ConcernDefaults defaults) {
-    this.data = data;
-    this.member = member;
-    this.parameters = parameters;
-    this.defaults = defaults;
-  }
-
+public record ReadConcern(
+    NodeData data, Membership member, Parameters parameters, ConcernDefaults defaults) {
   /** The snapshot that a request asks for; its cursor keeps reading from it. */
   public ReadAt at(Doc command) {
     if (!member.isInSet()) {

@@ -12,18 +12,8 @@ import java.util.function.Supplier;
  * Detects that the process of the primary is gone: a connection to it ended without a goodbye, and
  * two new connections in a row were refused.
  */
-final class PrimaryProcessWatch {
+record PrimaryProcessWatch(Peers peers, Supplier<SetView> view, Consumer<Event> events) {
   private static final long PROBE_MILLIS = 1000;
-
-  private final Peers peers;
-  private final Supplier<SetView> view;
-  private final Consumer<Event> events;
-
-  PrimaryProcessWatch(Peers peers, Supplier<SetView> view, Consumer<Event> events) {
-    this.peers = peers;
-    this.view = view;
-    this.events = events;
-  }
 
   void begin() {
     peers.onLost(this::lost);

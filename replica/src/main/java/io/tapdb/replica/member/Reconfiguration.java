@@ -16,17 +16,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** Validates a reconfig on the primary and creates the configuration to install. */
-final class Reconfiguration {
-  private final ConfigRules rules;
-  private final boolean force;
-  private final boolean writeConcernChosen;
-
-  Reconfiguration(ConfigRules rules, boolean force, boolean writeConcernChosen) {
-    this.rules = rules;
-    this.force = force;
-    this.writeConcernChosen = writeConcernChosen;
-  }
-
+record Reconfiguration(ConfigRules rules, boolean force, boolean writeConcernChosen) {
   /**
    * Why the change is not allowed, or empty.
    *

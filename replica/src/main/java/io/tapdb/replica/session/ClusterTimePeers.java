@@ -17,15 +17,7 @@ import java.util.function.Consumer;
  * client knows also reaches members that this client never contacts. Adds nothing as long as no
  * cluster time is used.
  */
-public final class ClusterTimePeers implements Peers {
-  private final Peers peers;
-  private final ClusterClock clock;
-
-  public ClusterTimePeers(Peers peers, ClusterClock clock) {
-    this.peers = peers;
-    this.clock = clock;
-  }
-
+public record ClusterTimePeers(Peers peers, ClusterClock clock) implements Peers {
   @Override
   public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
     Doc reported = clock.forMessage();

@@ -14,29 +14,16 @@ import java.util.random.RandomGenerator;
  * Counts the entries that a secondary applies and logs the slow ones, whatever the log and
  * profiling levels are, but only at the configured sample rate. Thread-safe.
  */
-public final class SlowApplyLog implements EntryTimer {
+public record SlowApplyLog(
+    Parameters parameters,
+    NodeClock clock,
+    NodeLog log,
+    RandomGenerator random,
+    DataMetrics metrics)
+    implements EntryTimer {
   private static final int LOG_APPLIED = 51_801;
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final int SHOWN_CHARACTERS = 2000;
-
-  private final Parameters parameters;
-  private final NodeClock clock;
-  private final NodeLog log;
-  private final RandomGenerator random;
-  private final DataMetrics metrics;
-
-  public SlowApplyLog(
-      Parameters parameters,
-      NodeClock clock,
-      NodeLog log,
-      RandomGenerator random,
-      DataMetrics metrics) {
-    this.metrics = metrics;
-    this.parameters = parameters;
-    this.clock = clock;
-    this.log = log;
-    this.random = random;
-  }
 
   @Override
   public long nanos() {

@@ -21,28 +21,13 @@ import java.util.function.Consumer;
  *
  * <p>The entries are not reported as applied, so none of them is flushed. When the data have been
  * reopened, only entries that are due are applied again.
+ *
+ * @param loop the executor that reads entries
+ * @param done runs there when readers see the last entry; never, if the node is closed first
  */
-final class UnappliedEntries {
+record UnappliedEntries(NodeData data, Executor loop, Consumer<Throwable> onFault, Runnable done) {
   private static final int MAX_ENTRIES = 2000;
   private static final long MAX_BYTES = 4L << 20;
-
-  private final NodeData data;
-  private final Executor loop;
-  private final Consumer<Throwable> onFault;
-  private final Runnable done;
-
-  /**
-   * Creates the task for an oplog to which nothing is appended.
-   *
-   * @param loop the executor that reads entries
-   * @param done runs there when readers see the last entry; never, if the node is closed first
-   */
-  UnappliedEntries(NodeData data, Executor loop, Consumer<Throwable> onFault, Runnable done) {
-    this.data = data;
-    this.loop = loop;
-    this.onFault = onFault;
-    this.done = done;
-  }
 
   /** Applies the next entries, if there are any. */
   void apply() {

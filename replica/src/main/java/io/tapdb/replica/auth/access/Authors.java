@@ -20,20 +20,12 @@ import java.util.function.Consumer;
  * once, against {@link UserPrivileges}, and they are checked for the request that defines it and
  * then here before each step. Work without an author is not checked. Thread-safe.
  */
-public final class Authors {
-  private final AccessSettings settings;
-  private final UserDirectoryCache users;
-
+public record Authors(AccessSettings settings, UserDirectoryCache users) {
   private record OfAuthor(Identity identity) implements UserPrivileges {
     @Override
     public TapdbException refusal(String why) {
       return Authors.refusal(identity.name(), why);
     }
-  }
-
-  Authors(AccessSettings settings, UserDirectoryCache users) {
-    this.settings = settings;
-    this.users = users;
   }
 
   /**

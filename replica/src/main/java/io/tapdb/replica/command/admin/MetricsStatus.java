@@ -11,26 +11,12 @@ import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OpenCursor;
 
 /** The section {@code metrics} of {@code serverStatus}. */
-public final class MetricsStatus {
-  private final CommandTable commands;
-  private final OpCounters counters;
-  private final Cursors cursors;
-  private final ConcernWaiters waiters;
-  private final Membership member;
-
-  public MetricsStatus(
-      CommandTable commands,
-      OpCounters counters,
-      Cursors cursors,
-      ConcernWaiters waiters,
-      Membership member) {
-    this.commands = commands;
-    this.counters = counters;
-    this.cursors = cursors;
-    this.waiters = waiters;
-    this.member = member;
-  }
-
+public record MetricsStatus(
+    CommandTable commands,
+    OpCounters counters,
+    Cursors cursors,
+    ConcernWaiters waiters,
+    Membership member) {
   public void write(DocWriter into) {
     into.open("commands").put("<UNKNOWN>", commands.unknown());
     for (Command each : commands.all()) {

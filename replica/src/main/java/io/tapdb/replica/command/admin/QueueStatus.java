@@ -7,17 +7,7 @@ import io.tapdb.replica.flow.FlowControl;
 import io.tapdb.replica.node.OperationRegistry;
 
 /** The section {@code queues} of {@code serverStatus}. */
-public final class QueueStatus {
-  private final OperationRegistry operations;
-  private final FlowControl flow;
-  private final ConcernWaiters waiters;
-
-  public QueueStatus(OperationRegistry operations, FlowControl flow, ConcernWaiters waiters) {
-    this.operations = operations;
-    this.flow = flow;
-    this.waiters = waiters;
-  }
-
+public record QueueStatus(OperationRegistry operations, FlowControl flow, ConcernWaiters waiters) {
   /** Counts the requests in progress, and those that wait for flow control or for replication. */
   public void write(DocWriter into) {
     into.put("underWay", (long) operations.all().size())

@@ -11,20 +11,8 @@ import io.tapdb.replica.session.OpenTransactions;
 import java.util.function.Predicate;
 
 /** Stops the operations and cursors of sessions. */
-public final class SessionKiller {
-  private final NodeData data;
-  private final OperationRegistry operations;
-  private final Cursors cursors;
-  private final OpenTransactions transactions;
-
-  public SessionKiller(
-      NodeData data, OperationRegistry operations, Cursors cursors, OpenTransactions transactions) {
-    this.transactions = transactions;
-    this.data = data;
-    this.operations = operations;
-    this.cursors = cursors;
-  }
-
+public record SessionKiller(
+    NodeData data, OperationRegistry operations, Cursors cursors, OpenTransactions transactions) {
   /** Closes the cursors of those sessions, and aborts their transactions. */
   void end(Predicate<SessionId> sessions) {
     cursors.killOf(sessions);

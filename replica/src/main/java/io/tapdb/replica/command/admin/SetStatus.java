@@ -12,15 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The sections of {@code serverStatus} about the set and this member of it. */
-public final class SetStatus {
-  private final Membership member;
-  private final SetFacts facts;
-
-  public SetStatus(Membership member, SetFacts facts) {
-    this.member = member;
-    this.facts = facts;
-  }
-
+public record SetStatus(Membership member, SetFacts facts) {
   public void opcountersRepl(DocWriter into) {
     DataMetrics moved = member.replicationMetrics();
     into.put("insert", moved.insertsApplied.sum())

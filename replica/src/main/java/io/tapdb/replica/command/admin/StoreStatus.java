@@ -8,15 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The sections of {@code serverStatus} about the oplog and the store. */
-public final class StoreStatus {
-  private final NodeData data;
-  private final boolean volatileStore;
-
-  public StoreStatus(NodeData data, boolean volatileStore) {
-    this.data = data;
-    this.volatileStore = volatileStore;
-  }
-
+public record StoreStatus(NodeData data, boolean volatileStore) {
   public void oplogTruncation(DocWriter into) {
     into.put("oplogMinRetentionHours", data.maintenance().oplogLimits().minRetentionHours())
         .put("truncateCount", data.maintenance().segmentsDropped());

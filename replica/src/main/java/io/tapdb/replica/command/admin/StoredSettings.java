@@ -14,13 +14,7 @@ import io.tapdb.replica.concern.WriteConcern;
 import java.util.List;
 
 /** Stores settings that hold for the whole set, each as a replicated document. */
-public final class StoredSettings {
-  private final WriteServices services;
-
-  public StoredSettings(WriteServices services) {
-    this.services = services;
-  }
-
+public record StoredSettings(WriteServices services) {
   /**
    * Stores a setting, replacing the document with the same {@code _id}.
    *

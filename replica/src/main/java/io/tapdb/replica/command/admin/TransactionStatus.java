@@ -15,20 +15,8 @@ import io.tapdb.replica.session.TransactionCounters;
 import java.util.List;
 
 /** Shows transactions: in {@code serverStatus} all of them, in {@code currentOp} each. */
-public final class TransactionStatus {
-  private final OpenTransactions transactions;
-  private final NodeData data;
-  private final OpCounters requests;
-  private final NodeClock clock;
-
-  public TransactionStatus(
-      OpenTransactions transactions, NodeData data, OpCounters requests, NodeClock clock) {
-    this.transactions = transactions;
-    this.data = data;
-    this.requests = requests;
-    this.clock = clock;
-  }
-
+public record TransactionStatus(
+    OpenTransactions transactions, NodeData data, OpCounters requests, NodeClock clock) {
   /** The section {@code transactions} of {@code serverStatus}. */
   public void write(DocWriter into) {
     long active = 0;

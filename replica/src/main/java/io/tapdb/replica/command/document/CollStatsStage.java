@@ -16,24 +16,12 @@ import java.util.List;
 import java.util.Set;
 
 /** The pipeline stage {@code $collStats}: one document about a collection. */
-public final class CollStatsStage {
+public record CollStatsStage(
+    CollStatsCommand sizes, SlowOperations slow, ProcessFacts process, NodeClock clock) {
   static final String NAME = "$collStats";
 
   private static final Set<String> FIELDS =
       Set.of("storageStats", "count", "latencyStats", "queryExecStats");
-
-  private final CollStatsCommand sizes;
-  private final SlowOperations slow;
-  private final ProcessFacts process;
-  private final NodeClock clock;
-
-  public CollStatsStage(
-      CollStatsCommand sizes, SlowOperations slow, ProcessFacts process, NodeClock clock) {
-    this.sizes = sizes;
-    this.slow = slow;
-    this.process = process;
-    this.clock = clock;
-  }
 
   /** The document, in a list of its own. */
   List<Doc> rows(Namespace namespace, Value options) {

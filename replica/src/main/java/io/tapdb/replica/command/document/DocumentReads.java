@@ -18,17 +18,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.RunningOperation;
 
 /** Runs queries over collections, and over the oplog and the like, which are stored elsewhere. */
-public final class DocumentReads {
-  private final NodeData data;
-  private final VirtualCollections virtual;
-  private final CursorSignals signals;
-
-  public DocumentReads(NodeData data, VirtualCollections virtual, CursorSignals signals) {
-    this.signals = signals;
-    this.data = data;
-    this.virtual = virtual;
-  }
-
+public record DocumentReads(NodeData data, VirtualCollections virtual, CursorSignals signals) {
   QueryCursor find(FindRequest request, Invocation invocation) {
     if (!VirtualCollections.has(request.namespace())) {
       return data.engine().reads().find(request, invocation.isMemoryOnly(), invocation.work());

@@ -30,20 +30,9 @@ import java.util.List;
  *
  * <p>The level is never lowered, so a request that its command will refuse does not raise it.
  */
-public final class JobStep implements Step {
-  private final NodeData data;
-  private final FeatureLevels levels;
-  private final QueryOptions options;
-  private final Acknowledgement acknowledgement;
-
-  public JobStep(
-      NodeData data, FeatureLevels levels, QueryOptions options, Acknowledgement acknowledgement) {
-    this.data = data;
-    this.levels = levels;
-    this.options = options;
-    this.acknowledgement = acknowledgement;
-  }
-
+public record JobStep(
+    NodeData data, FeatureLevels levels, QueryOptions options, Acknowledgement acknowledgement)
+    implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     if (levels.isSettled(FeatureLevel.LINKS) || !namesJobs(invocation)) {

@@ -11,15 +11,7 @@ import io.tapdb.replica.command.WallTimes;
 import io.tapdb.replica.sync.TermStart;
 
 /** The last elections, as {@code replSetGetStatus} shows them. */
-final class ElectionFacts {
-  private final WallTimes moments;
-  private final TermStart.Begin newest;
-
-  ElectionFacts(WallTimes moments, TermStart.Begin newest) {
-    this.moments = moments;
-    this.newest = newest;
-  }
-
+record ElectionFacts(WallTimes moments, TermStart.Begin newest) {
   void write(ElectionMetrics metrics, DocWriter into) {
     metrics.candidate().ifPresent(won -> candidate(won, into));
     metrics.participant().ifPresent(vote -> participant(vote, into));

@@ -15,19 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The documents of one round: the next range of a collection's records. */
-final class CopyPart {
-  private final ReadView view;
-  private final CollectionEntry collection;
-  private final Selection selection;
-  private final Operation operation;
-
-  CopyPart(ReadView view, CollectionEntry collection, Selection selection, Operation operation) {
-    this.view = view;
-    this.collection = collection;
-    this.selection = selection;
-    this.operation = operation;
-  }
-
+record CopyPart(
+    ReadView view, CollectionEntry collection, Selection selection, Operation operation) {
   /** The range after a record id. With a filter it may be empty, and not the last. */
   FeedRange after(long recordId, int roundDocuments, FeedRequest.Copy form) {
     view.requireDocuments(collection);
