@@ -9,10 +9,18 @@ import io.tapdb.document.TapdbException;
  *
  * <p>A write belongs to the gate instance that admitted it: once that has been replaced, the write
  * must not be committed, whatever its plan was based on.
- *
- * @param term the term of the entries written through this gate; -1 if it is closed
  */
-record WriteGate(long term, ErrorCode code, String why) {
+final class WriteGate {
+  private final long term;
+  private final ErrorCode code;
+  private final String why;
+
+  private WriteGate(long term, ErrorCode code, String why) {
+    this.term = term;
+    this.code = code;
+    this.why = why;
+  }
+
   static WriteGate open(long term) {
     return new WriteGate(term, null, null);
   }
@@ -28,6 +36,11 @@ record WriteGate(long term, ErrorCode code, String why) {
 
   boolean isOpen() {
     return code == null;
+  }
+
+  /** The term of the entries written through this gate; -1 if it is closed. */
+  long term() {
+    return term;
   }
 
   /**
