@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * larger ones. Broken rules show that the explorer finds them.
  */
 class VoteExplorerTest {
-  private static final int MOST = 150_000;
+  private static final int MAX = 150_000;
   private static final int MAX_AT_LENGTH = 600_000;
 
   /** Explores up to so many states; returns whether these were all. */
@@ -54,8 +54,8 @@ class VoteExplorerTest {
 
   @Test
   void theSameHoldsForTheFirstStatesOfLargerModels() {
-    explore(ModelState.initiated(), Rules.REAL, new Limits(3, 4), MOST);
-    explore(ModelState.forked(), Rules.REAL, new Limits(4, 3), MOST);
+    explore(ModelState.initiated(), Rules.REAL, new Limits(3, 4), MAX);
+    explore(ModelState.forked(), Rules.REAL, new Limits(4, 3), MAX);
   }
 
   @Test
@@ -84,7 +84,7 @@ class VoteExplorerTest {
                     request),
             Quorum::advanceCommitPoint,
             Rules.REAL.meeting());
-    assertThatThrownBy(() -> explore(ModelState.initiated(), forgetful, new Limits(2, 3), MOST))
+    assertThatThrownBy(() -> explore(ModelState.initiated(), forgetful, new Limits(2, 3), MAX))
         .isInstanceOf(Violation.class)
         .hasMessageContaining("two lead in term");
   }
@@ -101,7 +101,7 @@ class VoteExplorerTest {
                     : new VoteAnswer.Refused(voter.term(), "voted"),
             Quorum::advanceCommitPoint,
             Rules.REAL.meeting());
-    assertThatThrownBy(() -> explore(ModelState.initiated(), careless, new Limits(2, 3), MOST))
+    assertThatThrownBy(() -> explore(ModelState.initiated(), careless, new Limits(2, 3), MAX))
         .isInstanceOf(Violation.class)
         .hasMessageContaining("leads without");
   }
@@ -111,7 +111,7 @@ class VoteExplorerTest {
     Rules hasty =
         new Rules(
             VoteRules::answer, (present, onMajority, firstOwn) -> onMajority, Rules.REAL.meeting());
-    assertThatThrownBy(() -> explore(ModelState.forked(), hasty, new Limits(4, 3), MOST))
+    assertThatThrownBy(() -> explore(ModelState.forked(), hasty, new Limits(4, 3), MAX))
         .isInstanceOf(Violation.class);
   }
 
@@ -128,7 +128,7 @@ class VoteExplorerTest {
               boolean longer = source.last().seconds() > own.last().seconds();
               return longer ? Verdict.ROLL_BACK : Verdict.SOURCE_BEHIND;
             });
-    assertThatThrownBy(() -> explore(ModelState.initiated(), simple, new Limits(2, 3), MOST))
+    assertThatThrownBy(() -> explore(ModelState.initiated(), simple, new Limits(2, 3), MAX))
         .isInstanceOf(Violation.class)
         .hasMessageContaining("gives up what is in");
   }

@@ -6,7 +6,7 @@ import io.tapdb.document.bson.Value;
 
 /** {@code $mod}: matches numbers with this remainder, after truncation. */
 record Modulo(Value argument, long divisor, long remainder) implements ValueMatcher {
-  private static final Value LEAST = Value.of(-0x1p63);
+  private static final Value MIN = Value.of(-0x1p63);
   private static final Value TOO_MUCH = Value.of(0x1p63);
 
   @Override
@@ -16,7 +16,7 @@ record Modulo(Value argument, long divisor, long remainder) implements ValueMatc
 
   /** Whether the truncated number fits a long. */
   static boolean fitsLong(Value number) {
-    return Numbers.compare(number, LEAST) >= 0 && Numbers.compare(number, TOO_MUCH) < 0;
+    return Numbers.compare(number, MIN) >= 0 && Numbers.compare(number, TOO_MUCH) < 0;
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.List;
  * @param elements whether it collects the elements of arrays instead of the arrays
  */
 record TestedValues(boolean elements, List<Value> values) implements ValueMatcher {
-  private static final int MOST = 10;
+  private static final int MAX = 10;
 
   TestedValues(boolean elements) {
     this(elements, new ArrayList<>());
@@ -22,13 +22,13 @@ record TestedValues(boolean elements, List<Value> values) implements ValueMatche
   public boolean accepts(Value value, ArrayPosition position) {
     if (elements && value.isArray()) {
       FieldCursor element = value.doc().fields();
-      while (values.size() < MOST && element.next()) {
+      while (values.size() < MAX && element.next()) {
         values.add(element.value());
       }
     } else if (!value.isMissing()) {
       values.add(value);
     }
-    return values.size() >= MOST;
+    return values.size() >= MAX;
   }
 
   @Override

@@ -16,13 +16,13 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts how often queries have used each index. Thread-safe. */
 final class IndexUses {
   /** At this number of entries, those of dropped indexes are removed. */
-  private static final int MOST = 20_000;
+  private static final int MAX = 20_000;
 
   /** An index, identified by its table, since its name may be long. */
   private record Key(UUID collection, int table) {}
 
   private final Cache<Key, LongAdder> uses =
-      Caffeine.newBuilder().maximumSize(MOST).executor(Runnable::run).build();
+      Caffeine.newBuilder().maximumSize(MAX).executor(Runnable::run).build();
 
   /** Counts the indexes that a plan uses. */
   void add(CollectionEntry collection, PlanNode node) {

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** The parameters that set the log verbosity. */
 final class LogLevelParameter {
-  private static final int MOST = 5;
+  private static final int MAX = 5;
 
   private LogLevelParameter() {}
 
@@ -39,9 +39,9 @@ final class LogLevelParameter {
     } else if (given.isString() && given.string().length() == 1) {
       level = Character.digit(given.string().charAt(0), 10);
     }
-    if (level < 0 || level > MOST) {
+    if (level < 0 || level > MAX) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE, "must be a whole number from 0 to " + MOST + ", not " + given);
+          ErrorCode.BAD_VALUE, "must be a whole number from 0 to " + MAX + ", not " + given);
     }
     return (int) level;
   }

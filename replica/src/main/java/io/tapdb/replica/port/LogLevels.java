@@ -20,7 +20,7 @@ public final class LogLevels {
   /** The verbosity is that of the parent component. */
   private static final int INHERITED = -1;
 
-  private static final int MOST = 5;
+  private static final int MAX = 5;
   private static final String VERBOSITY = "verbosity";
 
   /** The components by their public names, parents first. */
@@ -118,10 +118,10 @@ public final class LogLevels {
         value.isNumber()
             && Numbers.isIntegral(value)
             && Numbers.toLong(value) >= INHERITED
-            && Numbers.toLong(value) <= MOST;
+            && Numbers.toLong(value) <= MAX;
     if (!fits) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE, "takes levels from -1 to " + MOST + ", not " + value);
+          ErrorCode.BAD_VALUE, "takes levels from -1 to " + MAX + ", not " + value);
     }
     return (int) Numbers.toLong(value);
   }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * whole generation is dropped. Thread-safe.
  */
 public final class CollectionUsages {
-  static final int MOST = 2000;
+  static final int MAX = 2000;
   private static final int LONGEST_NAME = 255;
 
   /** The commands that name a collection, and nothing else, in their first field. */
@@ -65,7 +65,7 @@ public final class CollectionUsages {
   }
 
   private synchronized CollectionUsage remember(Namespace namespace) {
-    if (recent.size() >= MOST / 2) {
+    if (recent.size() >= MAX / 2) {
       earlier = recent;
       recent = new ConcurrentHashMap<>();
     }

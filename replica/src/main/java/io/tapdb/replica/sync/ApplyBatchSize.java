@@ -10,8 +10,8 @@ final class ApplyBatchSize {
   /** How long to wait when a test allows no entries yet. */
   static final long PAUSE_MILLIS = 5;
 
-  private static final int LEAST = 20;
-  private static final int MOST = 2000;
+  private static final int MIN = 20;
+  private static final int MAX = 2000;
   private static final double PORTION_NANOS = 100e6;
   private static final double NANOS = 1e9;
 
@@ -20,7 +20,7 @@ final class ApplyBatchSize {
 
   private final PlaneContext context;
   private volatile double nanosPerEntry;
-  private double allowed = LEAST;
+  private double allowed = MIN;
   private long allowedAtNanos;
 
   ApplyBatchSize(PlaneContext context) {
@@ -37,14 +37,14 @@ final class ApplyBatchSize {
   /** The maximum size of the next batch; 0 if nothing may be applied yet. */
   int nextBatchSize() {
     double each = nanosPerEntry;
-    int paced = each == 0 ? MOST : (int) Math.clamp(PORTION_NANOS / each, LEAST, MOST);
+    int paced = each == 0 ? MAX : (int) Math.clamp(PORTION_NANOS / each, MIN, MAX);
     int most = (int) Math.min(paced, context.parameters().replBatchLimitOperations.get());
     double rate = context.applyRate();
     if (rate == Double.POSITIVE_INFINITY) {
       return most;
     }
     long now = context.nowNanos();
-    double burst = Math.max(1, rate / LEAST);
+    double burst = Math.max(1, rate / MIN);
     allowed = Math.min(burst, allowed + (now - allowedAtNanos) / NANOS * rate);
     allowedAtNanos = now;
     int portion = (int) Math.min(most, allowed);

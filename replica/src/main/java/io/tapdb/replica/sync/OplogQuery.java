@@ -17,7 +17,7 @@ public final class OplogQuery {
   public static final String OPTIMES = "optimes";
 
   /** More entries than a search ever asks for at once. */
-  public static final int MOST = 1000;
+  public static final int MAX = 1000;
 
   /**
    * What another member replied about its oplog.

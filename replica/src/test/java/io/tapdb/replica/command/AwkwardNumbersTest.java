@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** Numbers, paths and names at the limits of what commands accept. */
 class AwkwardNumbersTest {
-  private static final String MOST = "{$numberLong: '9223372036854775807'}";
-  private static final String LEAST = "{$numberLong: '-9223372036854775808'}";
+  private static final String MAX = "{$numberLong: '9223372036854775807'}";
+  private static final String MIN = "{$numberLong: '-9223372036854775808'}";
 
   private final TestNode node = TestNode.start();
 
@@ -39,14 +39,14 @@ class AwkwardNumbersTest {
   @Test
   void windowsAsLargeAsTheyCanBe() {
     for (String sort : new String[] {"", ", sort: {_id: -1}", ", sort: {n: 1, z: 1}"}) {
-      assertThat(found("limit: " + MOST + sort)).as(sort).isEqualTo(10);
-      assertThat(found("skip: " + MOST + sort)).as(sort).isZero();
-      assertThat(found("skip: " + MOST + ", limit: " + MOST + sort)).as(sort).isZero();
-      assertThat(found("skip: 8, limit: " + MOST + sort)).as(sort).isEqualTo(2);
+      assertThat(found("limit: " + MAX + sort)).as(sort).isEqualTo(10);
+      assertThat(found("skip: " + MAX + sort)).as(sort).isZero();
+      assertThat(found("skip: " + MAX + ", limit: " + MAX + sort)).as(sort).isZero();
+      assertThat(found("skip: 8, limit: " + MAX + sort)).as(sort).isEqualTo(2);
       assertThat(found("skip: 8, limit: 2147483647" + sort)).as(sort).isEqualTo(2);
-      assertThat(found("batchSize: " + MOST + sort)).as(sort).isEqualTo(10);
+      assertThat(found("batchSize: " + MAX + sort)).as(sort).isEqualTo(10);
       assertThat(found("limit: 1e300, skip: 9.9" + sort)).as(sort).isEqualTo(1);
-      node.fails(51024, "{find: 'c', limit: " + LEAST + sort + "}");
+      node.fails(51024, "{find: 'c', limit: " + MIN + sort + "}");
       node.fails(51024, "{find: 'c', skip: -1e300" + sort + "}");
     }
   }
@@ -54,10 +54,10 @@ class AwkwardNumbersTest {
   @Test
   void windowsOfCounts() {
     for (String query : new String[] {"", ", query: {n: {$gt: 0}}"}) {
-      assertThat(counted("limit: " + MOST + query)).isEqualTo("10");
-      assertThat(counted("skip: " + MOST + query)).isEqualTo("0");
-      assertThat(counted("skip: 8, limit: " + MOST + query)).isEqualTo("2");
-      assertThat(counted("skip: " + MOST + ", limit: " + MOST + query)).isEqualTo("0");
+      assertThat(counted("limit: " + MAX + query)).isEqualTo("10");
+      assertThat(counted("skip: " + MAX + query)).isEqualTo("0");
+      assertThat(counted("skip: 8, limit: " + MAX + query)).isEqualTo("2");
+      assertThat(counted("skip: " + MAX + ", limit: " + MAX + query)).isEqualTo("0");
       assertThat(counted("skip: 8, limit: {$numberLong: '-9223372036854775807'}" + query))
           .isEqualTo("2");
     }
@@ -67,15 +67,15 @@ class AwkwardNumbersTest {
   void windowsOfPipelines() {
     for (String stages :
         new String[] {
-          "{$skip: " + MOST + "}, {$limit: " + MOST + "}",
-          "{$sort: {n: -1}}, {$skip: " + MOST + "}, {$limit: " + MOST + "}",
-          "{$skip: " + MOST + "}, {$skip: " + MOST + "}",
-          "{$sort: {z: 1}}, {$skip: " + MOST + "}, {$skip: " + MOST + "}, {$limit: 5}"
+          "{$skip: " + MAX + "}, {$limit: " + MAX + "}",
+          "{$sort: {n: -1}}, {$skip: " + MAX + "}, {$limit: " + MAX + "}",
+          "{$skip: " + MAX + "}, {$skip: " + MAX + "}",
+          "{$sort: {z: 1}}, {$skip: " + MAX + "}, {$skip: " + MAX + "}, {$limit: 5}"
         }) {
       Doc reply = node.ok("{aggregate: 'c', pipeline: [" + stages + "], cursor: {}}");
       assertThat(show(reply, "cursor.firstBatch")).as(stages).isEqualTo("[]");
     }
-    String last = "{$sort: {n: -1}}, {$skip: 9}, {$limit: " + MOST + "}";
+    String last = "{$sort: {n: -1}}, {$skip: 9}, {$limit: " + MAX + "}";
     Doc reply = node.ok("{aggregate: 'c', pipeline: [" + last + "], cursor: {}}");
     assertThat(show(reply, "cursor.firstBatch")).isEqualTo("[{\"_id\": 1, \"n\": 1}]");
   }

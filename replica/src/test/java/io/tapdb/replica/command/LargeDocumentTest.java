@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Documents near the maximum size. */
 class LargeDocumentTest {
-  private static final int MOST = 16 << 20;
+  private static final int MAX = 16 << 20;
 
   private final TestNode large = TestNode.with().largeLog().start();
 
@@ -25,9 +25,9 @@ class LargeDocumentTest {
   @Test
   void aDocumentHasItsLargestSize() {
     int overhead = new DocWriter().put("_id", 1).put("a", "").build().length();
-    Doc fits = new DocWriter().put("_id", 1).put("a", "x".repeat(MOST - overhead)).build();
-    assertThat(fits.length()).isEqualTo(MOST);
-    Doc tooLarge = new DocWriter().put("_id", 2).put("a", "x".repeat(MOST - overhead + 1)).build();
+    Doc fits = new DocWriter().put("_id", 1).put("a", "x".repeat(MAX - overhead)).build();
+    assertThat(fits.length()).isEqualTo(MAX);
+    Doc tooLarge = new DocWriter().put("_id", 2).put("a", "x".repeat(MAX - overhead + 1)).build();
     Doc reply = large.run("test", insert(fits));
     assertThat(reply.toString()).isEqualTo("{\"n\": 1, \"ok\": 1.0}");
     reply = large.run("test", insert(tooLarge));
@@ -50,7 +50,7 @@ class LargeDocumentTest {
   @Test
   void anIdThatIsMadeCountsForTheSize() {
     int overhead = new DocWriter().put("a", "").build().length();
-    Doc document = new DocWriter().put("a", "x".repeat(MOST - overhead)).build();
+    Doc document = new DocWriter().put("a", "x".repeat(MAX - overhead)).build();
     Doc reply = large.run("test", insert(document));
     assertThat(show(reply, "writeErrors.0.code")).isEqualTo("10334");
     assertThat(show(reply, "n")).isEqualTo("0");
@@ -69,7 +69,7 @@ class LargeDocumentTest {
             .put("q", new DocWriter().put("_id", 1).build())
             .open("u")
             .open("$set")
-            .put("a", "x".repeat(MOST - overhead))
+            .put("a", "x".repeat(MAX - overhead))
             .close()
             .close()
             .close()

@@ -17,11 +17,11 @@ class CollectionUsagesTest {
   @Test
   void ofVeryManyCollectionsOnlyThoseUsedLatelyAreRemembered() {
     CollectionUsage used = uses.of(name(0));
-    for (int i = 1; i < 10 * CollectionUsages.MOST; i++) {
+    for (int i = 1; i < 10 * CollectionUsages.MAX; i++) {
       uses.of(name(i));
       assertThat(uses.of(name(0))).isSameAs(used);
     }
-    assertThat(uses.all().size()).isBetween(CollectionUsages.MOST / 2, CollectionUsages.MOST);
+    assertThat(uses.all().size()).isBetween(CollectionUsages.MAX / 2, CollectionUsages.MAX);
     uses.forget(name(0)::equals);
     assertThat(uses.of(name(0))).isNotSameAs(used);
   }

@@ -10,7 +10,7 @@ public final class MachineMemory {
 
   private static final int SHARE_OF_MEMORY_ENGINE = 8;
 
-  private static final long LEAST = 64L << 20;
+  private static final long MIN = 64L << 20;
 
   private MachineMemory() {}
 
@@ -23,11 +23,11 @@ public final class MachineMemory {
 
   /** Default off-heap memory of the memory engine. */
   static long memoryEngineBytes() {
-    return Math.max(LEAST, totalBytes() / SHARE_OF_MEMORY_ENGINE);
+    return Math.max(MIN, totalBytes() / SHARE_OF_MEMORY_ENGINE);
   }
 
   /** Default size of the block cache. */
   static long blockCacheBytes() {
-    return Math.max(LEAST, totalBytes() / SHARE_OF_BLOCK_CACHE);
+    return Math.max(MIN, totalBytes() / SHARE_OF_BLOCK_CACHE);
   }
 }

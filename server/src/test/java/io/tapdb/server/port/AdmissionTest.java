@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 
 /** Goal: callers that have not logged in cannot lock out users, operators or members. */
 class AdmissionTest {
-  private static final int MOST = 40;
+  private static final int MAX = 40;
   private static final int RESERVE = 2;
 
-  private final Admission admission = new Admission(MOST, RESERVE);
+  private final Admission admission = new Admission(MAX, RESERVE);
 
   /** A connection that is not real, from this or another machine. */
   private static EmbeddedChannel from(boolean loopback) {
@@ -46,7 +46,7 @@ class AdmissionTest {
 
   @Test
   void withoutLoginsEverybodyGetsEverything() {
-    assertThat(fill(false)).hasSize(MOST);
+    assertThat(fill(false)).hasSize(MAX);
   }
 
   @Test

@@ -25,17 +25,17 @@ import java.util.random.RandomGeneratorFactory;
  */
 final class TestWorld {
   /** Always the least of a range, and never an event that has a probability. */
-  private static final RandomGenerator LEAST = () -> 0;
+  private static final RandomGenerator MIN = () -> 0;
 
   private static final long MICROS_PER_MILLI = 1000;
 
   final Trace trace = new Trace();
-  final Timeline timeline = new Timeline(LEAST, trace);
+  final Timeline timeline = new Timeline(MIN, trace);
   final Coverage coverage = new Coverage();
   final DriftingClock clock = new DriftingClock(timeline);
-  final SimNetwork network = new SimNetwork(timeline, LEAST, coverage, new Sent());
+  final SimNetwork network = new SimNetwork(timeline, MIN, coverage, new Sent());
   final RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
-  final RandomGenerator scheduling = LEAST;
+  final RandomGenerator scheduling = MIN;
   private final List<TestSet> sets = new ArrayList<>();
   private final Map<String, Long> sent = new HashMap<>();
 

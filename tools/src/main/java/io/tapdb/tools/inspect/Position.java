@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *     increment
  */
 record Position(long first, long last) {
-  private static final long MOST = 0xffffffffL;
+  private static final long MAX = 0xffffffffL;
 
   /** The notations with seconds and increment. */
   private static final List<Pattern> BOTH =
@@ -54,13 +54,13 @@ record Position(long first, long last) {
   }
 
   private static Position second(long timestamp) {
-    return new Position(timestamp, timestamp | MOST);
+    return new Position(timestamp, timestamp | MAX);
   }
 
   private static long timestamp(String given, String seconds, String increment) {
     long upper = Long.parseLong(seconds);
     long lower = Long.parseLong(increment);
-    if (upper < 0 || upper > MOST || lower > MOST) {
+    if (upper < 0 || upper > MAX || lower > MAX) {
       throw refused(given);
     }
     return upper << 32 | lower;

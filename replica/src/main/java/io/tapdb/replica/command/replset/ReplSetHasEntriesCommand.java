@@ -43,9 +43,9 @@ public final class ReplSetHasEntriesCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), Set.of(OplogQuery.OPTIMES));
     arguments.array(OplogQuery.OPTIMES);
     List<OpTime> asked = OplogQuery.asked(invocation.command());
-    if (asked.size() > OplogQuery.MOST) {
+    if (asked.size() > OplogQuery.MAX) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE, "at most " + OplogQuery.MOST + " entries can be asked for at once");
+          ErrorCode.BAD_VALUE, "at most " + OplogQuery.MAX + " entries can be asked for at once");
     }
     try {
       invocation.reply(OplogQuery.answer(data.oplog(), asked, member.rollbackId()));

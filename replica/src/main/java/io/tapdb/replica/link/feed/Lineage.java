@@ -19,7 +19,7 @@ public record Lineage(UUID collection, List<Ancestor> ancestors) {
   /** The field with the ancestors, in {@link FeedMessage#about} and in a stored row. */
   static final String FIELD = "copyOf";
 
-  private static final int MOST = 16;
+  private static final int MAX = 16;
 
   /**
    * A collection whose record ids up to {@code upTo} stand for the same documents.
@@ -29,7 +29,7 @@ public record Lineage(UUID collection, List<Ancestor> ancestors) {
   public record Ancestor(UUID collection, long upTo, boolean whole) {}
 
   public Lineage {
-    ancestors = ancestors.stream().limit(MOST).toList();
+    ancestors = ancestors.stream().limit(MAX).toList();
   }
 
   /** The lineage of the collection that a round describes; there must be one. */

@@ -36,7 +36,7 @@ final class Upstream implements FeedGate {
   /** The field with the list, in the answers of feeds and in the notes of rows. */
   static final String NOTE = "upstream";
 
-  private static final int MOST = 256;
+  private static final int MAX = 256;
 
   private final LinkHost host;
 
@@ -64,7 +64,7 @@ final class Upstream implements FeedGate {
   private void addAbove(CollectionEntry read, ReadView view, List<Doc> found) {
     Set<UUID> visited = new HashSet<>(Set.of(read.uuid()));
     Deque<CollectionLink> links = new ArrayDeque<>(LinkOptions.of(read));
-    while (!links.isEmpty() && found.size() < MOST) {
+    while (!links.isEmpty() && found.size() < MAX) {
       CollectionLink link = links.remove();
       LinkRow row = LinkRows.read(view.snapshot(), link.id());
       Namespace name = link.from().namespace();
@@ -105,7 +105,7 @@ final class Upstream implements FeedGate {
 
   private static Value array(List<Doc> places) {
     DocWriter array = DocWriter.array();
-    places.stream().limit(MOST).forEach(array::add);
+    places.stream().limit(MAX).forEach(array::add);
     return array.buildArray();
   }
 

@@ -14,7 +14,7 @@ import io.tapdb.replica.link.feed.FeedPosition;
  * asks how far the origin is.
  */
 final class WaitingChanges {
-  private static final int MOST = 1000;
+  private static final int MAX = 1000;
 
   /** Where the link stands; null before the first request. */
   private LinkPosition standsAt;
@@ -46,7 +46,7 @@ final class WaitingChanges {
     } else if (isCounting) {
       read = round.position();
       count += LinkLag.changesIn(round);
-      isCounting = count == 0 || (count < MOST && round.isAtCommitPoint());
+      isCounting = count == 0 || (count < MAX && round.isAtCommitPoint());
       if (count == 0 && !standsAt.isCopying()) {
         before = read.after();
       }
