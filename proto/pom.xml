@@ -87,6 +87,8 @@
           <protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact>
           <pluginId>grpc-java</pluginId>
           <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc-generator.version}:exe:${os.detected.classifier}</pluginArtifact>
+          <!-- otherwise every build compiles all modules again that depend on this one -->
+          <checkStaleness>true</checkStaleness>
           <pluginParameter>@generated=omit</pluginParameter>
         </configuration>
         <executions>
