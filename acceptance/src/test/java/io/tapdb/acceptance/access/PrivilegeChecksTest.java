@@ -23,6 +23,7 @@ import java.util.List;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: users can do what their roles allow and no more, and logs show logins but no secrets.
  * Method: the official driver, and TapDB's over gRPC, on a real set of one with {@code --auth}.
  */
+@Tag("full")
 class PrivilegeChecksTest {
   private static final String FIND = "{find: 'items'}";
   private static final String INSERT = "{insert: 'items', documents: [{}]}";

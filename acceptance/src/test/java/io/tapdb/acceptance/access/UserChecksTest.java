@@ -27,12 +27,14 @@ import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins, users and roles in a set of real processes, as the official driver meets them. */
 @Timeout(300)
+@Tag("full")
 class UserChecksTest {
   private static final String FIND = "{find: 'c'}";
   private static final String EVERYWHERE = "writeConcern: {w: 2}}";

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that they may use is in a list that only grows, and must still exist. {@code -Dreleased=rewrite}
  * adds the current names.
  */
+@Tag("full")
 class ReleasedNamesTest {
   @TempDir private static Path directory;
 

@@ -19,6 +19,7 @@ import org.bson.BsonString;
 import org.bson.BsonValue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * target/compatibility.md}: if the test fails because the behavior was changed on purpose, copy
  * that file over the page.
  */
+@Tag("full")
 class CompatibilityTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
   private static final Path PAGE = ROOT.resolve("docs/compatibility.md");

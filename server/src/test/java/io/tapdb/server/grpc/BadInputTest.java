@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * implementation, and other clients are not affected.
  */
 @Timeout(1200)
+@Tag("full")
 class BadInputTest {
   private static final int SHORT_SEEDS = 80;
   private static final int REQUESTS_PER_SEED = 60;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of both protocols on one port at the same time. */
 @Timeout(300)
+@Tag("full")
 class MixedLoadTest {
   private static final int OF_EACH = 500;
 

@@ -16,10 +16,12 @@ import java.util.concurrent.TimeUnit;
 import org.graalvm.polyglot.PolyglotException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class ScriptEngineTest {
   @TempDir private static Path directory;
   private static final TestOutput OUTPUT = new TestOutput();

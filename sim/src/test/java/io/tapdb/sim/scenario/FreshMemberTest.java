@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A wiped member between its initial sync and the moment at which it has caught up. */
+@Tag("full")
 final class FreshMemberTest {
   private static final String TEXT = "x".repeat(4000);
 

@@ -5,6 +5,7 @@ import static io.tapdb.sim.scenario.Pending.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Aggregations that write their results, in a set whose members fail. */
@@ -61,6 +62,7 @@ class OutputInSetTest {
   }
 
   @Test
+  @Tag("full")
   void whatADeadPrimaryHasBegunIsDroppedByTheNextOne() {
     try (TestSet set = TestSet.of(3).initiate()) {
       TestMember old = set.primary();

@@ -22,10 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A set is backed up and followed, loses its orders by mistake, and is stopped for good. */
+@Tag("full")
 class LostSetTest {
   @TempDir static Path shared;
   private static Path backup;
