@@ -79,13 +79,14 @@ public record JobStep(
   }
 
   private boolean storesJob(Invocation invocation) {
+    List<BulkStep> writes;
     try {
       var unused = acknowledgement.concern(invocation);
-      return invocation.transactionUse() == null
-          && writes(invocation).stream().anyMatch(write -> storesJob(invocation, write));
+      writes = invocation.transactionUse() == null ? writes(invocation) : List.of();
     } catch (TapdbException reportedByTheCommand) {
       return false;
     }
+    return writes.stream().anyMatch(write -> storesJob(invocation, write));
   }
 
   private boolean storesJob(Invocation invocation, BulkStep write) {
@@ -125,9 +126,12 @@ public record JobStep(
         FindAndModifyRequest request = FindAndModifyCommand.request(options, Job.STORED, arguments);
         yield request.removes() ? List.of() : List.of(new BulkStep.Update(0, request.statement()));
       }
-      default ->
-          BulkOperations.read(
-              options, invocation, Arguments.strict(command, BulkWriteCommand.FIELDS));
+      default -> {
+        Arguments arguments = Arguments.strict(command, BulkWriteCommand.FIELDS);
+        var unusedCursor = arguments.document("cursor", Doc.EMPTY);
+        var unusedErrorsOnly = arguments.flag("errorsOnly", false);
+        yield BulkOperations.read(options, invocation, arguments);
+      }
     };
   }
 

@@ -332,6 +332,12 @@ class JobsTest {
       assertThat(node.run("config", write).has("errmsg")).as(write).isTrue();
       assertThat(node.node().levels().current()).as(write).isZero();
     }
+    String bulk =
+        "{bulkWrite: 1, nsInfo: [{ns: 'config.jobs'}], ops: [{insert: 0, document: " + job + "}], ";
+    for (String wrong : List.of("errorsOnly: 'yes'", "cursor: 1")) {
+      assertThat(node.run("admin", bulk + wrong + "}").has("errmsg")).as(wrong).isTrue();
+      assertThat(node.node().levels().current()).as(wrong).isZero();
+    }
   }
 
   @Test
