@@ -42,14 +42,14 @@ end_all() {
 }
 start_set "$old" ${set_options[@]+"${set_options[@]}"}
 trap end_all EXIT
-tries='serverSelectionTimeoutMS=60000'
+timeout_option='serverSelectionTimeoutMS=60000'
 # user and password in URIs, once there are any
 login=
-set_uri+="&$tries"
+set_uri+="&$timeout_option"
 
 # Runs a file, or a script after --eval, on the set or on the member at a port.
 at_set() { timeout 120 "$new/tapdb" shell "$set_uri" --quiet "$@"; }
-at_member() { timeout 120 "$new/tapdb" shell "mongodb://${login}127.0.0.1:$1/?directConnection=true&$tries" --quiet "${@:2}"; }
+at_member() { timeout 120 "$new/tapdb" shell "mongodb://${login}127.0.0.1:$1/?directConnection=true&$timeout_option" --quiet "${@:2}"; }
 
 # Sets leader and followers to the ports of the members.
 look_who_leads() {

@@ -100,7 +100,7 @@ final class NatsStream implements AutoCloseable {
     Files.deleteIfExists(snapshot);
     long begun = System.nanoTime();
     Subscription chunks = connection.subscribe(connection.createInbox());
-    // the server's window limits what is in progress, so nothing may be dropped here
+    // the server's window limits what is in flight, so nothing may be dropped here
     chunks.setPendingLimits(0, 0);
     Document reply =
         call(

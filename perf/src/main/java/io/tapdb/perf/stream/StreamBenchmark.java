@@ -322,7 +322,7 @@ public final class StreamBenchmark implements Callable<Integer> {
       TurnedLog.Space space = log.space(updates);
       report.line("images of " + updates + " updates: " + space);
       report.targets().atMost("space of dropped images is back after", 60, space.seconds(), " s");
-      report.targets().atMost("CPU time of that", 1, space.processorSeconds(), " s");
+      report.targets().atMost("CPU time of that", 1, space.cpuSeconds(), " s");
       report
           .targets()
           .atMost("first reply to the place of a silent collection", 50, log.resume(), " ms");

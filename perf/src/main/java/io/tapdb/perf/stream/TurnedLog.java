@@ -42,10 +42,10 @@ public final class TurnedLog {
    * @param usedBytes disk space of the images
    * @param leftBytes what is left of it after the oplog has dropped the updates
    * @param seconds time until then, after the last write
-   * @param processorSeconds CPU time of the node in that time
+   * @param cpuSeconds CPU time of the node in that time
    */
   public record Space(
-      long imageBytes, long usedBytes, long leftBytes, double seconds, double processorSeconds) {}
+      long imageBytes, long usedBytes, long leftBytes, double seconds, double cpuSeconds) {}
 
   /** A set of one member with {@link #shape}. */
   public TurnedLog(TestCluster set, TapClient client) {

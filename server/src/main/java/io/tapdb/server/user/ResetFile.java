@@ -48,7 +48,7 @@ public final class ResetFile {
             .put("root", reset.asRoot())
             .put("askedMillis", reset.askedMillis())
             .build();
-    // a temporary file is made without privileges for others
+    // a temporary file is made without permissions for others
     Path draft = Files.createTempFile(directory, NAME, ".new");
     try {
       Files.writeString(draft, request + "\n");

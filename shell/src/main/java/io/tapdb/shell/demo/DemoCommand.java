@@ -99,7 +99,7 @@ public final class DemoCommand implements Callable<Integer> {
     finishing = true;
     set.stop();
     delete(directory);
-    System.out.println("All members were stopped and their directory deleted. To keep a set:");
+    System.out.println("All members were stopped and their folder deleted. To keep a set:");
     System.out.println("  ./tapdb demo --keep");
     System.out.println("or  ./tapdb cluster start  and  ./tapdb shell");
   }

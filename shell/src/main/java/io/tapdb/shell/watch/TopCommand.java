@@ -120,7 +120,7 @@ public final class TopCommand implements Callable<Integer> {
     text.append(
         String.format(
             Locale.ROOT,
-            "mirrored reads: %.0f/s seen, %.1f/s sent, %.0f in progress, %.0f dropped%n",
+            "mirrored reads: %.0f/s seen, %.1f/s sent, %.0f under way, %.0f dropped%n",
             pace.perSecond("mirroredReads.seen"),
             pace.perSecond("mirroredReads.sent"),
             pace.figure("mirroredReads.pending"),

@@ -190,7 +190,7 @@ public final class TakeBackup {
               + " is complete"
               + (totals.shared() == 0
                   ? ""
-                  : "; " + Sizes.bytes(totals.shared()) + " of it were in the directory already")
+                  : "; " + Sizes.bytes(totals.shared()) + " of it were in the folder already")
               + (totals.dropped() == 0
                   ? ""
                   : "; removed " + Sizes.count(totals.dropped(), "old backup")));

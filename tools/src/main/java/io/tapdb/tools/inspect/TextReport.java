@@ -63,7 +63,7 @@ final class TextReport {
     }
     return facts.log().refusal() == null
         ? "DAMAGED, see below"
-        : "DAMAGED, see below; a node does not start on this directory";
+        : "DAMAGED, see below; a node does not start on this folder";
   }
 
   private String stableStore() {

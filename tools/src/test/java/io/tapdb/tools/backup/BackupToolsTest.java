@@ -290,7 +290,7 @@ class BackupToolsTest {
         added.keySet().removeAll(before);
         assertThat(added.values().stream().mapToLong(each -> each).sum()).isLessThan(150_000);
         assertThat(lines.get(lines.size() - 2))
-            .contains("3.0 MiB of it were in the directory already")
+            .contains("3.0 MiB of it were in the folder already")
             .endsWith(start == 0 ? "already" : "removed 1 old backup");
         assertThat(lines.getLast()).matches("Received \\S+ KiB .*");
         assertThat(files(directory.resolve("data")).keySet())

@@ -2,7 +2,7 @@
 package io.tapdb.replica.backup.client;
 
 /**
- * Decides how fast a backup fetches files. From an idle source it keeps several chunks in progress.
+ * Decides how fast a backup fetches files. From an idle source it keeps several chunks in flight.
  * From one that takes writes it fetches one at a time and pauses after each, so that the writers
  * keep most of the disk and the processors. It also fetches one at a time until the network has
  * proved fast enough for more.
@@ -17,7 +17,7 @@ final class FetchPace {
   /** Smaller chunks cost the source too little to pause for. */
   private static final int MIN_BYTES = 1 << 20;
 
-  /** At this rate all chunks that are in progress still arrive well before their timeout. */
+  /** At this rate all chunks that are in flight still arrive well before their timeout. */
   private static final int MIN_BYTES_PER_MILLI = 1500;
 
   private final boolean fullSpeed;
