@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("full")
 class PlantedBackupBugsTest {
-  private static void assertFound(BackupRules rules) {
+  private static void assertFound(long seed, BackupRules rules) {
     PlantedBugsTest.assertFound(
+        seed,
         settings ->
             settings
                 .with(SetSimulation.Feature.BACKUPS)
@@ -24,6 +25,7 @@ class PlantedBackupBugsTest {
   @Test
   void keepingTheEndOfAnEarlierAttemptIsFound() {
     assertFound(
+        3,
         new BackupRules() {
           @Override
           public boolean takesEndAgain() {
@@ -35,6 +37,7 @@ class PlantedBackupBugsTest {
   @Test
   void beginningTheOplogBehindTheFilesIsFound() {
     assertFound(
+        1,
         new BackupRules() {
           @Override
           public boolean beginsWithBase() {
@@ -46,6 +49,7 @@ class PlantedBackupBugsTest {
   @Test
   void describingABackupBeforeItsFilesAreDurableIsFound() {
     assertFound(
+        1,
         new BackupRules() {
           @Override
           public boolean describesLast() {

@@ -49,7 +49,11 @@ class PlantedBugsTest {
                     voter.lastWritten(),
                     voter.healthyPrimary()),
                 request);
-    assertFound(SafetyRules.SOUND.with(forgetful), "OneVotePerTerm", "OneLeaderPerTerm");
+    assertFound(
+        3,
+        Strategies.HONEST.with(SafetyRules.SOUND.with(forgetful)),
+        "OneVotePerTerm",
+        "OneLeaderPerTerm");
   }
 
   @Test
@@ -86,13 +90,16 @@ class PlantedBugsTest {
 
   @Test
   void countingReportsOfAnOlderTermIsFound() {
-    assertFound(
+    CommitRule lenient =
         new CommitRule() {
           @Override
           public boolean counts(Progress.Row row, long leadTerm) {
             return true;
           }
-        },
+        };
+    assertFound(
+        3,
+        Strategies.HONEST.with(SafetyRules.SOUND.with(lenient)),
         "CommitIsOnMajority",
         "LeaderHasAllCommitted",
         "LogMatching");
@@ -149,7 +156,7 @@ class PlantedBugsTest {
 
   @Test
   void readingBeforeTheTimeThatAClientKnowsIsFound() {
-    assertFound(receiving(PlantedBugsTest::withoutTime), "Causality");
+    assertFound(2, receiving(PlantedBugsTest::withoutTime), "Causality");
   }
 
   /** Members that receive a changed request. */
@@ -199,12 +206,29 @@ class PlantedBugsTest {
 
   /** Runs seeds until one of these invariants does not hold. */
   static void assertFound(Strategies strategies, String... invariants) {
-    assertFound(settings -> settings.withSeconds(SECONDS).withStrategies(strategies), invariants);
+    assertFound(1, strategies, invariants);
+  }
+
+  static void assertFound(long lastKnown, Strategies strategies, String... invariants) {
+    assertFound(
+        lastKnown,
+        settings -> settings.withSeconds(SECONDS).withStrategies(strategies),
+        invariants);
   }
 
   /** The same for runs with these changes of the usual settings. */
   static void assertFound(UnaryOperator<SetSimulation.Settings> change, String... invariants) {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    assertFound(1, change, invariants);
+  }
+
+  /**
+   * The same, beginning with the seed that found the bug last. A change of the product may move the
+   * bug to another seed, which only costs time; the output names it.
+   */
+  static void assertFound(
+      long lastKnown, UnaryOperator<SetSimulation.Settings> change, String... invariants) {
+    for (long tried = 0; tried < SEEDS; tried++) {
+      long seed = (lastKnown - 1 + tried) % SEEDS + 1;
       SetSimulation.Settings settings = change.apply(SetSimulation.Settings.of(seed));
       Violation violation =
           catchThrowableOfType(Violation.class, () -> SetSimulation.run(settings));

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Test;
 class PlantedLinkBugsTest {
   private static final int SECONDS = 30;
 
-  private static void assertFound(SafetyRules rules, String... invariants) {
+  private static void assertFound(long seed, SafetyRules rules, String... invariants) {
     PlantedBugsTest.assertFound(
+        seed,
         settings ->
             settings
                 .with(SetSimulation.Feature.LINKS)
@@ -37,7 +38,7 @@ class PlantedLinkBugsTest {
             return false;
           }
         };
-    assertFound(SafetyRules.SOUND.with(piecemeal), "TasksInSequence", "CopyIsHistory");
+    assertFound(1, SafetyRules.SOUND.with(piecemeal), "TasksInSequence", "CopyIsHistory");
   }
 
   @Test
@@ -49,7 +50,7 @@ class PlantedLinkBugsTest {
             return false;
           }
         };
-    assertFound(SafetyRules.SOUND.with(forgetful), "CopyIsHistory");
+    assertFound(1, SafetyRules.SOUND.with(forgetful), "CopyIsHistory");
   }
 
   @Test
@@ -61,7 +62,7 @@ class PlantedLinkBugsTest {
             return published;
           }
         };
-    assertFound(SafetyRules.SOUND.with(hasty), "OnlyCommittedTravels");
+    assertFound(1, SafetyRules.SOUND.with(hasty), "OnlyCommittedTravels");
   }
 
   @Test
@@ -73,7 +74,7 @@ class PlantedLinkBugsTest {
             return newest;
           }
         };
-    assertFound(SafetyRules.SOUND.with(generous), "HoldReaches");
+    assertFound(1, SafetyRules.SOUND.with(generous), "HoldReaches");
   }
 
   @Test
@@ -86,7 +87,7 @@ class PlantedLinkBugsTest {
           }
         };
     assertFound(
-        SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
+        5, SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
   }
 
   /** Both ends leave expiry out, so both have to be broken. */
@@ -106,6 +107,6 @@ class PlantedLinkBugsTest {
             return false;
           }
         };
-    assertFound(SafetyRules.SOUND.with(sends).with(takes), "CopyIsHistory");
+    assertFound(1, SafetyRules.SOUND.with(sends).with(takes), "CopyIsHistory");
   }
 }

@@ -12,17 +12,19 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("full")
 class PlantedTransactionBugsTest {
-  private static void assertFound(TransactionRules rules, String... invariants) {
-    assertFound(reader -> rules, invariants);
+  private static void assertFound(long seed, TransactionRules rules, String... invariants) {
+    assertFound(seed, reader -> rules, invariants);
   }
 
-  private static void assertFound(Strategies.TransactionStrategy strategy, String... invariants) {
-    PlantedBugsTest.assertFound(Strategies.HONEST.transacting(strategy), invariants);
+  private static void assertFound(
+      long seed, Strategies.TransactionStrategy strategy, String... invariants) {
+    PlantedBugsTest.assertFound(seed, Strategies.HONEST.transacting(strategy), invariants);
   }
 
   @Test
   void writesThatDoNotWaitForTransactionsAreFound() {
     assertFound(
+        4,
         new TransactionRules() {
           @Override
           public boolean othersWait() {
@@ -37,6 +39,7 @@ class PlantedTransactionBugsTest {
   @Test
   void overwritingWhatHasChangedSinceTheBeginningIsFound() {
     assertFound(
+        2,
         new TransactionRules() {
           @Override
           public boolean comparesWithNewest() {
@@ -51,6 +54,7 @@ class PlantedTransactionBugsTest {
   @Test
   void aCommitThatIsVisibleInPartsIsFound() {
     assertFound(
+        1,
         reader ->
             new TransactionRules() {
               @Override
@@ -65,6 +69,7 @@ class PlantedTransactionBugsTest {
   @Test
   void forgettingThatASessionHasCommittedIsFound() {
     assertFound(
+        1,
         new TransactionRules() {
           @Override
           public boolean recordsCommit() {
@@ -84,6 +89,7 @@ class PlantedTransactionBugsTest {
           }
         };
     PlantedBugsTest.assertFound(
+        8,
         settings ->
             settings
                 .with(SetSimulation.Feature.TWO_PRIMARIES)
@@ -94,6 +100,7 @@ class PlantedTransactionBugsTest {
   @Test
   void committingInALaterTermIsFound() {
     assertFound(
+        10,
         new TransactionRules() {
           @Override
           public boolean commitsInItsTerm() {
@@ -109,6 +116,7 @@ class PlantedTransactionBugsTest {
   @Test
   void aFollowerThatAppliesAPartIsFound() {
     assertFound(
+        1,
         new TransactionRules() {
           @Override
           public boolean applies(int operation) {
@@ -124,6 +132,7 @@ class PlantedTransactionBugsTest {
   @Test
   void indexesWithoutTheWritesOfATransactionAreFound() {
     assertFound(
+        2,
         new TransactionRules() {
           @Override
           public boolean derivesAgain() {
