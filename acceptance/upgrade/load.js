@@ -22,6 +22,8 @@ while (stop.countDocuments({}) === 0) {
   demand('times', items.findOne({_id}).times, 1);
   demand('the one before', items.findOneAndUpdate({_id: _id - 1}, [{$set: {next: _id}}]) === null, _id === 1);
   items.find({tag: _id % 7}).sort({_id: -1}).limit(3).readPref('secondaryPreferred').toArray();
+  // leaves the CPU to members that start; far shorter than a restart or an election, so it meets each of them
+  sleep(100);
 }
 
 demand('documents', items.countDocuments({}), written);
