@@ -38,7 +38,7 @@ class PlantedAccessBugTest {
               }
             })
         .isInstanceOf(Violation.class)
-        .hasMessageContainingAll("RightsFollowUsers", "--auth");
+        .hasMessageContainingAll("PrivilegesFollowUsers", "--auth");
   }
 
   @Test
