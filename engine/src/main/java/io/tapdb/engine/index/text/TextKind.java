@@ -51,7 +51,7 @@ public final class TextKind implements IndexKind {
       } else if (ended) {
         throw KeyPatterns.refused("'text' fields in index must all be adjacent");
       } else if (!begun) {
-        stored.put(TERM, NAME).put(SCORE, 1);
+        stored.put(/* name= */ TERM, /* text= */ NAME).put(SCORE, 1);
         begun = true;
       }
       if (field.nameIs(TERM) && !(field.next() && field.nameIs(SCORE))) {
