@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class CertificateHostsTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("full")
   void theNamesOfContainersAreCheckedLikeOthers() throws IOException {
     TestCa ca = TestCa.create(directory, "ca");
     Issued node = ca.request("CN=node").hosts("db1", "tap_1").issue("node");

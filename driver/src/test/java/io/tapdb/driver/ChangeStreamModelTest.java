@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stream that is interrupted in every way shows each change once, in order. */
@@ -29,6 +30,7 @@ class ChangeStreamModelTest {
   private final List<Integer> seen = new ArrayList<>();
 
   @Test
+  @Tag("full")
   void eachChangeComesOnceWhateverFails() {
     Seeds.forEach(3, this::run);
   }

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bson.Document;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Goal: what may have been written is never reported as "not started". */
@@ -40,6 +41,7 @@ class RefusedRetriesTest {
   }
 
   @Test
+  @Tag("full")
   void aCommitStaysUnknownHoweverOftenItsRepetitionIsRefused() {
     TapSession session = client.startSession(TapSession.Kind.CAUSAL);
     session.startTransaction();

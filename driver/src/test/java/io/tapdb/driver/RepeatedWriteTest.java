@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Retried writes, however late they fail and however the client discovered the set. */
@@ -64,6 +65,7 @@ class RepeatedWriteTest {
   }
 
   @Test
+  @Tag("full")
   void whatAFrozenPrimaryHasAndWhatWaitsForItGoToTheNextOne() throws Exception {
     // it fails after the selection timeout, and only then is there another server
     TapCollection<Document> stock =

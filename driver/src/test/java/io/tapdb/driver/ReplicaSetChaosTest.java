@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Threads that keep working while members are killed, frozen, restarted and elected at random. */
@@ -25,6 +26,7 @@ class ReplicaSetChaosTest {
   private final AtomicBoolean over = new AtomicBoolean();
 
   @Test
+  @Tag("full")
   void everyCallComesToAnEndAndTheClientFindsItsWayBack() {
     Seeds.forEach(1, this::run);
   }

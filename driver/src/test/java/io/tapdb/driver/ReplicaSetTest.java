@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client of a set whose members change, fail and return. */
@@ -168,6 +169,7 @@ class ReplicaSetTest {
   }
 
   @Test
+  @Tag("full")
   void aMemberThatDoesNotAnswerInTimeIsGivenUpWithAllThatIsInFlight() {
     connect("heartbeatFrequencyMS=500&connectTimeoutMS=500&serverSelectionTimeoutMS=2000");
     set.member(0).freeze();
@@ -293,6 +295,7 @@ class ReplicaSetTest {
   }
 
   @Test
+  @Tag("full")
   void thousandsOfReadsThatAreLostAtOnceAllFindTheNewPrimary() {
     connect("maxQueued=0&maxInFlight=20000");
     untilTypes("RSPrimary", "RSSecondary", "RSSecondary");

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.bson.BsonValue;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A bulk write of any shape has the same effect as its statements one by one. */
@@ -116,6 +117,7 @@ class TapBulkModelTest {
   }
 
   @Test
+  @Tag("full")
   void aBulkDoesWhatItsStatementsDoOneByOne() {
     for (int batch : new int[] {1, 2, 3, 7, 1000}) {
       try (FakeServer server = FakeServer.start()) {

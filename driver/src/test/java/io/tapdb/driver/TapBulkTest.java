@@ -24,6 +24,7 @@ import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.bson.codecs.BsonDocumentCodec;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TapBulkTest {
@@ -99,6 +100,7 @@ class TapBulkTest {
   }
 
   @Test
+  @Tag("full")
   void noMessageIsLargerThanTheServerTakes() {
     List<RawBsonDocument> documents = empty(0);
     RawBsonDocument large = ofBytes(12_000_000);
@@ -111,6 +113,7 @@ class TapBulkTest {
   }
 
   @Test
+  @Tag("full")
   void messagesAreFilledButNeverOverTheLimit() {
     limit("{maxMessageSizeBytes: 40000, maxBsonObjectSize: 20000}");
     Seeds.forEach(

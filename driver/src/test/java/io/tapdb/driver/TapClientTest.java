@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.bson.BsonDocument;
 import org.bson.Document;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TapClientTest {
@@ -69,6 +70,7 @@ class TapClientTest {
   }
 
   @Test
+  @Tag("full")
   void aNameThatLeadsNowhereIsAServerThatIsNotThere() {
     assertThatThrownBy(() -> TapClient.connect("tapdb://[::g_]/?serverSelectionTimeoutMS=2000"))
         .isInstanceOf(TapTimeoutException.class)
@@ -117,6 +119,7 @@ class TapClientTest {
   }
 
   @Test
+  @Tag("full")
   void aServerThatDoesNotAnswerTheGreetingIsNotUsable() {
     server.hold("hello");
     assertThat(
@@ -167,6 +170,7 @@ class TapClientTest {
   }
 
   @Test
+  @Tag("full")
   void commandsThatFindNoServerFailAfterTheirTime() {
     try (TapClient client =
         TapClient.connect(server.uri("serverSelectionTimeoutMS=1000&maxQueued=2"))) {
@@ -252,6 +256,7 @@ class TapClientTest {
   }
 
   @Test
+  @Tag("full")
   void sixtyFourThreadsEachGetTheirOwnReplies() throws Exception {
     try (TapClient client = TapClient.connect(server.uri("maxInFlight=16"));
         ExecutorService threads = Executors.newFixedThreadPool(64)) {

@@ -12,6 +12,7 @@ import org.bson.BsonDocument;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +119,7 @@ class TapCommitTest {
   }
 
   @Test
+  @Tag("full")
   void aLostConnectionOrAMissingServerLeavesItOpen() {
     begin(new TapTransactionOptions(), "serverSelectionTimeoutMS=3000");
     set.member(0).on("commitTransaction", command -> command.breakStream(Status.UNAVAILABLE));

@@ -23,6 +23,7 @@ import org.bson.BsonString;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -335,6 +336,7 @@ class TapTransactionTest {
   }
 
   @Test
+  @Tag("full")
   void withoutAServerNothingHasBegun() {
     connect("serverSelectionTimeoutMS=3000");
     session.startTransaction();

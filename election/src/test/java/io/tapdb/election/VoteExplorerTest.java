@@ -53,6 +53,7 @@ class VoteExplorerTest {
   }
 
   @Test
+  @Tag("full")
   void theSameHoldsForTheFirstStatesOfLargerModels() {
     explore(ModelState.initiated(), Rules.REAL, new Limits(3, 4), MAX);
     explore(ModelState.forked(), Rules.REAL, new Limits(4, 3), MAX);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -261,6 +262,7 @@ class FollowerTest {
   }
 
   @Test
+  @Tag("full")
   void whoFollowsShowsTheStatesOfWhoWrote() {
     Seeds.forEach(120, random -> new Scene(random).run());
   }

@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions on one engine, against a model that copies all documents. */
@@ -220,6 +221,7 @@ class TransactionsTest {
   }
 
   @Test
+  @Tag("full")
   void eachSeesItsOwnStateAndTheFirstWriterWins() {
     Seeds.forEach(150, random -> new Run(random).go());
   }

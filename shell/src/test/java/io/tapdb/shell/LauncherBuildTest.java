@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -218,6 +219,7 @@ class LauncherBuildTest {
 
   /** The end of its output means that no process of the build is left. */
   @Test
+  @Tag("full")
   void anInterruptEndsTheBuildWithAllItsProcesses() throws Exception {
     // a build that a script has started in the background ignores SIGINT, and so would its children
     Process process =

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every class that TapDB can reach is on the launcher's class path or in the packages' runtime.
  * Other tests run on Maven's class path and on a whole JDK, and would not notice.
  */
+@Tag("full")
 class ReachableClassesTest {
   /** References that may lead nowhere, by the beginnings of the names at their two ends. */
   private static final List<Missing> OPTIONAL =

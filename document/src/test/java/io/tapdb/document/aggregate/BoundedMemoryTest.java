@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stages spill what exceeds their memory, and large values are limited by the shared memory. */
+@Tag("full")
 class BoundedMemoryTest {
   private static final List<Doc> ONE = List.of(new DocWriter().put("n", 50_000).build());
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PipelineFuzzTest {
@@ -134,6 +135,7 @@ class PipelineFuzzTest {
   }
 
   @Test
+  @Tag("full")
   void nothingButAnErrorWithACodeComesOfMutatedPipelines() {
     Set<String> names = names();
     int[] accepted = new int[1];
@@ -149,6 +151,7 @@ class PipelineFuzzTest {
   }
 
   @Test
+  @Tag("full")
   void nothingButAnErrorWithACodeComesOfSeriesOfExtremeNumbers() {
     Doc numbers =
         value(

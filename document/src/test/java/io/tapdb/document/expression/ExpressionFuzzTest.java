@@ -14,6 +14,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.testkit.Seeds;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExpressionFuzzTest {
@@ -61,6 +62,7 @@ class ExpressionFuzzTest {
   }
 
   @Test
+  @Tag("full")
   void nothingButAnErrorWithACodeComesOfRandomExpressions() {
     int[] accepted = new int[1];
     Seeds.forEach(
@@ -75,6 +77,7 @@ class ExpressionFuzzTest {
   }
 
   @Test
+  @Tag("full")
   void nothingButAnErrorWithACodeComesOfMutatedExpressions() {
     int[] accepted = new int[1];
     Seeds.forEach(

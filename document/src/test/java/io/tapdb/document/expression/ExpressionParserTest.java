@@ -16,6 +16,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExpressionParserTest {
@@ -118,6 +119,7 @@ class ExpressionParserTest {
   }
 
   @Test
+  @Tag("full")
   void resultsCannotGrowOrNestWithoutEnd() {
     String nest = "{$reduce: {input: {$range: [0, 100000]}, initialValue: [], in: ['$$value']}}";
     failsWith(15, "nested", () -> evaluate(nest, Doc.EMPTY));

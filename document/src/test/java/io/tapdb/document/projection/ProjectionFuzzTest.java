@@ -16,6 +16,7 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.testkit.Seeds;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProjectionFuzzTest {
@@ -71,6 +72,7 @@ class ProjectionFuzzTest {
   }
 
   @Test
+  @Tag("full")
   void nothingButAnErrorWithACodeComesOfRandomProjections() {
     int[] accepted = new int[1];
     Seeds.forEach(

@@ -12,6 +12,7 @@ import io.tapdb.testkit.Seeds;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RegexProgramTest {
@@ -208,6 +209,7 @@ class RegexProgramTest {
   }
 
   @Test
+  @Tag("full")
   void endlessMatchesAreAborted() {
     InterruptibleText text = InterruptibleText.of("x", Operation.UNSTOPPABLE);
     failsWith(

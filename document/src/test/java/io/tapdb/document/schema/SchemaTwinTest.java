@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random schemas against a naive interpreter that works on decoded documents. */
@@ -173,6 +174,7 @@ class SchemaTwinTest {
   }
 
   @Test
+  @Tag("full")
   void bothAcceptTheSameValues() {
     int[] outcomes = new int[2];
     Seeds.forEach(
@@ -205,6 +207,7 @@ class SchemaTwinTest {
   }
 
   @Test
+  @Tag("full")
   void nothingButAnErrorWithACodeComesOfMutatedSchemas() {
     Seeds.forEach(
         1000,

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.bson.BsonUndefined;
 import org.bson.BsonValue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SortPatternTest {
@@ -175,6 +176,7 @@ class SortPatternTest {
   }
 
   @Test
+  @Tag("full")
   void keysSortLikeANaiveComparator() {
     Seeds.forEach(
         2000,

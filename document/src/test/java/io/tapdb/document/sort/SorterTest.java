@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SorterTest {
@@ -42,6 +43,7 @@ class SorterTest {
   }
 
   @Test
+  @Tag("full")
   void everyWayOfSortingGivesTheStableOrder() {
     Seeds.forEach(
         300,

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -198,6 +199,7 @@ class DocDiffTest {
   }
 
   @Test
+  @Tag("full")
   void smallChangesRoundTripAndAreWrittenAsDifferences() {
     AtomicInteger written = new AtomicInteger();
     Seeds.forEach(

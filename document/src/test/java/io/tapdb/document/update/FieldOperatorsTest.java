@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FieldOperatorsTest {
@@ -238,6 +239,7 @@ class FieldOperatorsTest {
 
   /** This would take many minutes if each value were searched for in the whole document. */
   @Test
+  @Tag("full")
   void manyFieldsAreRenamedAtOnce() {
     int many = 300_000;
     DocWriter before = new DocWriter().put("_id", 1);

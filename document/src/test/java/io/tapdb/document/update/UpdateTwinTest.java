@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -38,6 +39,7 @@ class UpdateTwinTest {
   }
 
   @Test
+  @Tag("full")
   void manyOperatorsGiveWhatTheTwinGives() {
     Seeds.forEach(
         30_000,
@@ -50,6 +52,7 @@ class UpdateTwinTest {
   }
 
   @Test
+  @Tag("full")
   void positionalOperatorsGiveWhatTheTwinGives() {
     Map<String, Predicate<Doc>> filters = new HashMap<>();
     FILTERS.forEach(

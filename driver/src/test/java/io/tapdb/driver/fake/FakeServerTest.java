@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FakeServerTest {
   @Test
+  @Tag("full")
   void getsItsPortBackRightAfterItHasStopped() {
     try (FakeServer server = FakeServer.start()) {
       String uri = server.uri("");

@@ -8,6 +8,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.config.SetTimeouts;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.testkit.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sets of default settings that elect, lose and replace their primary. */
@@ -53,6 +54,7 @@ class ElectionTest {
   }
 
   @Test
+  @Tag("full")
   void aKilledPrimaryIsReplacedInWellUnderASecond() {
     Seeds.forEach(
         100,

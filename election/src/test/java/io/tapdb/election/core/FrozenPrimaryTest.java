@@ -8,6 +8,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.testkit.Seeds;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,11 +22,13 @@ class FrozenPrimaryTest {
   private static final int[] TIMEOUTS = {2000, 10_000};
 
   @Test
+  @Tag("full")
   void anotherLeadsSoonAfterTheElectionTimeoutOfAFrozenOne() {
     forEachSet(primary -> primary.paused = true);
   }
 
   @Test
+  @Tag("full")
   void anotherLeadsSoonAfterTheElectionTimeoutOfOneThatIsCutOff() {
     forEachSet(
         primary ->

@@ -13,6 +13,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.testkit.Seeds;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random sets with random faults; {@link VirtualSet} checks what must always hold. */
@@ -126,6 +127,7 @@ class RandomSetTest {
   }
 
   @Test
+  @Tag("full")
   void thereIsOnePrimaryPerTermAndOneVoteAndAfterwardsAPrimaryThatAllFollow() {
     int[] terms = {0};
     Seeds.forEach(

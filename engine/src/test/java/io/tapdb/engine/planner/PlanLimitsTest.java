@@ -13,6 +13,7 @@ import io.tapdb.engine.request.QueryCursor;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What plans do with filters and documents that are many times the usual size. */
@@ -55,6 +56,7 @@ class PlanLimitsTest {
   }
 
   @Test
+  @Tag("full")
   void nestedBranchesShareOneAllowanceForCopies() {
     fill(10, "");
     engine.createIndex("{key: {b: 1}}");

@@ -28,6 +28,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bson.BsonDocument;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -268,11 +269,13 @@ class PlansTwinTest {
   }
 
   @Test
+  @Tag("full")
   void anIndexNeverChangesAResult() {
     Seeds.forEach(40, random -> new Scene(random).run());
   }
 
   @Test
+  @Tag("full")
   void theRandomRequestsReachEveryKindOfPlan() {
     for (int seed = 0; seed < 8; seed++) {
       new Scene(new SplittableRandom(seed)).run();

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -153,6 +154,7 @@ class IndexedPathsTest {
   }
 
   @Test
+  @Tag("full")
   void anIndexOnAnyPathNeverChangesWhatAQueryFinds() {
     Seeds.forEach(60, random -> new Scene(random).run());
   }

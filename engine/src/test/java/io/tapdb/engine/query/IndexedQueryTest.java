@@ -12,6 +12,7 @@ import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -180,6 +181,7 @@ class IndexedQueryTest {
   }
 
   @Test
+  @Tag("full")
   void anIndexNeverChangesWhatAQueryFinds() {
     Seeds.forEach(120, random -> new Scene(random).run());
   }

@@ -13,12 +13,14 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.filter.PathFilter;
 import io.tapdb.document.projection.Projection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Requests that name a huge number of things. Each takes a moment; with quadratic cost it would
  * take minutes or hours.
  */
+@Tag("full")
 class ManyFieldsTest {
   private static final int MANY = 300_000;
 

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -106,6 +107,7 @@ class GeoIndexTest {
   }
 
   @Test
+  @Tag("full")
   void shapesOnTheSphereAreFoundAsByAScan() {
     matched = 0;
     Seeds.forEach(

@@ -15,6 +15,7 @@ import io.tapdb.oplog.OplogSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class FileDiskTest extends LogDiskContract {
   }
 
   @Test
+  @Tag("full")
   void aWriteWithoutRoomSaysSo() throws IOException {
     LogDisk disk = disk();
     fill("1.log");

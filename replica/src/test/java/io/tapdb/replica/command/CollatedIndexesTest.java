@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -222,6 +223,7 @@ class CollatedIndexesTest {
   }
 
   @Test
+  @Tag("full")
   void indexesOfAnyCollationChangeNoResult() {
     try (TestNode node = TestNode.start()) {
       Seeds.forEach(

@@ -84,6 +84,7 @@ class DataDirectoryTest {
   }
 
   @Test
+  @Tag("full")
   void theLevelCanBeRaisedOnAFullDisk() throws IOException {
     Path full = Path.of("/dev/full");
     assumeThat(full).exists();

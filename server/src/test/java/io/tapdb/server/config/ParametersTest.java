@@ -187,6 +187,7 @@ class ParametersTest {
   }
 
   @Test
+  @Tag("full")
   void eachCanBeReadSetAndRefusedWhileTheNodeRuns() throws Exception {
     Map<String, String> started = Map.of("enableTestCommands", "1");
     try (RunningServer node = RunningServer.start(directory, started);

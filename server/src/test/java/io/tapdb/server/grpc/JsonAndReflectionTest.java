@@ -39,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,7 @@ class JsonAndReflectionTest {
   }
 
   @Test
+  @Tag("full")
   void textThatWouldBecomeTooLongIsRefused() {
     StringBuilder many = new StringBuilder("{ping: 1, a: [1");
     // each number takes two characters, and a dozen bytes as an element of a BSON array

@@ -126,6 +126,7 @@ final class MetricsEndpointTest {
   }
 
   @Test
+  @Tag("full")
   void aStalledScraperDoesNotBlockOthers() throws Exception {
     List<Socket> stalled = new ArrayList<>();
     try (MetricsEndpoint endpoint =

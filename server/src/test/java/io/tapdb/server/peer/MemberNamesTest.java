@@ -20,6 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class MemberNamesTest {
   }
 
   @Test
+  @Tag("full")
   void aMemberMayHaveEveryNameThatItsMachineHas() throws InterruptedException {
     for (String name : NAMES) {
       HostPort host = new HostPort(name, member.port());

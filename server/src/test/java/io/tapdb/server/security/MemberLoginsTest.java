@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: members connect in every mode and through every change of it, and to nobody else. Method:
  * nodes in this process, with their real ports; commands are given to their dispatchers.
  */
+@Tag("full")
 class MemberLoginsTest {
   @TempDir Path directory;
   private final Map<String, NodeProcess> nodes = new HashMap<>();

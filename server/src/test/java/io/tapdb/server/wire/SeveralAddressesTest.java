@@ -13,10 +13,12 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that listens on several addresses, and what it is called in its set. */
+@Tag("full")
 class SeveralAddressesTest {
   @TempDir private Path directory;
 

@@ -45,6 +45,7 @@ class WireFuzzTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("full")
   void noBytesDisturbOthers() throws Exception {
     run(SHORT_SECONDS);
   }

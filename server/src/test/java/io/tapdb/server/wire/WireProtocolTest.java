@@ -32,6 +32,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -343,6 +344,7 @@ class WireProtocolTest {
   }
 
   @Test
+  @Tag("full")
   void clientsThatStallInTheMiddleOfMessagesKeepNobodyOut() throws IOException {
     Doc large = new DocWriter().put("_id", 1).put("pad", "x".repeat(15_900_000)).build();
     byte[] insert =
@@ -374,6 +376,7 @@ class WireProtocolTest {
   }
 
   @Test
+  @Tag("full")
   void aClientThatDoesNotReadIsNotServedFurther() throws Exception {
     other.ok("{insert: 'c', documents: [{_id: 1, pad: '" + "x".repeat(1 << 20) + "'}]}");
     try (WireClient client = client()) {

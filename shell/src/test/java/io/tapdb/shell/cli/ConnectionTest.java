@@ -15,6 +15,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTest {
@@ -39,6 +40,7 @@ class ConnectionTest {
   }
 
   @Test
+  @Tag("full")
   void theLimitBeginsAgainIfTheFirstAttemptDidNotEndWithinIt() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 10, HERE)) {
       assertThat(attempts(silent.getLocalPort())).isEqualTo(2);
@@ -46,6 +48,7 @@ class ConnectionTest {
   }
 
   @Test
+  @Tag("full")
   void aServerThatRefusesIsNotWaitedForTwice() throws IOException {
     int free;
     try (ServerSocket socket = new ServerSocket(0, 1, HERE)) {

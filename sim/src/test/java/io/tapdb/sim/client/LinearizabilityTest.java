@@ -7,6 +7,7 @@ import io.tapdb.sim.client.Linearizability.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -146,6 +147,7 @@ class LinearizabilityTest {
   }
 
   @Test
+  @Tag("full")
   void whatReallyHappenedIsPossibleAndWhatDidNotIsFound() {
     int found = 0;
     int accepted = 0;

@@ -27,6 +27,7 @@ class ElectionSimulationTest {
   private static final int SEEDS_TO_FIND_A_BUG = 40;
 
   @Test
+  @Tag("full")
   void electionsAreSafeAndEnd() {
     Coverage total = run(1, SEEDS);
     for (int seed : FOUND_ONCE) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -93,6 +94,7 @@ class ClusterFailoversTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("full")
   void theClustersEndEqualAfterAnyCommands(long seed) {
     RandomGenerator random = new SplittableRandom(seed);
     try (Clusters clusters = new Clusters(1, 1)) {

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class FlowControlTest {
@@ -42,6 +43,7 @@ final class FlowControlTest {
   }
 
   @Test
+  @Tag("full")
   void writesAreHeldBackToThePaceOfTheSecondaries() {
     try (TestSet set = set(3, "flowControlSamplePeriod", "10").initiate()) {
       throttle(set, 60);
@@ -64,6 +66,7 @@ final class FlowControlTest {
    * already, so the lag oscillates below the target.
    */
   @Test
+  @Tag("full")
   void theClassicFormulaKeepsLagAndPaceToo() {
     String[] parameters = {
       "flowControlStrategy", "classic",

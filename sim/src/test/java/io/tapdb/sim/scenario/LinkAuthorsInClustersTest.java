@@ -15,6 +15,7 @@ import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.port.Connection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,7 @@ class LinkAuthorsInClustersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("full")
   void aLinkWaitsAfterATakeoverAndKeepsItsAuthorAtHome(boolean isDefinedFirst) {
     if (!isDefinedFirst) {
       follow(b, a);

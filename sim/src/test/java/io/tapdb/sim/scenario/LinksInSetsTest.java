@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links in sets that fail over, lose their network or fill their disks. */
@@ -320,6 +321,7 @@ class LinksInSetsTest {
   }
 
   @Test
+  @Tag("full")
   void aFullDiskStopsTheLinkAndNothingIsLost() {
     try (TwoSets sets = TwoSets.of(1, 1)) {
       mirror(sets);

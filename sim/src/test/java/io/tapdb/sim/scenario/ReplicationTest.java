@@ -9,6 +9,7 @@ import io.tapdb.replica.sync.Progress;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Goal: members have the oplog of their primary, whichever way it gets to them. */
@@ -252,6 +253,7 @@ class ReplicationTest {
   }
 
   @Test
+  @Tag("full")
   void followersHaveThePrimarysLogAfterRandomFaults() {
     long only = Long.getLong("seed", 0);
     for (long seed = only > 0 ? only : 1; seed <= (only > 0 ? only : SEEDS); seed++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.message.MemberState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes that are sent again in a set whose members fail, and reads in sessions. */
@@ -305,6 +306,7 @@ class RetriedWritesTest {
   }
 
   @Test
+  @Tag("full")
   void whatAnIdleSessionWroteIsForgottenEverywhere() {
     try (TestSet set = TestSet.of(3).initiate()) {
       TestMember primary = set.primary();

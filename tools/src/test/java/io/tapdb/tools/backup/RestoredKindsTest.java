@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a restore makes of collections in memory, of a mirror in local, and of documents that are
  * past their age.
  */
+@Tag("full")
 class RestoredKindsTest {
   private static final String OLD = "{$date: '2001-01-01T00:00:00Z'}";
 

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secondary may lag by any amount, so tools copy from it only if the URI allows that. */
+@Tag("full")
 class SourceWithoutPrimaryTest {
   private static final String IMPATIENT = "serverSelectionTimeoutMS=0";
 

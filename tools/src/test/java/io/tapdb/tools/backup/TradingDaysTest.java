@@ -26,10 +26,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trades of ten days go from the node a to the running set b, through a directory or online. */
+@Tag("full")
 class TradingDaysTest {
   private static final long DAY_MILLIS = 86_400_000;
   private static final long FIRST_DAY = Instant.parse("2023-01-01T00:00:00Z").toEpochMilli();

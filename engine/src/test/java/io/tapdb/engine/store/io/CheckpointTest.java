@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class CheckpointTest {
   }
 
   @Test
+  @Tag("full")
   void aCopyIsTheStateOfTheCheckpointWhateverTheKinds() throws IOException {
     RandomGenerator random = Seeds.random(5);
     for (String from : kinds("any").keySet()) {

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store of the memory engine behaves like a sorted map on the heap. */
@@ -53,6 +54,7 @@ class ChronicleTwinTest {
   }
 
   @Test
+  @Tag("full")
   void anyFlushesReadLikeASortedMap() {
     Seeds.forEach(25, ChronicleTwinTest::compare);
   }
@@ -152,6 +154,7 @@ class ChronicleTwinTest {
 
   /** Every value contains the number of its flush, so a reader detects a mix of two states. */
   @Test
+  @Tag("full")
   void readersSeeOneStateWhileOthersAreMade() throws Exception {
     try (ChronicleStableStore base =
             ChronicleStableStore.open(

@@ -11,6 +11,7 @@ import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.identity.Identity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The users in memory follow the data, whatever changes those. */
@@ -163,6 +164,7 @@ class UserDirectoryCacheTest {
   }
 
   @Test
+  @Tag("full")
   void thousandsOfUsersAreChangedInSeveralEntries() {
     copies(5000);
     dump("users");

@@ -10,6 +10,7 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -173,6 +174,7 @@ class LinkRepairTest {
   /** After 16 equal ranges of 1,000, one digest covers the next 16: it differs, or it matches. */
   @ParameterizedTest
   @CsvSource({"20000, 19500", "34000, 33500"})
+  @Tag("full")
   void aDifferenceAfterManyEqualRangesIsFound(int documents, int deleted) {
     node.fill("FROM", 1, documents, "");
     db.ok("{create: 'TO', mirror: 'FROM'}");
