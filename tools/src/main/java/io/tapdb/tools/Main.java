@@ -72,7 +72,8 @@ public final class Main {
     line.setParameterExceptionHandler(
         (refused, given) -> {
           String tool = refused.getCommandLine().getCommandSpec().qualifiedName();
-          line.getErr().println("tapdb: " + reason(refused) + "; see " + tool + " --help");
+          String reason = connects(List.of(given)) ? discreetReason(refused) : refused.getMessage();
+          line.getErr().println("tapdb: " + reason + "; see " + tool + " --help");
           return CommandLine.ExitCode.USAGE;
         });
     line.setExecutionExceptionHandler(
@@ -91,7 +92,7 @@ public final class Main {
   }
 
   /** Names no argument but an option, because it may be a password. */
-  private static String reason(ParameterException refused) {
+  private static String discreetReason(ParameterException refused) {
     if (!(refused instanceof CommandLine.UnmatchedArgumentException unknown)) {
       return refused.getMessage();
     }

@@ -45,6 +45,12 @@ class ResetCommandTest {
   }
 
   @Test
+  void aStrayArgumentIsNamed() throws IOException {
+    assertThat(reset("boss", "clerk")).isEqualTo(2);
+    assertThat(said.toString()).contains("'clerk'", "see tapdb user reset --help");
+  }
+
+  @Test
   void aResetIsKeptWithoutItsPasswordAndForTheOwnerOnly() throws IOException {
     DataDirectory.open(directory, "rocksdb").close();
     assertThat(reset("--authenticationDatabase", "shop", "--root", "a \"b\"")).isZero();
