@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /** A progress bar with speed and remaining time, as wide as the terminal. Thread-safe. */
 public final class Progress implements AutoCloseable {
-  private static final long REDRAW_NANOS = 200_000_000;
+  private static final long REDRAW_MILLIS = 200;
   private static final String CLEAR_REST = "\u001b[K";
 
   private final String task;
@@ -18,7 +18,7 @@ public final class Progress implements AutoCloseable {
   private final Unit unit;
   private final LongSupplier position;
   private final long begun = System.nanoTime();
-  private long drawn = begun;
+  private long reached;
   private boolean isShown;
   private String more = "";
 
@@ -48,9 +48,22 @@ public final class Progress implements AutoCloseable {
   private synchronized Progress show() {
     isShown = Terminals.isError();
     if (isShown) {
-      draw();
+      update();
+      Thread.ofPlatform().daemon().name("progress").start(this::redrawUntilClosed);
     }
     return this;
+  }
+
+  /** Speed and remaining time also change while a transfer stalls. */
+  private synchronized void redrawUntilClosed() {
+    try {
+      while (isShown) {
+        draw();
+        wait(REDRAW_MILLIS);
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Updates the position, and the number of documents next to it. */
@@ -63,16 +76,15 @@ public final class Progress implements AutoCloseable {
 
   /** Updates the position. */
   public synchronized void update() {
-    if (isShown && System.nanoTime() - drawn >= REDRAW_NANOS) {
-      draw();
+    if (isShown) {
+      reached = position.getAsLong();
     }
   }
 
   private void draw() {
-    drawn = System.nanoTime();
     ProgressLine line =
         new ProgressLine(
-            task, position.getAsLong(), end, Duration.ofNanos(drawn - begun), unit, more);
+            task, reached, end, Duration.ofNanos(System.nanoTime() - begun), unit, more);
     // the last column stays empty, because some terminals would begin another line
     System.err.print("\r" + line.text(WindowSize.now().columns() - 1) + CLEAR_REST);
   }
@@ -81,6 +93,7 @@ public final class Progress implements AutoCloseable {
   @Override
   public synchronized void close() {
     if (isShown) {
+      update();
       isShown = false;
       draw();
       System.err.println();
