@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p><b>Threads.</b> Only the commit lane puts and publishes; only one maintenance thread flushes
  * and spills, in {@link StoreMaintenance}; any thread reads through {@link Snapshot}. Lane and
- * maintenance meet when they replace the {@link View}, under this object's lock, which is never
- * held during I/O.
+ * maintenance meet when they replace the {@link View}, under this object's lock, which is held
+ * during I/O only by {@link #clear} and {@link #dropBefore}.
  */
 public final class VersionStore implements AutoCloseable {
   private static final long MIN_MEMTABLE_BYTES = 256 << 10;

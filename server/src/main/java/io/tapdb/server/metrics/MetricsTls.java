@@ -63,27 +63,27 @@ public record MetricsTls(
 
     @Override
     protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random) {
-      throw new UnsupportedOperationException();
+      throw new UnsupportedOperationException("this context only makes engines");
     }
 
     @Override
     protected SSLSocketFactory engineGetSocketFactory() {
-      throw new UnsupportedOperationException();
+      throw new UnsupportedOperationException("this context only makes engines");
     }
 
     @Override
     protected SSLServerSocketFactory engineGetServerSocketFactory() {
-      throw new UnsupportedOperationException();
+      throw new UnsupportedOperationException("this context only makes engines");
     }
 
     @Override
     protected SSLSessionContext engineGetServerSessionContext() {
-      throw new UnsupportedOperationException();
+      throw new UnsupportedOperationException("this context only makes engines");
     }
 
     @Override
     protected SSLSessionContext engineGetClientSessionContext() {
-      throw new UnsupportedOperationException();
+      throw new UnsupportedOperationException("this context only makes engines");
     }
   }
 }
