@@ -8,6 +8,8 @@ uri="tapdb://127.0.0.1:$port/shop?serverSelectionTimeoutMS=60000"
 
 say() { echo "== $*"; }
 
+trap '(($? == 0)) || cat /service.log' EXIT
+
 # Starts what the unit starts, as the user that it names.
 start_service() {
   local command unit=/usr/lib/systemd/system/tapdb.service
@@ -109,6 +111,8 @@ ls /var/log/tapdb
 stop_service
 
 say mistake
+# a process that is still root's has not ended, so only timeout ends the wait
+timeout 1 setpriv --reuid=tapdb --regid=tapdb --clear-groups tapdb --await $$ || (($? == 124))
 echo 'storge: 1' >>/etc/tapdb.conf
 start_service 2>&1 || echo "the start failed"
 
