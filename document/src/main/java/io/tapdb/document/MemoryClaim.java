@@ -2,8 +2,9 @@
 package io.tapdb.document;
 
 /**
- * The part of the {@link SharedMemory} that one computation uses. It is taken in whole steps and
- * the first step is free, so small values never touch the shared counter. Belongs to one thread.
+ * The part of an operation's {@link Reservation} that one growing computation uses. It is taken in
+ * whole steps and the first step is free, so small values never touch the shared counters. Belongs
+ * to one thread.
  */
 public final class MemoryClaim implements AutoCloseable {
   public static final int STEP_BYTES = 1 << 20;
@@ -11,11 +12,11 @@ public final class MemoryClaim implements AutoCloseable {
   /** A growing buffer has spare room, and exists twice while it is copied. */
   public static final int BUFFER_FACTOR = 3;
 
-  private final SharedMemory shared;
+  private final Reservation reservation;
   private long taken;
 
   public MemoryClaim(Operation operation) {
-    this.shared = operation.memory();
+    this.reservation = operation.memory();
   }
 
   /**
@@ -25,12 +26,10 @@ public final class MemoryClaim implements AutoCloseable {
    */
   public void resize(long bytes) {
     long wanted = bytes - bytes % STEP_BYTES;
-    if (wanted != taken && !shared.change(wanted - taken)) {
-      throw new TapdbException(
-          ErrorCode.EXCEEDED_MEMORY_LIMIT,
-          "a computed value needs too much memory: all running queries share "
-              + shared.capacity()
-              + " bytes for large values; compute smaller arrays, or give the node a larger heap");
+    if (wanted > taken) {
+      reservation.grow(wanted - taken, "a computed value");
+    } else if (wanted < taken) {
+      reservation.shrink(taken - wanted);
     }
     taken = wanted;
   }

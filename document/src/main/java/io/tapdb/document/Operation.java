@@ -22,9 +22,9 @@ public interface Operation {
    */
   void checkForInterrupt();
 
-  /** The memory for large values that it shares with other requests. */
-  default SharedMemory memory() {
-    return SharedMemory.UNLIMITED;
+  /** Where it charges what grows with its input or with the data, before allocating it. */
+  default Reservation memory() {
+    return Reservation.UNCOUNTED;
   }
 
   /** The value of {@code $$CLUSTER_TIME}: a timestamp that stays the same for the request. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * BSON documents and MongoDB's query language, independent of storage. This package has what all
- * parts share: errors and their codes, names of collections, and {@link
- * io.tapdb.document.Operation}, which interrupts long work.
+ * parts share: errors and their codes, names of collections, {@link io.tapdb.document.Operation},
+ * which interrupts long work, and {@link io.tapdb.document.MemoryAccount}, which limits memory.
  *
  * <p>The packages, from the bottom up:
  *

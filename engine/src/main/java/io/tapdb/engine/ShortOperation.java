@@ -2,7 +2,7 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.Operation;
-import io.tapdb.document.SharedMemory;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Value;
 
@@ -46,7 +46,7 @@ public final class ShortOperation implements Operation {
   }
 
   @Override
-  public SharedMemory memory() {
+  public Reservation memory() {
     return operation.memory();
   }
 

@@ -33,6 +33,7 @@ import io.tapdb.replica.parameter.OffsetClock;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.LeveledLog;
 import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.session.ClusterClock;
@@ -93,14 +94,15 @@ final class NodeAssembly {
       throw new IOException("these data were restored with --read-only; start without --replSet");
     }
     this.failPoints = new FailPoints(ports.random());
+    NodeMemory memory = NodeMemory.of(settings.limits().memory());
     this.data = NodeData.open(ports, settings, files, rules.transactions());
-    this.operations = new OperationRegistry(ports.clock(), settings.limits().valueBytes());
+    this.operations = new OperationRegistry(ports.clock(), memory);
     this.cursors =
         new Cursors(
             ports.random(),
             ports.clock(),
             settings.limits().openCursors(),
-            settings.limits().cursorBytes());
+            memory.cursors().limit());
   }
 
   private void checkMemberLogin() throws IOException {

@@ -33,6 +33,7 @@ import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.sync.Checkpoints;
@@ -311,6 +312,11 @@ public final class ReplicaNode implements AutoCloseable {
   /** The node's data, for a simulator that checks them between two events. */
   public NodeData data() {
     return data;
+  }
+
+  /** The memory accounts, which the front ends share with the node. */
+  public NodeMemory memory() {
+    return context.operations().memory();
   }
 
   /** The open cursors. */

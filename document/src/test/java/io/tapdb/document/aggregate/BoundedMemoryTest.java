@@ -5,9 +5,10 @@ import static io.tapdb.document.QueryFixture.failsWith;
 import static io.tapdb.document.QueryFixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
-import io.tapdb.document.SharedMemory;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.collation.Collation;
@@ -29,15 +30,16 @@ class BoundedMemoryTest {
   private static final List<Doc> ONE = List.of(new DocWriter().put("n", 50_000).build());
 
   private final PipelineFixture fixture = new PipelineFixture();
-  private final SharedMemory shared = new SharedMemory(8 << 20);
+  private final MemoryAccount shared = MemoryAccount.root("operations", 8 << 20);
+  private final Reservation reservation = shared.open();
   private final Operation operation =
       new Operation() {
         @Override
         public void checkForInterrupt() {}
 
         @Override
-        public SharedMemory memory() {
-          return shared;
+        public Reservation memory() {
+          return reservation;
         }
       };
 

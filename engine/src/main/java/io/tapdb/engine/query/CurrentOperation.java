@@ -2,7 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
-import io.tapdb.document.SharedMemory;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.bson.Value;
 
 /** The operation of the request that a cursor currently serves; the cursor outlives requests. */
@@ -23,7 +23,7 @@ public final class CurrentOperation implements Operation {
   }
 
   @Override
-  public SharedMemory memory() {
+  public Reservation memory() {
     return current.memory();
   }
 

@@ -2,9 +2,9 @@
 package io.tapdb.replica.node;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.SharedMemory;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.Collection;
 import java.util.Map;
@@ -17,19 +17,23 @@ public final class OperationRegistry {
   private final AtomicLong requestBytes = new AtomicLong();
   private final AtomicLong ids = new AtomicLong();
   private final NodeClock clock;
+  private final NodeMemory memory;
 
-  private final SharedMemory memory;
-
-  /** A registry whose requests share this much memory for large values. */
-  public OperationRegistry(NodeClock clock, long valueBytes) {
-    this.memory = new SharedMemory(valueBytes);
+  public OperationRegistry(NodeClock clock, NodeMemory memory) {
+    this.memory = memory;
     this.clock = clock;
+  }
+
+  /** The accounts of the node, in which each request gets a reservation. */
+  public NodeMemory memory() {
+    return memory;
   }
 
   /** Registers a request of that size, which has not been parsed yet. */
   public RunningOperation begin(Connection connection, int bytes) {
     RunningOperation operation =
-        new RunningOperation(ids.incrementAndGet(), connection, bytes, clock).sharing(memory);
+        new RunningOperation(ids.incrementAndGet(), connection, bytes, clock)
+            .charging(memory.operations().open());
     running.put(operation.id(), operation);
     requestBytes.addAndGet(bytes);
     return operation;
@@ -37,6 +41,7 @@ public final class OperationRegistry {
 
   public void end(RunningOperation operation) {
     operation.ended();
+    operation.memory().close();
     if (running.remove(operation.id()) != null) {
       requestBytes.addAndGet(-operation.requestBytes());
     }

@@ -10,7 +10,7 @@ package io.tapdb.replica.port;
  * @param batchStatements statements of one insert, update or delete
  * @param sessions logical sessions
  * @param openCursors open cursors
- * @param cursorBytes memory of all open cursors together
+ * @param memory the limits of the memory accounts
  * @param sortBytes memory of one sort or grouping
  * @param requestBytes requests in progress, of all connections together
  * @param replyBytes size of one batch of documents
@@ -30,7 +30,7 @@ public record Limits(
     int batchStatements,
     int sessions,
     int openCursors,
-    long cursorBytes,
+    MemoryShares memory,
     long sortBytes,
     long requestBytes,
     int replyBytes,
@@ -43,11 +43,6 @@ public record Limits(
 
   private static final int MESSAGE_BYTES = 48_000_000;
 
-  /** The memory that all requests share for large computed values: enough for a whole document. */
-  public long valueBytes() {
-    return Math.max(2 * cursorBytes, 5L * documentBytes);
-  }
-
   /** The limits of a node with a heap of that size. */
   public static Limits ofHeap(long heapBytes) {
     return new Limits(
@@ -57,7 +52,7 @@ public record Limits(
         100_000,
         Math.clamp(heapBytes / 2048, 10_000, 1_000_000),
         10_000,
-        heapBytes / 8,
+        MemoryShares.ofHeap(heapBytes),
         // all workers may sort at the same time
         Math.clamp(heapBytes / 64, 4L << 20, 100L << 20),
         Math.max(heapBytes / 8, MESSAGE_BYTES),

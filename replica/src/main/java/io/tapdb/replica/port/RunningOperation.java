@@ -4,7 +4,7 @@ package io.tapdb.replica.port;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
-import io.tapdb.document.SharedMemory;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -31,7 +31,7 @@ public final class RunningOperation implements Operation {
   private volatile Object plan = "";
   private final FlowWait flow = new FlowWait();
   private final OperationTimes times;
-  private SharedMemory memory = SharedMemory.UNLIMITED;
+  private Reservation memory = Reservation.UNCOUNTED;
 
   /** Only one thread at a time works on an operation; the last one records the result. */
   private long keysExamined;
@@ -221,14 +221,14 @@ public final class RunningOperation implements Operation {
     ended(OperationTimes.Part.PLAN);
   }
 
-  /** Limits the memory of its large values; must be called before it runs. */
-  public RunningOperation sharing(SharedMemory shared) {
-    memory = shared;
+  /** Sets where its memory is charged; must be called before it runs. */
+  public RunningOperation charging(Reservation reservation) {
+    memory = reservation;
     return this;
   }
 
   @Override
-  public SharedMemory memory() {
+  public Reservation memory() {
     return memory;
   }
 

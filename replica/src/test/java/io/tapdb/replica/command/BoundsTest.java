@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.TestNode;
 import io.tapdb.replica.port.Limits;
+import io.tapdb.replica.port.MemoryShares;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ class BoundsTest {
   /** A node with limits so small that a few documents reach them. */
   private static Limits small() {
     Limits usual = Limits.ofHeap(256L << 20);
+    MemoryShares shares = usual.memory();
     return new Limits(
         usual.documentBytes(),
         2 * MEGABYTE,
@@ -25,7 +27,13 @@ class BoundsTest {
         usual.batchStatements(),
         100,
         usual.openCursors(),
-        300_000,
+        new MemoryShares(
+            shares.clients(),
+            shares.connections(),
+            shares.operations(),
+            300_000,
+            shares.transactions(),
+            shares.reserve()),
         200_000,
         MEGABYTE,
         usual.replyBytes(),

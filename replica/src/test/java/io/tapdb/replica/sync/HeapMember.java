@@ -57,6 +57,8 @@ import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.HeapStores;
 import io.tapdb.replica.port.Limits;
+import io.tapdb.replica.port.MemoryShares;
+import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.port.ReplySink;
@@ -168,7 +170,7 @@ final class HeapMember implements DirectPeers.Party {
             new ShutdownState(),
             Limits.ofHeap(256L << 20),
             parameters,
-            new OperationRegistry(clock, 1 << 26),
+            new OperationRegistry(clock, NodeMemory.of(MemoryShares.ofHeap(256L << 20))),
             cursors,
             watching,
             new Sessions(clock, 1000),

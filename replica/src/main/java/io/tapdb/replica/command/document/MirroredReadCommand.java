@@ -59,7 +59,7 @@ public final class MirroredReadCommand extends Command {
     RunningOperation inner =
         new RunningOperation(
                 outer.id(), outer.connection(), copy.requiredString("database"), read, clock)
-            .sharing(outer.memory());
+            .charging(outer.memory());
     inner.limitMillis(outer.millisLeft() == Long.MAX_VALUE ? 0 : Math.max(1, outer.millisLeft()));
     mirror.processed();
     try {

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A limit on the memory of one kind of holder, such as all cursors, in the tree of a node's
+ * accounts. Bytes count in an account and in all above it, and have to fit into each. Holders take
+ * them through a {@link Reservation}. Thread-safe.
+ */
+public final class MemoryAccount {
+  private final String name;
+  private final MemoryAccount parent;
+  private final long limit;
+  private final List<MemoryAccount> children = new CopyOnWriteArrayList<>();
+  private final AtomicLong used = new AtomicLong();
+
+  private MemoryAccount(String name, MemoryAccount parent, long limit) {
+    this.name = name;
+    this.parent = parent;
+    this.limit = limit;
+  }
+
+  /** The top of a tree. */
+  public static MemoryAccount root(String name, long limit) {
+    return new MemoryAccount(name, null, limit);
+  }
+
+  /** Adds an account below this one. The limits of siblings may add up to more than this limit. */
+  public MemoryAccount child(String childName, long childLimit) {
+    MemoryAccount child = new MemoryAccount(childName, this, childLimit);
+    children.add(child);
+    return child;
+  }
+
+  /** An empty reservation for one holder. */
+  public Reservation open() {
+    return new Reservation(this);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public long limit() {
+    return limit;
+  }
+
+  public long used() {
+    return used.get();
+  }
+
+  public List<MemoryAccount> children() {
+    return List.copyOf(children);
+  }
+
+  /**
+   * Adds bytes here and above, or nowhere.
+   *
+   * @param end the first account above that is left out; null for none
+   * @return the account that has no room; null if all have
+   */
+  MemoryAccount tryAdd(long bytes, MemoryAccount end) {
+    for (MemoryAccount each = this; each != end; each = each.parent) {
+      if (!each.tryAddHere(bytes)) {
+        add(-bytes, each);
+        return each;
+      }
+    }
+    return null;
+  }
+
+  private boolean tryAddHere(long bytes) {
+    long before;
+    do {
+      before = used.get();
+      if (bytes > limit - before) {
+        return false;
+      }
+    } while (!used.compareAndSet(before, before + bytes));
+    return true;
+  }
+
+  /** Adds bytes whatever the limits, or takes them away; {@code end} is as in {@link #tryAdd}. */
+  void add(long bytes, MemoryAccount end) {
+    for (MemoryAccount each = this; each != end; each = each.parent) {
+      each.used.addAndGet(bytes);
+    }
+  }
+
+  /** The lowest account that contains this and the other one; null if they are in two trees. */
+  MemoryAccount commonWith(MemoryAccount other) {
+    for (MemoryAccount mine = this; mine != null; mine = mine.parent) {
+      for (MemoryAccount theirs = other; theirs != null; theirs = theirs.parent) {
+        if (mine == theirs) {
+          return mine;
+        }
+      }
+    }
+    return null;
+  }
+
+  TapdbException refusal(String purpose, long bytes) {
+    return new TapdbException(
+        ErrorCode.EXCEEDED_MEMORY_LIMIT,
+        "not enough memory for "
+            + purpose
+            + ": "
+            + bytes
+            + " more bytes are needed, and "
+            + name
+            + " hold "
+            + used()
+            + " of their limit of "
+            + limit
+            + " bytes; ask for less at a time, or start the node with a larger --memoryMB");
+  }
+}

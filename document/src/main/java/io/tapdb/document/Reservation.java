@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document;
+
+/**
+ * The bytes that one holder has in a {@link MemoryAccount}: an operation, a cursor, a transaction
+ * or a connection. It grows before the memory is allocated. Closing gives back all that is left, so
+ * a holder that fails leaks nothing; afterwards it counts nothing and refuses nothing. Thread-safe.
+ */
+public final class Reservation implements AutoCloseable {
+  /** For the node's internal work, whose size is bounded in other ways. */
+  public static final Reservation UNCOUNTED = new Reservation(null);
+
+  /** Null once closed. */
+  private volatile MemoryAccount account;
+
+  private volatile long bytes;
+
+  Reservation(MemoryAccount account) {
+    this.account = account;
+  }
+
+  public long bytes() {
+    return bytes;
+  }
+
+  /**
+   * Takes more bytes.
+   *
+   * @param purpose completes "not enough memory for"
+   * @throws TapdbException with {@link ErrorCode#EXCEEDED_MEMORY_LIMIT} if they do not fit
+   */
+  public void grow(long more, String purpose) {
+    MemoryAccount full = take(more);
+    if (full != null) {
+      throw full.refusal(purpose, more);
+    }
+  }
+
+  /** Takes more bytes if they fit, for a holder that can spill or wait instead. */
+  public boolean tryGrow(long more) {
+    return take(more) == null;
+  }
+
+  /** Takes more bytes even beyond the limits, for what must not fail. Others then find no room. */
+  public void growAnyway(long more) {
+    change(more);
+  }
+
+  /** Gives bytes back, at most all that it has. */
+  public void shrink(long less) {
+    change(-less);
+  }
+
+  /**
+   * Moves all bytes to another account, as when a query becomes an open cursor.
+   *
+   * @throws TapdbException as {@link #grow} does; the bytes then stay where they are
+   */
+  public synchronized void moveTo(MemoryAccount other, String purpose) {
+    if (account != null) {
+      MemoryAccount common = account.commonWith(other);
+      MemoryAccount full = other.tryAdd(bytes, common);
+      if (full != null) {
+        throw full.refusal(purpose, bytes);
+      }
+      account.add(-bytes, common);
+      account = other;
+    }
+  }
+
+  @Override
+  public void close() {
+    if (account != null) {
+      synchronized (this) {
+        change(-bytes);
+        account = null;
+      }
+    }
+  }
+
+  /** Returns the account that has no room, or null. */
+  private MemoryAccount take(long more) {
+    if (account == null || more == 0) {
+      return null;
+    }
+    synchronized (this) {
+      if (account == null) {
+        return null;
+      }
+      MemoryAccount full = account.tryAdd(more, null);
+      if (full == null) {
+        bytes = bytes + more;
+      }
+      return full;
+    }
+  }
+
+  private void change(long difference) {
+    if (account == null || difference == 0) {
+      return;
+    }
+    synchronized (this) {
+      if (account != null) {
+        long applied = Math.max(difference, -bytes);
+        account.add(applied, null);
+        bytes = bytes + applied;
+      }
+    }
+  }
+}
