@@ -95,6 +95,9 @@ with_archive() {
 # Typical shell commands, so that their classes are in the archive.
 # shellcheck disable=SC2016 # operators of the database
 readonly rehearsal='
+if (!db.hello().setName) rs.initiate({_id: "rehearsal", members: [{_id: 0, host: self}]});
+for (let tries = 600; tries > 0 && !db.hello().isWritablePrimary; tries--) sleep(100);
+db.c.drop();
 db.c.insertMany([{_id: 1, n: NumberLong(1)}, {_id: ObjectId(), d: ISODate()}]);
 db.c.updateOne({_id: 1}, {$set: {n: 2}});
 db.c.find({_id: 1}).sort({n: 1}).toArray();
@@ -102,14 +105,16 @@ db.c.aggregate([{$group: {_id: null, n: {$sum: 1}}}]).toArray();
 print(db.c.countDocuments());
 db.c.find()'
 
-# Starts the node whose classes are archived, and sets its port when it accepts connections.
+# Starts the node whose classes are archived, and sets its port when it accepts connections. It is a member of a set,
+# which loads a fifth more classes than a standalone node.
 start_rehearsal() {
   local directory=$1 line tries=600
   class_path "$directory"
   node_flags
   with_natives "$directory"
   "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/node" -cp "$class_path" \
-    io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 </dev/null >"$directory/node.log" 2>&1 9>&- &
+    io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 --replSet rehearsal \
+    </dev/null >"$directory/node.log" 2>&1 9>&- &
   node=$!
   port=
   until [[ -n $port ]] || ((tries-- == 0)) || ! kill -0 "$node" 2>/dev/null; do
@@ -126,7 +131,8 @@ rehearse_shell() {
   class_path "$directory"
   tool_flags
   "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/tools" -cp "$class_path" \
-    io.tapdb.shell.Main shell "$uri" --quiet --json --eval "$rehearsal" </dev/null >"$directory/tools.log" 2>&1 9>&- &
+    io.tapdb.shell.Main shell "$uri" --quiet --json --eval "const self = '127.0.0.1:$port'; $rehearsal" \
+    </dev/null >"$directory/tools.log" 2>&1 9>&- &
   tool=$!
   wait "$tool"
 }
