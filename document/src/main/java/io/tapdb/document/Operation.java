@@ -7,8 +7,9 @@ import io.tapdb.document.bson.Value;
 /**
  * A running request, which can be interrupted. Collects the figures for the log and the profiler.
  *
- * <p>Every loop whose length a user controls calls {@link #checkForInterrupt} often enough that a
- * killed or expired request ends within milliseconds.
+ * <p>Every loop whose length a user controls counts its work in the {@link #meter}, or calls {@link
+ * #checkForInterrupt} itself, often enough that a killed or expired request ends within
+ * milliseconds.
  */
 public interface Operation {
   /** An operation that cannot be interrupted, for the node's internal work. */
@@ -49,4 +50,12 @@ public interface Operation {
 
   /** Adds to the numbers of keys and documents examined. */
   default void examined(long keys, long documents) {}
+
+  /**
+   * Where loops count their work. An operation that serves a client always returns the same one, so
+   * that many small pieces of work add up.
+   */
+  default WorkMeter meter() {
+    return this == UNSTOPPABLE ? WorkMeter.NONE : new WorkMeter(this);
+  }
 }

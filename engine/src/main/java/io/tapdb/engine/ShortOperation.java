@@ -3,6 +3,7 @@ package io.tapdb.engine;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.Reservation;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Value;
 
@@ -18,6 +19,7 @@ public final class ShortOperation implements Operation {
   private static final int MAX_CHECKS = 16;
 
   private final Operation operation;
+  private final WorkMeter meter = new WorkMeter(this);
   private int checks;
   private volatile boolean limited = true;
 
@@ -43,6 +45,11 @@ public final class ShortOperation implements Operation {
     // from here on other threads may check whether the request continues
     removeLimit();
     operation.planned();
+  }
+
+  @Override
+  public WorkMeter meter() {
+    return meter;
   }
 
   @Override

@@ -3,10 +3,12 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.Reservation;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 
 /** The operation of the request that a cursor currently serves; the cursor outlives requests. */
 public final class CurrentOperation implements Operation {
+  private final WorkMeter meter = new WorkMeter(this);
   private Operation current;
 
   public CurrentOperation(Operation first) {
@@ -20,6 +22,11 @@ public final class CurrentOperation implements Operation {
   @Override
   public void checkForInterrupt() {
     current.checkForInterrupt();
+  }
+
+  @Override
+  public WorkMeter meter() {
+    return meter;
   }
 
   @Override

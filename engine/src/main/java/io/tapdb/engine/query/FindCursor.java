@@ -16,13 +16,16 @@ final class FindCursor implements QueryCursor {
   private final Reader reader;
   private final QueryPlan plan;
   private final Stage stage;
+  private final CurrentOperation passed;
   private final Row row = new Row();
   private final BatchFiller batches = new BatchFiller(this::next);
   private boolean exhausted;
   private long reportedKeys;
   private long reportedDocuments;
 
-  FindCursor(ParsedQuery query, Reader reader, QueryPlan plan, Stage stage) {
+  FindCursor(
+      ParsedQuery query, Reader reader, QueryPlan plan, Stage stage, CurrentOperation passed) {
+    this.passed = passed;
     this.plan = plan;
     this.query = query;
     this.reader = reader;
@@ -31,6 +34,7 @@ final class FindCursor implements QueryCursor {
 
   @Override
   public int fill(DocWriter array, Batch batch, Operation operation) {
+    passed.pass(operation);
     reader.operation(operation);
     int count = batches.fill(array, batch);
     // a batch with the last document ends the cursor, which saves the client a request

@@ -77,7 +77,8 @@ public final class Queries {
   public QueryCursor find(
       FindRequest request, Supplier<ReadView> views, ReadView first, Operation operation) {
     try {
-      ParsedQuery query = ParsedQuery.of(request, parsing(operation));
+      CurrentOperation passed = new CurrentOperation(operation);
+      ParsedQuery query = ParsedQuery.of(request, parsing(passed));
       CollectionEntry collection = first.find(request.namespace());
       if (collection == null) {
         first.close();
@@ -86,7 +87,7 @@ public final class Queries {
       Reader reader = new Reader(views, first, collection, false);
       reader.operation(operation);
       QueryPlan plan = planToRun(query, reader);
-      return new FindCursor(query, reader, plan, plan.root().open(reader));
+      return new FindCursor(query, reader, plan, plan.root().open(reader), passed);
     } catch (RuntimeException failed) {
       first.close();
       throw failed;

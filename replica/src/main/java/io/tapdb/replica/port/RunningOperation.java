@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -31,6 +32,7 @@ public final class RunningOperation implements Operation {
   private volatile Object plan = "";
   private final FlowWait flow = new FlowWait();
   private final OperationTimes times;
+  private final WorkMeter meter = new WorkMeter(this);
   private Reservation memory = Reservation.UNCOUNTED;
 
   /** Only one thread at a time works on an operation; the last one records the result. */
@@ -225,6 +227,11 @@ public final class RunningOperation implements Operation {
   public RunningOperation charging(Reservation reservation) {
     memory = reservation;
     return this;
+  }
+
+  @Override
+  public WorkMeter meter() {
+    return meter;
   }
 
   @Override

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document;
+
+import io.tapdb.document.bson.Value;
+import java.util.Comparator;
+
+/**
+ * Adds up the work of an operation, and checks for interruption after about every millisecond of
+ * it. Work is counted where all operators pass: when a value is read, compared or written, in
+ * proportion to its size. So a product of two sizes that a client controls is noticed, whichever
+ * loops multiply them, while a small request never reaches a check.
+ *
+ * <p>Not synchronized: threads that share it may lose some of the count, which only delays a check.
+ */
+public final class WorkMeter {
+  /** For the node's internal work. It counts nothing, so any number of threads can share it. */
+  public static final WorkMeter NONE = new WorkMeter(null);
+
+  /** Work is measured in bytes that are looked at one by one. */
+  public static final int BETWEEN_CHECKS = 1 << 16;
+
+  private static final int STEP = BETWEEN_CHECKS / 128;
+  private static final int START_OF_PASS = 32;
+
+  /** A pass skips or copies most bytes in bulk. */
+  private static final int BYTES_PER_UNIT = 4;
+
+  private final Operation operation;
+  private long work;
+
+  public WorkMeter(Operation operation) {
+    this.operation = operation;
+  }
+
+  /** Counts work on this many single bytes. */
+  public void count(long bytes) {
+    if (operation != null) {
+      work += bytes;
+      if (work >= BETWEEN_CHECKS) {
+        work = 0;
+        operation.checkForInterrupt();
+      }
+    }
+  }
+
+  /** Counts a step that may take some microseconds. */
+  public void step() {
+    count(STEP);
+  }
+
+  /** Counts one pass over a value of this size, to find a field in it, compare it or copy it. */
+  public void pass(long bytes) {
+    count(START_OF_PASS + bytes / BYTES_PER_UNIT);
+  }
+
+  /** The same order, with each comparison counted. */
+  public Comparator<Value> counting(Comparator<Value> order) {
+    return (a, b) -> {
+      pass((long) a.length() + b.length());
+      return order.compare(a, b);
+    };
+  }
+}
