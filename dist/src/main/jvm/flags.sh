@@ -117,6 +117,8 @@ node_flags() {
     flags+=(-XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
   fi
   has_huge_pages && flags+=(-XX:+UseTransparentHugePages)
+  # glibc reuses freed memory only within its arena, so each arena could grow to the size of the block cache
+  export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-1}
   return 0
 }
 
