@@ -9,6 +9,7 @@ package io.tapdb.document;
  * called {@code Location} followed by its number, as clients expect.
  */
 public enum ErrorCode implements AnyErrorCode {
+  INTERNAL_ERROR(1, "InternalError"),
   BAD_VALUE(2, "BadValue"),
   NO_SUCH_KEY(4, "NoSuchKey"),
   GRAPH_CONTAINS_CYCLE(5, "GraphContainsCycle"),

@@ -62,7 +62,7 @@ public final class DispatcherAssembly {
     Steps steps =
         new Steps(
             steps(node, commands, queue, admission),
-            new InternalErrors(node.log(), node.onFault()));
+            new InternalErrors(node.log(), node.counters().internalErrors, node.onFault()));
     return new CommandDispatcher(
         node.limits(), node.operations(), node.counters(), queue, steps, end);
   }

@@ -319,6 +319,11 @@ public final class ReplicaNode implements AutoCloseable {
     return context.operations().memory();
   }
 
+  /** The number of requests that have run into a bug. */
+  public long internalErrors() {
+    return context.counters().internalErrors.sum();
+  }
+
   /** The open cursors. */
   public int openCursors() {
     return context.cursors().size();

@@ -105,7 +105,7 @@ public final class RunningServer implements AutoCloseable {
     return new RawClient(port());
   }
 
-  /** Stops the node, whose collections must be valid. */
+  /** Stops the node, whose collections must be valid, and which must have met no bug. */
   @Override
   public void close() throws IOException {
     if (!isClosed) {
@@ -118,6 +118,7 @@ public final class RunningServer implements AutoCloseable {
   public static void close(NodeProcess process) throws IOException {
     try (process) {
       assertThat(process.node().data().validateAll()).as("damage").isEmpty();
+      assertThat(process.node().internalErrors()).as("internal errors; see the log").isZero();
     }
   }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** A node as users run it: in its own process, through the launcher. */
 public final class ServerProcess implements AutoCloseable {
   private static final int SECONDS = 60;
+  private static final String INTERNAL_ERROR = "A command failed in a way it should not";
 
   private final Process process;
   private final List<String> out = new CopyOnWriteArrayList<>();
@@ -175,6 +176,11 @@ public final class ServerProcess implements AutoCloseable {
       }
     } finally {
       end();
+    }
+    for (String line : out) {
+      if (line.contains(INTERNAL_ERROR)) {
+        throw new AssertionError("a request ran into a bug: " + line);
+      }
     }
   }
 

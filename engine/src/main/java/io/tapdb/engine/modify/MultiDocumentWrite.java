@@ -94,19 +94,27 @@ public final class MultiDocumentWrite {
     nextChunk();
   }
 
+  /** Reading and planning change nothing, so any exception concerns only this write. */
   private void nextChunk() {
-    if (chunk.length == 0) {
-      try {
+    try {
+      if (chunk.length == 0) {
         chunk = records.next(CHUNK);
-      } catch (RuntimeException failed) {
-        end(failed);
+      }
+      if (chunk.length > 0) {
+        submitChunk();
         return;
       }
-    }
-    if (chunk.length == 0) {
-      end(null);
+    } catch (RuntimeException failed) {
+      end(failed);
+      return;
+    } catch (StackOverflowError deep) {
+      end(new IllegalStateException("planning a write overflowed the stack", deep));
       return;
     }
+    end(null);
+  }
+
+  private void submitChunk() {
     environment
         .lane()
         .submit(

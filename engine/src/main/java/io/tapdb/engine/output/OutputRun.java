@@ -124,7 +124,7 @@ public abstract class OutputRun<R> {
     } catch (RuntimeException failed) {
       fail(failed);
     } catch (StackOverflowError deep) {
-      fail(new TapdbException(ErrorCode.BAD_VALUE, "the request is nested too deeply to be run"));
+      fail(new IllegalStateException("running a pipeline overflowed the stack", deep));
     }
   }
 

@@ -67,7 +67,7 @@ public record SortRows(PlanNode input, SortPattern pattern, long limit, SortMemo
           }
           input().detach();
           return sorter.sorted();
-        } catch (RuntimeException failed) {
+        } catch (RuntimeException | StackOverflowError failed) {
           sorter.close();
           throw failed;
         }

@@ -69,7 +69,7 @@ public final class Aggregations {
     PipelineSources sources = sources(request, new BatchViews(readViews), passed);
     try {
       return new PipelineCursor(sources, rows(request, pipeline, sources), false);
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | StackOverflowError failed) {
       sources.close();
       throw failed;
     }
@@ -107,7 +107,7 @@ public final class Aggregations {
       sources = sources(request, PipelineViews.pinned(view), passed);
       Rows rows = rows(request, pipeline.withoutOutput(), sources);
       return new OutputRows(pipeline.output(), new PinnedRows(rows, sources, view));
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | StackOverflowError failed) {
       if (sources != null) {
         sources.close();
       }

@@ -5,6 +5,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
@@ -54,7 +55,7 @@ public final class CollectionDigest {
     long recordId = Tables.recordId(ids.value(), 0);
     byte[] record = readView.snapshot().record(collection.recordTable(), recordId);
     if (record == null) {
-      throw new IllegalStateException(
+      throw new DamagedDataException(
           "the _id index of " + collection.namespace() + " refers to a missing record");
     }
     return record;

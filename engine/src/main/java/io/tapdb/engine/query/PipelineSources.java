@@ -140,7 +140,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
         statistics.hashed(tables.scanned() - hashed);
       }
       return register(new PlanRows(reader, plan.root().open(reader)));
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | StackOverflowError failed) {
       views.close(view);
       throw failed;
     }

@@ -88,7 +88,7 @@ public final class Queries {
       reader.operation(operation);
       QueryPlan plan = planToRun(query, reader);
       return new FindCursor(query, reader, plan, plan.root().open(reader), passed);
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | StackOverflowError failed) {
       first.close();
       throw failed;
     }
@@ -225,7 +225,7 @@ public final class Queries {
     try {
       long last = first.snapshot().lastRecordId(collection.recordTable());
       return RecordIds.of(planToRun(query, reader).root(), query.filter(), reader, last);
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | StackOverflowError failed) {
       reader.close();
       throw failed;
     }

@@ -149,7 +149,7 @@ public final class ChangeStreams {
                       tailable(asked.options())),
                   operation);
       return new ChangeStream(tail, request, rows[0], results, filter[0], rules);
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | StackOverflowError failed) {
       reader.close();
       throw failed;
     }

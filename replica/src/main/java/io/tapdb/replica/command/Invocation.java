@@ -25,6 +25,7 @@ import io.tapdb.replica.slow.UriPasswords;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -36,6 +37,7 @@ public final class Invocation {
   private final RunningOperation operation;
   private final Consumer end;
   private volatile ReplySink sink;
+  private InternalErrors errors;
   private Command found;
   private GenericFields fields;
   private Clearance clearance = Clearance.UNRESTRICTED;
@@ -415,15 +417,36 @@ public final class Invocation {
     end.ended(this, reply.build(), failure);
   }
 
-  /** Ends the run with an error; rethrows the failure if it is a fault of the node. */
+  /** Ends the run with an error, which is a bug unless it is a {@link TapdbException}. */
   public void fail(RuntimeException failure) {
     if (failure instanceof TapdbException refused) {
       fail(refused);
-    } else {
-      fail(
-          new TapdbException(
-              ErrorCode.UNKNOWN_ERROR, "an internal error occurred; the server log has more"));
+    } else if (errors == null) {
+      // a run inside another request, which fails in its place
       throw failure;
+    } else {
+      errors.fail(this, failure);
     }
+  }
+
+  /** Sets what handles bugs; called before the first step. */
+  void onBug(InternalErrors handler) {
+    errors = handler;
+  }
+
+  /** Runs a later part of the request, whose exceptions end the request and not the node. */
+  public void guarded(Runnable part) {
+    try {
+      part.run();
+    } catch (RuntimeException failed) {
+      fail(failed);
+    } catch (StackOverflowError deep) {
+      fail(new IllegalStateException("the request overflowed the stack", deep));
+    }
+  }
+
+  /** An executor that runs each task {@link #guarded}. */
+  public Executor guarding(Executor workers) {
+    return part -> workers.execute(() -> guarded(part));
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WouldBlock;
 import java.util.List;
@@ -37,6 +36,7 @@ public final class Steps {
 
   /** Runs the steps for a request, up to the last one or to one that delays it. */
   void run(Invocation invocation) {
+    invocation.onBug(errors);
     run(invocation, 0);
   }
 
@@ -52,11 +52,8 @@ public final class Steps {
     } catch (WouldBlock elsewhere) {
       // for PlacementStep, which moves the request to a worker
       throw elsewhere;
-    } catch (StackOverflowError tooDeep) {
-      invocation.fail(
-          new TapdbException(ErrorCode.BAD_VALUE, "the request is nested too deeply to be run"));
-    } catch (RuntimeException broken) {
-      errors.fail(invocation, broken);
+    } catch (RuntimeException | StackOverflowError bug) {
+      errors.fail(invocation, bug);
     }
   }
 }

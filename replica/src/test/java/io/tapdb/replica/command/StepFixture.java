@@ -12,19 +12,21 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Steps under test, with requests for commands that no node has. */
 final class StepFixture {
   final ManualClock clock = new ManualClock();
   final SteppedThreads threads = new SteppedThreads(clock);
   final TestProcess process = new TestProcess();
+  final LongAdder bugs = new LongAdder();
   final List<Throwable> faults = new ArrayList<>();
 
   /** Where the reply to the last request went. */
   Pending pending;
 
   Steps steps(Step... steps) {
-    return new Steps(List.of(steps), new InternalErrors(process, faults::add));
+    return new Steps(List.of(steps), new InternalErrors(process, bugs, faults::add));
   }
 
   /** A request for a command of that specification. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.store.DamagedDataException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -81,12 +82,16 @@ class StepsTest {
   @Test
   void aFaultOfTheNodeIsLoggedAndNotShownToTheClient() {
     fixture.steps(throwing(new IllegalArgumentException("secret"))).run(request());
-    assertThat(codeOfReply()).isEqualTo(8);
+    assertThat(codeOfReply()).isEqualTo(1);
     assertThat(fixture.pending.reply().toString()).doesNotContain("secret");
     assertThat(fixture.process.messages()).hasSize(1);
     assertThat(fixture.faults).isEmpty();
 
     fixture.steps(throwing(new IllegalStateException("broken"))).run(request());
+    assertThat(fixture.faults).isEmpty();
+    assertThat(fixture.bugs.sum()).isEqualTo(2);
+
+    fixture.steps(throwing(new DamagedDataException("unreadable"))).run(request());
     assertThat(fixture.faults).hasSize(1);
   }
 
@@ -95,5 +100,31 @@ class StepsTest {
     Steps steps = fixture.steps(throwing(WouldBlock.INSTANCE));
     assertThatThrownBy(() -> steps.run(request())).isSameAs(WouldBlock.INSTANCE);
     assertThat(fixture.pending.isDone()).isFalse();
+  }
+
+  @Test
+  void aBugInALaterPartOfARequestCostsOnlyThatRequest() {
+    Invocation request = request();
+    fixture.steps(parking).run(request);
+    request
+        .guarding(Runnable::run)
+        .execute(
+            () -> {
+              throw new StackOverflowError();
+            });
+
+    assertThat(codeOfReply()).isEqualTo(1);
+    assertThat(fixture.bugs.sum()).isEqualTo(1);
+    assertThat(fixture.faults).isEmpty();
+  }
+
+  @Test
+  void aBugThatAWriteReportsToItsListenerDoesNotReachTheLane() {
+    Invocation request = request();
+    fixture.steps(parking).run(request);
+    request.fail(new IllegalStateException("in planning"));
+
+    assertThat(codeOfReply()).isEqualTo(1);
+    assertThat(fixture.faults).isEmpty();
   }
 }

@@ -104,6 +104,9 @@ final class MetricDefinitions {
         MetricDefinition.counter(
             "tapdb.errors", "asserts.user", "requests that ended with an error"));
     into.add(
+        MetricDefinition.counter(
+            "tapdb.internal.errors", "asserts.internal", "requests that ran into a bug"));
+    into.add(
         MetricDefinition.gauge("tapdb.cursors.open", "metrics.cursor.open.total", "open cursors"));
     for (String kind : List.of("underWay", "waitingForTicket", "waitingForReplication")) {
       into.add(

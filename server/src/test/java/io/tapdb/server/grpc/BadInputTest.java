@@ -48,7 +48,7 @@ class BadInputTest {
   private static final int SHORT_SEEDS = 80;
   private static final int REQUESTS_PER_SEED = 60;
   private static final long SOAK_MINUTES = 10;
-  private static final int UNKNOWN_ERROR = 8;
+  private static final int INTERNAL_ERROR = 1;
 
   /** Text that would reveal the implementation: packages, stack traces, exception names. */
   private static final Pattern INSIDES =
@@ -166,7 +166,7 @@ class BadInputTest {
 
   private static void checkError(RunRequest request, Doc error) {
     assertThat(error.get("code").isNumber()).as("%s: %s", request, error).isTrue();
-    assertThat(error.get("code").int32()).as("%s: %s", request, error).isNotEqualTo(UNKNOWN_ERROR);
+    assertThat(error.get("code").int32()).as("%s: %s", request, error).isNotEqualTo(INTERNAL_ERROR);
     assertThat(error.get("errmsg").isString()).as("%s: %s", request, error).isTrue();
     assertThat(INSIDES.matcher(error.get("errmsg").string()).find())
         .as("%s: %s", request, error)

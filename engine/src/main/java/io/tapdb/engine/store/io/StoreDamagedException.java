@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.DiskFullException;
 import org.rocksdb.RocksDBException;
 
@@ -8,7 +9,7 @@ import org.rocksdb.RocksDBException;
  * The stable store cannot be read because of a broken disk or file, or too many open files, which
  * no request can repair. It stops the node.
  */
-final class StoreDamagedException extends IllegalStateException {
+final class StoreDamagedException extends DamagedDataException {
   private static final long serialVersionUID = 1L;
 
   StoreDamagedException(RocksDBException cause) {

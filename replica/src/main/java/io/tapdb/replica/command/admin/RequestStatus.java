@@ -34,7 +34,7 @@ public final class RequestStatus {
   }
 
   public void asserts(DocWriter into) {
-    into.put("user", counters.userAsserts.sum());
+    into.put("user", counters.userAsserts.sum()).put("internal", counters.internalErrors.sum());
   }
 
   /** A connection is active while it has requests in progress. */

@@ -77,7 +77,7 @@ public final class BulkWriteCommand extends Command {
     private OpTime last = OpTime.NULL;
 
     Run(Invocation invocation, List<BulkStep> steps, Arguments arguments, WriteConcern concern) {
-      super(services.workers());
+      super(invocation.guarding(services.workers()));
       this.invocation = invocation;
       this.steps = steps;
       // the first error ends a transaction

@@ -58,17 +58,16 @@ public final class ChangeStreamOpening {
             FeatureLevel.CHANGE_STREAMS,
             "change streams",
             invocation.operation(),
-            () -> node.workers().execute(() -> beginLater(invocation, request, batchSize)),
+            () ->
+                invocation
+                    .guarding(node.workers())
+                    .execute(() -> beginLater(invocation, request, batchSize)),
             invocation::fail);
   }
 
   private void beginLater(Invocation invocation, AggregateRequest request, int batchSize) {
-    try {
-      if (!node.data().use(() -> begin(invocation, request, batchSize))) {
-        throw NodeData.dataUnavailable();
-      }
-    } catch (RuntimeException failed) {
-      invocation.fail(failed);
+    if (!node.data().use(() -> begin(invocation, request, batchSize))) {
+      throw NodeData.dataUnavailable();
     }
   }
 

@@ -157,11 +157,11 @@ public final class GetMoreCommand extends Command {
               invocation.operation(),
               waitUntil,
               open::await,
-              () -> again(invocation, open, documents, waitUntil));
+              () -> invocation.guarded(() -> again(invocation, open, documents, waitUntil)));
       // something may have come before the signal was registered
       try {
         reply = next(invocation, open, documents);
-      } catch (RuntimeException failed) {
+      } catch (RuntimeException | StackOverflowError failed) {
         wait.cancel();
         throw failed;
       }
@@ -195,7 +195,7 @@ public final class GetMoreCommand extends Command {
       invocation.operation().checkForInterrupt();
       count =
           open.cursor().fill(reply, replies.batch(invocation, documents), invocation.operation());
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | StackOverflowError failed) {
       // documents that it had read would be missing from the next batch
       replies.cursors().finish(open);
       throw failed;
@@ -223,14 +223,10 @@ public final class GetMoreCommand extends Command {
   }
 
   private void again(Invocation invocation, OpenCursor open, int documents, long waitUntil) {
-    try {
-      checkAgain(invocation, open);
-      if (!data.use(() -> fill(invocation, open, documents, waitUntil))) {
-        replies.cursors().finish(open);
-        throw NodeData.dataUnavailable();
-      }
-    } catch (RuntimeException failed) {
-      invocation.fail(failed);
+    checkAgain(invocation, open);
+    if (!data.use(() -> fill(invocation, open, documents, waitUntil))) {
+      replies.cursors().finish(open);
+      throw NodeData.dataUnavailable();
     }
   }
 }

@@ -93,7 +93,7 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
             invocation.operation(),
             error -> {
               if (error == null) {
-                node.workers().execute(() -> open(stream));
+                invocation.guarding(node.workers()).execute(() -> open(stream));
               } else {
                 failed(new TapdbException(error.code(), error.message()));
               }

@@ -49,7 +49,7 @@ abstract class StatementChain<S, R> extends TaskChain {
    * @param counter counts them
    */
   StatementChain(StatementCommand<S> command, LongAdder counter, Request<S> request) {
-    super(command.services.workers());
+    super(request.invocation().guarding(command.services.workers()));
     this.writes = command.services.data().engine().writes();
     this.acknowledgement = command.services.acknowledgement();
     this.counter = counter;

@@ -87,7 +87,7 @@ public final class FeedCommand extends Command {
             node.workers(),
             refuted -> {
               if (refuted == null) {
-                node.workers().execute(() -> serve(invocation, request));
+                invocation.guarding(node.workers()).execute(() -> serve(invocation, request));
               } else {
                 invocation.fail(
                     new TapdbException(
