@@ -296,7 +296,7 @@ public final class Commands {
             node.limits(),
             node.parameters(),
             node.clock(),
-            node.workers(),
+            node.workers().reserve(),
             node.access(),
             facts),
         new BuildInfoCommand(node.limits(), node.process()),

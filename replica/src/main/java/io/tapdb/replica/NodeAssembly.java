@@ -132,7 +132,7 @@ final class NodeAssembly {
 
   /** A node with the given membership. */
   ReplicaNode node(Membership member) throws IOException {
-    concerns = Concerns.of(member, data, parameters, ports.clock(), ports.workers());
+    concerns = Concerns.of(member, data, parameters, ports.clock(), ports.workers().reserve());
     Watching watching = Watching.of(ports.workers(), ports.clock(), member, data, rules.streams());
     NodeContext context =
         new NodeContext(

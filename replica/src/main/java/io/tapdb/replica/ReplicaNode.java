@@ -22,6 +22,7 @@ import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.node.MemoryRefill;
 import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.node.OperationRegistry;
 import io.tapdb.replica.node.RequestedUsers;
 import io.tapdb.replica.node.SessionSweep;
 import io.tapdb.replica.node.ShutdownSequence;
@@ -76,7 +77,8 @@ public final class ReplicaNode implements AutoCloseable {
     this.data = context.data();
     this.context = context;
     this.checkpoints =
-        new Checkpoints(data, ports.clock(), ports.random(), ports.workers(), ports.log());
+        new Checkpoints(
+            data, ports.clock(), ports.random(), ports.workers().reserve(), ports.log());
     this.links = LinkServices.of(context, feeds, ports, rules.links(), settings.volatileStore());
     this.clusters = new ClusterReplication(context, feeds, ports, links.links());
     this.commands = Commands.table(context, checkpoints, links, clusters, settings.volatileStore());
@@ -322,6 +324,11 @@ public final class ReplicaNode implements AutoCloseable {
   /** The number of requests that have run into a bug. */
   public long internalErrors() {
     return context.counters().internalErrors.sum();
+  }
+
+  /** The requests in progress. */
+  public OperationRegistry operations() {
+    return context.operations();
   }
 
   /** The open cursors. */

@@ -31,11 +31,9 @@ public final class CommandDispatcher implements Dispatcher {
    */
   private static final int BYTES_AROUND = 1 << 20;
 
-  /** Requests up to this size are always accepted, so that clients can still stop others. */
-  private static final int SMALL_BYTES = 1024;
-
   private final Limits limits;
   private final OperationRegistry operations;
+  private final RequestMemory memory;
   private final OpCounters counters;
   private final RequestQueue queue;
   private final Steps steps;
@@ -50,6 +48,7 @@ public final class CommandDispatcher implements Dispatcher {
       RequestEnd end) {
     this.limits = limits;
     this.operations = operations;
+    this.memory = new RequestMemory(operations);
     this.counters = counters;
     this.queue = queue;
     this.steps = steps;
@@ -70,8 +69,8 @@ public final class CommandDispatcher implements Dispatcher {
     // even checking its bytes takes long
     try {
       checkLength(bytes.length, database == null ? BYTES_AROUND : 0);
-      checkRoom(bytes.length);
-      queue.run(() -> beginOnWorker(invocation, database, bytes));
+      memory.admitLong(operation);
+      queue.run(invocation, () -> beginOnWorker(invocation, database, bytes));
     } catch (TapdbException refused) {
       invocation.fail(refused);
     }
@@ -95,7 +94,9 @@ public final class CommandDispatcher implements Dispatcher {
         throw new TapdbException(
             ErrorCode.DB_FIELD_MISSING, "OP_MSG requests require a $db argument");
       }
-      checkRoom(command.length());
+      if (bytes.length <= WouldBlock.SHORT_BYTES) {
+        memory.admitShort(invocation.operation());
+      }
     } catch (TapdbException refused) {
       invocation.fail(refused);
       return;
@@ -126,16 +127,5 @@ public final class CommandDispatcher implements Dispatcher {
     return new TapdbException(
         BsonCheck.isTooDeep(problem) ? ErrorCode.OVERFLOW : ErrorCode.INVALID_BSON,
         "the command is not valid BSON: " + problem);
-  }
-
-  /** Refuses a request if the requests in progress are too large together, unless it is small. */
-  private void checkRoom(int bytes) {
-    if (bytes > SMALL_BYTES && operations.requestBytes() > limits.requestBytes()) {
-      throw ErrorLabels.overloaded(
-          ErrorCode.RESOURCE_EXHAUSTED,
-          "the requests in progress would have more than "
-              + limits.requestBytes()
-              + " bytes together; the request was not started, try it again later");
-    }
   }
 }

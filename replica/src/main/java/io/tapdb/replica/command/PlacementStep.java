@@ -17,7 +17,7 @@ public record PlacementStep(RequestQueue queue) implements Step {
       case WORKER -> {
         boolean here = invocation.isOnWorker();
         if (!here) {
-          queue.run(() -> rest.resume(invocation));
+          queue.run(invocation, () -> rest.resume(invocation));
         }
         yield here;
       }
@@ -38,7 +38,7 @@ public record PlacementStep(RequestQueue queue) implements Step {
       rest.resume(invocation);
     } catch (WouldBlock elsewhere) {
       invocation.memoryOnly(false);
-      queue.run(() -> rest.resume(invocation));
+      queue.runShort(invocation, () -> rest.resume(invocation));
     }
   }
 }

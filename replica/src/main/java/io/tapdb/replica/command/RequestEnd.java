@@ -94,7 +94,11 @@ public final class RequestEnd implements Invocation.Consumer {
       sent = admission.withTopology(reply, failure.code());
     }
     counters.bytesOut.add(sent.length());
-    ended.sink().reply(sent);
+    if (writes || ended.operation().usesReserve()) {
+      ended.sink().replyInAnyCase(sent);
+    } else {
+      ended.sink().reply(sent);
+    }
   }
 
   /** A failed statement ends its transaction. */

@@ -332,7 +332,7 @@ public final class NodeData {
   private void whenUnused(Runnable interrupt, long deadline, Runnable then) {
     interrupt.run();
     if (uses.isUnused() && now.engine().isUnused()) {
-      ports.workers().execute(then);
+      ports.workers().reserve().execute(then);
     } else if (ports.clock().nanos() > deadline) {
       ports
           .onFault()
@@ -340,7 +340,7 @@ public final class NodeData {
               new IllegalStateException(
                   "requests did not end in time for the data to be reopened"));
     } else {
-      ports.workers().schedule(POLL_MILLIS, () -> whenUnused(interrupt, deadline, then));
+      ports.workers().reserve().schedule(POLL_MILLIS, () -> whenUnused(interrupt, deadline, then));
     }
   }
 

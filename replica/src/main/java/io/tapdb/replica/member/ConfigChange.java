@@ -187,7 +187,7 @@ final class ConfigChange {
       make(change, wanted, view);
     } else if (refusal.get().kind() == ConfigRefusal.Kind.NOT_COMMITTED
         && ports.clock().nanos() < wanted.timeoutNanos()) {
-      ports.workers().schedule(RETRY_MILLIS, () -> member.execute(() -> attempt(wanted)));
+      ports.workers().reserve().schedule(RETRY_MILLIS, () -> member.execute(() -> attempt(wanted)));
     } else {
       Member.refuse(wanted.answer(), refusal);
     }
@@ -317,7 +317,10 @@ final class ConfigChange {
 
   private void lookAgainAfter(long maxTimeMillis) {
     if (maxTimeMillis > 0) {
-      ports.workers().schedule(maxTimeMillis + 1, () -> member.execute(() -> look(member.view())));
+      ports
+          .workers()
+          .reserve()
+          .schedule(maxTimeMillis + 1, () -> member.execute(() -> look(member.view())));
     }
   }
 

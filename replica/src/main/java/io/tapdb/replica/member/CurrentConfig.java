@@ -107,7 +107,10 @@ final class CurrentConfig {
    */
   private void retrySearch(SetConfig config) {
     if (!search.isSure()) {
-      ports.workers().schedule(LOOK_AGAIN_MILLIS, () -> member.execute(() -> lookOnceMore(config)));
+      ports
+          .workers()
+          .reserve()
+          .schedule(LOOK_AGAIN_MILLIS, () -> member.execute(() -> lookOnceMore(config)));
     }
   }
 

@@ -82,7 +82,8 @@ public final class Member implements Membership, DataEvents {
     this.core = setup.core();
     this.loop = new HoldingExecutor(ports.threads().serial("member"));
     this.data = setup.data().apply(this);
-    this.search = new SelfDiscovery(ports.peers(), ports.workers(), loop, setup.processId());
+    this.search =
+        new SelfDiscovery(ports.peers(), ports.workers().reserve(), loop, setup.processId());
     this.outbox =
         new ElectionMessages(
             ports.peers(),
@@ -92,7 +93,8 @@ public final class Member implements Membership, DataEvents {
             reportedLevels,
             this::post);
     this.effects = new EffectRunner(this, data, ports, outbox);
-    this.clockwork = new WakeUpTimer(ports.workers(), ports.clock(), () -> post(new Event.Tick()));
+    this.clockwork =
+        new WakeUpTimer(ports.workers().reserve(), ports.clock(), () -> post(new Event.Tick()));
     this.view = new SetView(core.view(), setup.processId(), 0, ports.clock().nanos());
     this.config = new CurrentConfig(this, setup, ports, search, effects);
     this.guard = new LevelGuard(outbox, reportedLevels, loop, setup);
@@ -173,6 +175,7 @@ public final class Member implements Membership, DataEvents {
   public void reportLatest(Supplier<List<Event>> moved) {
     ports
         .workers()
+        .reserve()
         .schedule(SOON_MILLIS, () -> loop.execute(() -> moved.get().forEach(this::take)));
   }
 

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The requests in progress, by id. Thread-safe. */
 public final class OperationRegistry {
   private final Map<Long, RunningOperation> running = new ConcurrentHashMap<>();
-  private final AtomicLong requestBytes = new AtomicLong();
   private final AtomicLong ids = new AtomicLong();
   private final NodeClock clock;
   private final NodeMemory memory;
+  private volatile boolean refusing;
 
   public OperationRegistry(NodeClock clock, NodeMemory memory) {
     this.memory = memory;
@@ -35,21 +35,27 @@ public final class OperationRegistry {
         new RunningOperation(ids.incrementAndGet(), connection, bytes, clock)
             .charging(memory.operations().open());
     running.put(operation.id(), operation);
-    requestBytes.addAndGet(bytes);
     return operation;
   }
 
   public void end(RunningOperation operation) {
     operation.ended();
     operation.memory().close();
-    if (running.remove(operation.id()) != null) {
-      requestBytes.addAndGet(-operation.requestBytes());
-    }
+    running.remove(operation.id());
   }
 
   /** The total size of the requests in progress. */
   public long requestBytes() {
-    return requestBytes.get();
+    return running.values().stream().mapToLong(RunningOperation::requestBytes).sum();
+  }
+
+  /** Sets whether new requests are refused as an overload; those of the reserve never are. */
+  public void refuseNewWork(boolean refuse) {
+    refusing = refuse;
+  }
+
+  public boolean refusesNewWork() {
+    return refusing;
   }
 
   /** The operation with that id; null if it is not running. */

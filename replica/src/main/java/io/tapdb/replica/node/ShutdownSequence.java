@@ -52,7 +52,7 @@ public final class ShutdownSequence {
     if (node.operations().all().size() <= 1 || node.clock().nanos() - until >= 0) {
       answer.done("");
     } else {
-      node.workers().schedule(POLL_MILLIS, () -> await(until, answer));
+      node.workers().reserve().schedule(POLL_MILLIS, () -> await(until, answer));
     }
   }
 }

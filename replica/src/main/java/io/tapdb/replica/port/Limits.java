@@ -12,15 +12,13 @@ package io.tapdb.replica.port;
  * @param openCursors open cursors
  * @param memory the limits of the memory accounts
  * @param sortBytes memory of one sort or grouping
- * @param requestBytes requests in progress, of all connections together
  * @param replyBytes size of one batch of documents
  * @param connections open connections
  * @param connectionCalls concurrent calls and streams of one connection
  * @param connectionRequests requests of one connection that are accepted before the first is
  *     answered
- * @param connectionBytes requests in progress of one connection, and replies that its client has
- *     not read yet
- * @param workers threads for requests that may wait for the disk
+ * @param connectionBytes requests in progress of one stream, and the replies expected for them
+ * @param workers threads for requests that may wait for the disk; more start if all run for long
  * @param workerQueue requests that may wait for such a thread
  */
 public record Limits(
@@ -32,7 +30,6 @@ public record Limits(
     int openCursors,
     MemoryShares memory,
     long sortBytes,
-    long requestBytes,
     int replyBytes,
     int connections,
     int connectionCalls,
@@ -55,7 +52,6 @@ public record Limits(
         MemoryShares.ofHeap(heapBytes),
         // all workers may sort at the same time
         Math.clamp(heapBytes / 64, 4L << 20, 100L << 20),
-        Math.max(heapBytes / 8, MESSAGE_BYTES),
         // all workers may build replies at the same time, and a reply takes twice its size to grow
         Math.clamp(heapBytes / 256, 1 << 20, 16 << 20),
         Math.clamp(heapBytes >> 16, 1000, 100_000),

@@ -5,7 +5,13 @@ import io.tapdb.document.bson.Doc;
 
 /** Receives the single reply to a request; called on any thread and must not block. */
 public interface ReplySink {
+  /** Takes a reply that may be replaced by an error if there is no memory to send it. */
   void reply(Doc reply);
+
+  /** Takes a reply that no error may replace, such as that of a write, which has had its effect. */
+  default void replyInAnyCase(Doc reply) {
+    reply(reply);
+  }
 
   /** Closes the connection instead of replying; for fail points. */
   default void closeConnection() {

@@ -33,7 +33,10 @@ public final class RunningOperation implements Operation {
   private final FlowWait flow = new FlowWait();
   private final OperationTimes times;
   private final WorkMeter meter = new WorkMeter(this);
-  private Reservation memory = Reservation.UNCOUNTED;
+  private volatile Reservation memory = Reservation.UNCOUNTED;
+  private boolean reserved;
+  private volatile boolean outlivesClient;
+  private volatile boolean clientGone;
 
   /** Only one thread at a time works on an operation; the last one records the result. */
   private long keysExamined;
@@ -192,6 +195,22 @@ public final class RunningOperation implements Operation {
     }
   }
 
+  /** Kills the operation because its connection has closed, unless it {@link #outlivesClient}. */
+  public void disconnected() {
+    clientGone = true;
+    if (!outlivesClient) {
+      stop(ErrorCode.CLIENT_DISCONNECT);
+    }
+  }
+
+  /** Sets whether it goes on without its connection, as a write does while it changes documents. */
+  public void outlivesClient(boolean outlives) {
+    outlivesClient = outlives;
+    if (!outlives && clientGone) {
+      stop(ErrorCode.CLIENT_DISCONNECT);
+    }
+  }
+
   /** Whether the operation was killed. */
   public boolean isStopped() {
     return stopped != null;
@@ -227,6 +246,16 @@ public final class RunningOperation implements Operation {
   public RunningOperation charging(Reservation reservation) {
     memory = reservation;
     return this;
+  }
+
+  /** Lets it use the memory and the threads of the reserve; must be called before it runs. */
+  public void useReserve(Reservation inReserve) {
+    memory = inReserve;
+    reserved = true;
+  }
+
+  public boolean usesReserve() {
+    return reserved;
   }
 
   @Override

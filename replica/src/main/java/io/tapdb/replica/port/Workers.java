@@ -21,6 +21,19 @@ public interface Workers extends Executor {
    */
   boolean tryExecute(Runnable task);
 
+  /** The same for a request that is likely to be short; it does not queue behind the others. */
+  default boolean tryExecuteShort(Runnable task) {
+    return tryExecute(task);
+  }
+
+  /**
+   * The threads for elections, replication and an administrator's intervention, which the work of
+   * clients cannot occupy. They stop with these.
+   */
+  default Workers reserve() {
+    return this;
+  }
+
   /** Runs a task on a worker thread after a delay in milliseconds. */
   void schedule(long afterMillis, Runnable task);
 

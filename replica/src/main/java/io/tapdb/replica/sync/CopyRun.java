@@ -72,7 +72,7 @@ final class CopyRun {
       int chunkBytes)
       throws IOException {
     this.calls = new PeerCalls(context.ports().peers(), loop);
-    this.workers = context.ports().workers();
+    this.workers = context.ports().workers().reserve();
     this.loop = loop;
     this.source = source;
     this.opened = opened;

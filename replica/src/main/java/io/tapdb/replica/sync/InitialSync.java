@@ -286,6 +286,7 @@ public final class InitialSync implements SyncRepair {
     context
         .ports()
         .workers()
+        .reserve()
         .schedule(
             afterMillis,
             () ->

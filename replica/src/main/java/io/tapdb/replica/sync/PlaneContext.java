@@ -64,7 +64,7 @@ final class PlaneContext {
   }
 
   Workers workers() {
-    return setup.ports().workers();
+    return setup.ports().workers().reserve();
   }
 
   NodeClock clock() {

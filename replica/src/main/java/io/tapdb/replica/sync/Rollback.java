@@ -179,6 +179,7 @@ public final class Rollback implements SyncRepair {
       context
           .ports()
           .workers()
+          .reserve()
           .schedule(RETRY_MILLIS, () -> loop.execute(() -> undo(undoing, found)));
     }
   }

@@ -66,6 +66,7 @@ final class SourceOplogHold {
     context
         .ports()
         .workers()
+        .reserve()
         .schedule(LOOK_MILLIS, () -> loop.execute(() -> releaseAfter(end, then)));
   }
 }

@@ -17,7 +17,7 @@ class BoundsTest {
   private static final int MEGABYTE = 1 << 20;
 
   /** A node with limits so small that a few documents reach them. */
-  private static Limits small() {
+  private static Limits small(long operationBytes) {
     Limits usual = Limits.ofHeap(256L << 20);
     MemoryShares shares = usual.memory();
     return new Limits(
@@ -30,12 +30,11 @@ class BoundsTest {
         new MemoryShares(
             shares.clients(),
             shares.connections(),
-            shares.operations(),
+            operationBytes,
             300_000,
             shares.transactions(),
             shares.reserve()),
         200_000,
-        MEGABYTE,
         usual.replyBytes(),
         usual.connections(),
         usual.connectionCalls(),
@@ -46,7 +45,7 @@ class BoundsTest {
   }
 
   private static TestNode filled(int documents) {
-    TestNode node = TestNode.with().limits(small()).largeLog().start();
+    TestNode node = TestNode.with().limits(small(128 * MEGABYTE)).largeLog().start();
     node.fill("c", 1, documents, "n: #, pad: '" + "x".repeat(100) + "'");
     return node;
   }
@@ -182,7 +181,7 @@ class BoundsTest {
 
   @Test
   void requestsInFlightHaveOnlySoMuchRoomTogether() {
-    try (TestNode node = filled(1)) {
+    try (TestNode node = TestNode.with().limits(small(MEGABYTE)).start()) {
       String large = "{find: 'c', comment: '" + "x".repeat(700_000) + "'}";
       var first = node.begin("test", large);
       Doc second = node.begin("test", large).reply();

@@ -56,7 +56,7 @@ public final class GrpcFrontEnd implements AutoCloseable {
       Executor workers) {
     long backlog = Runtime.getRuntime().maxMemory() / 8;
     GrpcContext context = new GrpcContext(dispatcher, limits, new ByteBudget(backlog), workers);
-    LargeMessageLimit arrivals = new LargeMessageLimit(limits.requestBytes());
+    LargeMessageLimit arrivals = new LargeMessageLimit(limits.memory().connections() / 2);
     CallerLookup callers = new CallerLookup();
     connections =
         new HandoverChannel(

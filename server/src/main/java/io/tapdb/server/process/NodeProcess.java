@@ -70,7 +70,7 @@ public final class NodeProcess implements AutoCloseable {
   private final ServerLog log;
   private final NodeSecurity security;
   private final DataDirectory directory;
-  private final WorkerPool workers;
+  private final NodeWorkers workers;
   private final WorkerPool packers;
   private final PortListener port;
   private final GrpcFrontEnd grpc;
@@ -105,7 +105,7 @@ public final class NodeProcess implements AutoCloseable {
     }
     warnOfDirectory();
     Limits limits = Limits.ofHeap(Runtime.getRuntime().maxMemory());
-    this.workers = new WorkerPool(limits.workers(), limits.workerQueue(), this::fault);
+    this.workers = new NodeWorkers(limits.workers(), limits.workerQueue(), this::fault);
     this.packers = new WorkerPool(packers(limits), limits.workerQueue(), this::fault);
     OplogSettings oplog = OplogSettings.ofSize(oplogBytes(options));
     this.port = new PortListener(portSettings(OpenFiles.ofProcess(), limits, oplog));

@@ -383,7 +383,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     closed = true;
     following = null;
     if (running != null && !running.isUnacknowledged() && operation != null) {
-      operation.stop(ErrorCode.CLIENT_DISCONNECT);
+      operation.disconnected();
     }
     drain();
   }

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.replica.port.Workers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tasks that do not end keep no other kind of task from a thread. */
+@Timeout(60)
+class NodeWorkersTest {
+  private final Workers workers = new NodeWorkers(2, 100, Throwable::printStackTrace);
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
+
+  @AfterEach
+  void stop() {
+    end.complete(null);
+    assertThat(workers.stop()).isTrue();
+  }
+
+  private static void runs(Consumer<Runnable> way) {
+    CompletableFuture<Void> ran = new CompletableFuture<>();
+    way.accept(() -> ran.complete(null));
+    assertThat(ran).succeedsWithin(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void aRequestGetsAThreadBesideLongOnes() {
+    for (int i = 0; i < 5; i++) {
+      workers.tryExecute(end::join);
+    }
+    runs(workers::tryExecute);
+  }
+
+  @Test
+  void aLongQueueDelaysNeitherShortRequestsNorTimers() {
+    for (int i = 0; i < 200; i++) {
+      workers.tryExecute(end::join);
+    }
+    runs(workers::tryExecuteShort);
+    runs(task -> workers.schedule(1, task));
+  }
+
+  @Test
+  void theReserveRunsWhateverClientsDo() {
+    for (int i = 0; i < 200; i++) {
+      workers.tryExecute(end::join);
+      workers.execute(end::join);
+    }
+    runs(workers.reserve()::tryExecute);
+    runs(task -> workers.reserve().schedule(1, task));
+  }
+}
