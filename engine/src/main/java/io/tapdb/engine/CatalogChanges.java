@@ -15,8 +15,8 @@ import io.tapdb.engine.define.CreateIndexes;
 import io.tapdb.engine.define.CreateView;
 import io.tapdb.engine.define.DefinitionParser;
 import io.tapdb.engine.define.DropCollection;
-import io.tapdb.engine.define.DropDatabase;
 import io.tapdb.engine.define.DropIndexes;
+import io.tapdb.engine.define.DropMany;
 import io.tapdb.engine.define.LinkStarts;
 import io.tapdb.engine.define.ModifyCollection;
 import io.tapdb.engine.define.RenameCollection;
@@ -138,22 +138,47 @@ public final class CatalogChanges {
     sets.apply(namespace).lane().submit(new StoppableTask<>(task, operation), false, listener);
   }
 
-  /** Drops a collection; the result is its number of indexes, or -1 if it did not exist. */
+  /**
+   * Drops a collection; the result is its number of indexes, or -1 if it did not exist. Dropping
+   * {@code system.views} drops all views of the database.
+   */
   public void drop(Namespace namespace, Operation operation, WriteListener<Integer> listener) {
-    submit(namespace, new DropCollection(namespace), operation, listener);
+    if (namespace.isViewList()) {
+      dropInChunks(
+          new DropMany(namespace.database(), true, false),
+          operation,
+          listener.afterStep((existed, at) -> listener.committed(existed ? 0 : -1, at)));
+    } else {
+      submit(namespace, new DropCollection(namespace), operation, listener);
+    }
   }
 
   /**
    * Drops a database, including {@code system.profile} on this node; the result is whether it
-   * existed.
+   * existed. If it fails, a part of a large database may be gone.
    */
   public void dropDatabase(String database, Operation operation, WriteListener<Boolean> listener) {
-    submit(
-        new Namespace(database, ""),
-        new DropDatabase(database, hasProfile(database)),
+    dropInChunks(
+        new DropMany(database, false, hasProfile(database)),
         operation,
         listener.afterStep(
             (existed, at) -> dropProfile(database, () -> listener.committed(existed, at))));
+  }
+
+  private void dropInChunks(DropMany chunk, Operation operation, WriteListener<Boolean> listener) {
+    submit(
+        new Namespace(chunk.database(), ""),
+        chunk,
+        operation,
+        listener.afterStep(
+            (progress, at) -> {
+              if (progress == DropMany.Progress.PARTLY) {
+                // planned off the lane, which serves others meanwhile
+                ports.workers().execute(() -> dropInChunks(chunk.next(), operation, listener));
+              } else {
+                listener.committed(progress == DropMany.Progress.DONE, at);
+              }
+            }));
   }
 
   private boolean hasProfile(String database) {

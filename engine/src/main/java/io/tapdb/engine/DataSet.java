@@ -8,6 +8,7 @@ import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.define.CreateIndexes;
 import io.tapdb.engine.define.RunningBuilds;
 import io.tapdb.engine.request.ReadAt;
@@ -134,7 +135,7 @@ final class DataSet implements AutoCloseable {
   /** Index builds interrupted by a restart. */
   List<CreateIndexes.Begun> unfinishedBuilds() {
     List<CreateIndexes.Begun> unfinished = new ArrayList<>();
-    for (CollectionEntry collection : catalogs.newest().all()) {
+    for (CollectionEntry collection : catalogs.newest().having(Trait.BUILDING)) {
       int count = collection.indexes().size();
       for (IndexEntry index : collection.indexes()) {
         // one by one, so that an error in one of them does not end the others
@@ -166,7 +167,7 @@ final class DataSet implements AutoCloseable {
    */
   void clearUnfinishedIndexes() throws IOException {
     List<Integer> tables = new ArrayList<>();
-    for (CollectionEntry collection : catalogs.newest().all()) {
+    for (CollectionEntry collection : catalogs.newest().having(Trait.BUILDING)) {
       for (IndexEntry index : collection.indexes()) {
         if (index.building()) {
           tables.add(index.table());
@@ -181,6 +182,7 @@ final class DataSet implements AutoCloseable {
   @Override
   public void close() {
     lane.close();
+    catalogs.close();
     store.close();
   }
 }

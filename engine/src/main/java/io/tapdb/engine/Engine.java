@@ -123,7 +123,7 @@ public final class Engine implements AutoCloseable {
       VersionStore store, Journal journal, EngineSettings settings, EnginePorts ports) {
     CatalogHistory catalogs;
     try (Snapshot snapshot = store.open()) {
-      catalogs = new CatalogHistory(snapshot);
+      catalogs = new CatalogHistory(snapshot, settings.catalog());
     }
     CommitLane lane =
         new CommitLane(

@@ -9,6 +9,7 @@ import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.modify.ExpireByAge;
 import io.tapdb.engine.modify.TtlCheck;
 import io.tapdb.engine.query.Queries;
@@ -19,11 +20,10 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.write.WriteListener;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -56,7 +56,7 @@ public final class Expiry {
     Known last = known.get(set);
     if (last == null || last.catalog() != catalog) {
       List<Aging> aging =
-          catalog.all().stream()
+          catalog.having(Trait.EXPIRING).stream()
               .filter(each -> Retention.maxAge(each) >= 0 && isOn(each))
               .filter(each -> !catalog.cluster().isReadOnly(each.namespace().database()))
               .map(each -> new Aging(each.namespace(), each.uuid(), Retention.maxAge(each)))
@@ -84,9 +84,9 @@ public final class Expiry {
   public synchronized void sweepMarks() {
     for (DataSet set : List.of(replicated, local)) {
       try (ReadView view = set.readView()) {
-        Set<Integer> tables = new HashSet<>();
-        view.catalog().all().forEach(each -> tables.add(each.recordTable()));
-        sweeps.get(set).step(view.snapshot(), tables::contains);
+        int[] tables =
+            view.catalog().all().stream().mapToInt(CollectionEntry::recordTable).sorted().toArray();
+        sweeps.get(set).step(view.snapshot(), table -> Arrays.binarySearch(tables, table) >= 0);
       }
     }
   }
@@ -94,8 +94,8 @@ public final class Expiry {
   /** The collections that have any kind of expiry, whether it is on or off. */
   public List<Namespace> collections() {
     return Stream.of(replicated, local)
-        .flatMap(set -> set.catalogs().newest().all().stream())
-        .filter(each -> Retention.hasExpiry(each) && !each.namespace().isSystem())
+        .flatMap(set -> set.catalogs().newest().having(Trait.EXPIRING).stream())
+        .filter(each -> !each.namespace().isSystem())
         .map(CollectionEntry::namespace)
         .toList();
   }
@@ -116,8 +116,8 @@ public final class Expiry {
   public long countDue(long nowMillis, Operation operation) {
     ClusterRoles roles = replicated.catalogs().newest().cluster();
     return Stream.of(replicated, local)
-        .flatMap(set -> set.catalogs().newest().all().stream())
-        .filter(each -> Retention.hasExpiry(each) && isOn(each))
+        .flatMap(set -> set.catalogs().newest().having(Trait.EXPIRING).stream())
+        .filter(Expiry::isOn)
         .filter(each -> !roles.isReadOnly(each.namespace().database()))
         .mapToLong(each -> countExpiredIn(each.namespace(), nowMillis, operation))
         .sum();

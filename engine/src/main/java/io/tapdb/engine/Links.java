@@ -4,6 +4,7 @@ package io.tapdb.engine;
 import io.tapdb.document.Operation;
 import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.follow.EditRow;
 import io.tapdb.engine.follow.FollowOrigin;
 import io.tapdb.engine.follow.LinkRules;
@@ -43,7 +44,10 @@ public final class Links {
   public List<CollectionLink> declared() {
     List<CollectionLink> links = new ArrayList<>();
     for (DataSet set : List.of(replicated, local)) {
-      set.catalogs().newest().all().forEach(each -> links.addAll(LinkOptions.of(each)));
+      set.catalogs()
+          .newest()
+          .having(Trait.LINKED)
+          .forEach(each -> links.addAll(LinkOptions.of(each)));
     }
     // those in a replica's databases get their documents from its origin
     ClusterRoles roles = replicated.catalogs().newest().cluster();

@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.catalog.TtlRule;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.link.LinkOptions;
@@ -26,6 +27,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The databases, collections and indexes, and their sizes. Thread-safe. */
 public final class Listings {
@@ -34,6 +37,9 @@ public final class Listings {
 
   /** Anything that is not empty takes at least a block on the disk. */
   private static final long MIN_BYTES = 4096;
+
+  /** The checksum and the UUID of a collection in their maps and in the reply, without its name. */
+  private static final long DIGEST_BYTES = 400;
 
   private final DataSet replicated;
   private final DataSet local;
@@ -45,34 +51,27 @@ public final class Listings {
     this.queries = queries;
   }
 
-  private List<CollectionEntry> collections(String database) {
-    List<CollectionEntry> all = new ArrayList<>();
-    for (DataSet set : List.of(replicated, local)) {
-      try (ReadView readView = set.readView()) {
-        readView.catalog().inDatabase(database).stream()
-            .filter(Listings::isShown)
-            .forEach(all::add);
-      }
+  private List<Catalog> catalogs() {
+    try (ReadView first = replicated.readView();
+        ReadView second = local.readView()) {
+      return List.of(first.catalog(), second.catalog());
     }
-    return all;
   }
 
-  private static boolean isShown(CollectionEntry collection) {
-    return !collection.namespace().isUnfinishedOutput()
-        && !collection.namespace().isUnfinishedClone();
+  private Stream<CollectionEntry> collections(String database) {
+    return catalogs().stream()
+        .flatMap(catalog -> catalog.inDatabase(database).stream())
+        .filter(each -> isShown(each.namespace()));
+  }
+
+  private static boolean isShown(Namespace collection) {
+    return !collection.isUnfinishedOutput() && !collection.isUnfinishedClone();
   }
 
   /** The names of all databases that are not empty. */
   public Set<String> databases() {
     Set<String> names = new TreeSet<>();
-    for (DataSet set : List.of(replicated, local)) {
-      try (ReadView readView = set.readView()) {
-        readView.catalog().all().stream()
-            .filter(Listings::isShown)
-            .forEach(each -> names.add(each.namespace().database()));
-        readView.catalog().views().forEach(each -> names.add(each.namespace().database()));
-      }
-    }
+    catalogs().forEach(catalog -> names.addAll(catalog.databases(Listings::isShown)));
     return names;
   }
 
@@ -81,25 +80,53 @@ public final class Listings {
    */
   public List<Doc> collectionsOf(String database) {
     List<Doc> shown = new ArrayList<>();
-    for (CollectionEntry each : collections(database)) {
-      shown.add(
-          new DocWriter()
-              .put("name", each.namespace().collection())
-              .put("type", "collection")
-              .put("options", LinkOptions.shown(each.options()))
-              .open("info")
-              .put("readOnly", false)
-              .put("uuid", each.uuidValue())
-              .close()
-              .put("idIndex", each.isClustered() ? Value.MISSING : Value.of(each.idIndex().spec()))
-              .build());
-    }
-    Collection<ViewEntry> views = views(database);
-    views.forEach(view -> shown.add(readOnly(view.namespace(), "view", view.options())));
-    if (!views.isEmpty()) {
-      shown.add(readOnly(Namespace.viewList(database), "collection", Doc.EMPTY));
-    }
+    list(database, row -> shown.add(row.detached()));
     return shown;
+  }
+
+  /** The same documents one by one, for a caller that keeps only some. */
+  public void list(String database, Consumer<Doc> rows) {
+    collections(database).forEach(each -> rows.accept(row(each)));
+    Collection<ViewEntry> views = views(database);
+    views.forEach(view -> rows.accept(row(view)));
+    if (!views.isEmpty()) {
+      rows.accept(readOnly(Namespace.viewList(database), "collection", Doc.EMPTY));
+    }
+  }
+
+  /** The one of these documents with that name; null if there is none. */
+  public Doc listed(Namespace name) {
+    Catalog catalog = catalog(name);
+    CollectionEntry collection = catalog.find(name);
+    ViewEntry view = catalog.view(name);
+    if (collection != null) {
+      return isShown(name) ? row(collection) : null;
+    }
+    if (view != null) {
+      return row(view);
+    }
+    return name.isViewList() && !catalog.viewsIn(name.database()).isEmpty()
+        ? readOnly(name, "collection", Doc.EMPTY)
+        : null;
+  }
+
+  private static Doc row(CollectionEntry collection) {
+    return new DocWriter()
+        .put("name", collection.namespace().collection())
+        .put("type", "collection")
+        .put("options", LinkOptions.shown(collection.options()))
+        .open("info")
+        .put("readOnly", false)
+        .put("uuid", collection.uuidValue())
+        .close()
+        .put(
+            "idIndex",
+            collection.isClustered() ? Value.MISSING : Value.of(collection.idIndex().spec()))
+        .build();
+  }
+
+  private static Doc row(ViewEntry view) {
+    return readOnly(view.namespace(), "view", view.options());
   }
 
   /** The row of {@code listCollections} for something that cannot be written to. */
@@ -252,9 +279,10 @@ public final class Listings {
   }
 
   /** The size of the database. */
-  public DatabaseSize sizeOf(String database) {
+  public DatabaseSize sizeOf(String database, Operation operation) {
     DatabaseSize all = DatabaseSize.NONE;
-    for (CollectionEntry each : collections(database)) {
+    for (CollectionEntry each : collections(database).toList()) {
+      operation.checkForInterrupt();
       all = all.plus(sizeOf(each));
     }
     return all;
@@ -263,7 +291,7 @@ public final class Listings {
   /** The rules of all collections that expire here. */
   public List<TtlRule> expiring() {
     try (ReadView readView = replicated.readView()) {
-      return readView.catalog().all().stream()
+      return readView.catalog().having(Trait.EXPIRING).stream()
           .filter(collection -> !Retention.isExpiryOff(collection))
           .filter(each -> !readView.catalog().cluster().isReadOnly(each.namespace().database()))
           .flatMap(collection -> TtlRule.of(collection).stream())
@@ -293,6 +321,7 @@ public final class Listings {
     for (DataSet set : List.of(replicated, local)) {
       try (ReadView readView = set.readView()) {
         for (CollectionEntry each : readView.catalog().all()) {
+          operation.checkForInterrupt();
           errors.addAll(Validation.errors(each, readView, queries.parsing(operation)));
         }
       }
@@ -322,8 +351,12 @@ public final class Listings {
     List<String> capped = new ArrayList<>();
     try (ReadView readView = replicated.readView()) {
       for (CollectionEntry each : readView.catalog().inDatabase(database)) {
+        operation.checkForInterrupt();
         String name = each.namespace().collection();
-        if (isShown(each) && (names.isEmpty() || names.contains(name))) {
+        if (isShown(each.namespace()) && (names.isEmpty() || names.contains(name))) {
+          operation
+              .memory()
+              .grow(DIGEST_BYTES + 8L * name.length(), "the checksums of collections");
           digests.put(name, CollectionDigest.of(each, readView, operation));
           uuids.put(name, each.uuidValue());
           if (each.isCapped()) {

@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.cluster.LinkSteps;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
@@ -48,9 +49,7 @@ public final class MemoryCollections {
     this.applier = data.lane().memory();
     applier.leaveOut(lost);
     try (ReadView view = data.readView()) {
-      view.catalog().all().stream()
-          .filter(CollectionEntry::isInMemory)
-          .forEach(each -> recount(each, view));
+      view.catalog().having(Trait.IN_MEMORY).forEach(each -> recount(each, view));
     }
   }
 
@@ -71,7 +70,7 @@ public final class MemoryCollections {
 
   void recovered() {
     applier.leaveOut(false);
-    mayLack = data.catalogs().newest().all().stream().anyMatch(CollectionEntry::isInMemory);
+    mayLack = !data.catalogs().newest().having(Trait.IN_MEMORY).isEmpty();
   }
 
   /** False if this member has all documents; cheap. */
@@ -100,7 +99,7 @@ public final class MemoryCollections {
   /** The collections of which this member lacks documents. */
   public List<UUID> incomplete() {
     try (ReadView view = data.readView()) {
-      return view.catalog().all().stream()
+      return view.catalog().having(Trait.IN_MEMORY).stream()
           .filter(each -> !view.hasDocuments(each))
           .map(CollectionEntry::uuid)
           .toList();
@@ -109,8 +108,8 @@ public final class MemoryCollections {
 
   /** The collections of which an image lacks documents, although they existed at its time. */
   public List<Namespace> incompleteIn(MemoryImage image) {
-    return data.catalogs().newest().all().stream()
-        .filter(each -> each.isInMemory() && !image.holds(each.recordTable()))
+    return data.catalogs().newest().having(Trait.IN_MEMORY).stream()
+        .filter(each -> !image.holds(each.recordTable()))
         .filter(each -> Long.compareUnsigned(each.version(), image.at().timestamp()) <= 0)
         .map(CollectionEntry::namespace)
         .toList();

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.DeleteResult;
 import io.tapdb.engine.request.FindAndModifyRequest;
@@ -83,6 +84,7 @@ public final class TestEngine {
   private final Queue<Runnable> background;
   private final StoreSettings store;
   private Engine engine;
+  private CatalogMemory catalog = CatalogMemory.unlimited();
   private MemoryTables memory = new MemoryTables(1 << 20);
   private volatile boolean logFull;
   private boolean leads = true;
@@ -172,7 +174,7 @@ public final class TestEngine {
     try {
       engine =
           Engine.open(
-              new EngineSettings(store, TRANSACTIONS),
+              new EngineSettings(store, TRANSACTIONS, catalog),
               new EnginePorts(
                   base,
                   new HeapSpillStore(),
@@ -278,6 +280,12 @@ public final class TestEngine {
   public void restart() {
     memory = new MemoryTables(1 << 20);
     start();
+  }
+
+  /** Restarts with other accounts for the catalog. */
+  public void restartWith(CatalogMemory accounts) {
+    catalog = accounts;
+    restart();
   }
 
   /** Flushes everything that has been logged up to that entry. */

@@ -95,7 +95,7 @@ final class NodeAssembly {
     }
     this.failPoints = new FailPoints(ports.random());
     NodeMemory memory = NodeMemory.of(settings.limits().memory());
-    this.data = NodeData.open(ports, settings, files, rules.transactions());
+    this.data = NodeData.open(ports, settings, files, rules.transactions(), memory);
     this.operations = new OperationRegistry(ports.clock(), memory);
     this.cursors =
         new Cursors(

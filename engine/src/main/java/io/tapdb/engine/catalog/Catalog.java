@@ -4,6 +4,7 @@ package io.tapdb.engine.catalog;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.EntryCursor;
@@ -11,15 +12,19 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * All collections and views at one timestamp; immutable. The rows it is read from are versioned
- * like any other data, so DDL rolls back and replays with the documents.
+ * like any other data, so DDL rolls back and replays with the documents. A changed catalog shares
+ * nearly everything with the one before it.
  */
 public final class Catalog {
   /**
@@ -28,96 +33,153 @@ public final class Catalog {
    */
   private static final byte[] NEXT_TABLE_KEY = {0};
 
-  private static final Catalog EMPTY =
-      new Catalog(
-          Map.of(), new TreeMap<>(), new TreeMap<>(), ClusterRoles.NONE, Tables.FIRST_FREE, 0);
+  /** The databases in which a node creates collections for itself. */
+  private static final Set<String> NODE_DATABASES = Set.of("admin", "config", "local");
 
-  private final Map<UUID, CollectionEntry> byUuid;
-  private final NavigableMap<String, CollectionEntry> byName;
-  private final NavigableMap<String, ViewEntry> views;
+  /** More than it ever creates in one of them, and more than each of those takes. */
+  private static final int NODE_COLLECTIONS = 64;
+
+  private static final int NODE_COLLECTION_BYTES = 4096;
+
+  /**
+   * The heap of its entries.
+   *
+   * @param added of all that were ever added on the way to this catalog
+   * @param removed of those among them that were dropped or replaced
+   */
+  private record Heap(CatalogMemory memory, long added, long removed) {
+    Heap plus(long bytes) {
+      return new Heap(memory, added + bytes, removed);
+    }
+
+    Heap minus(long bytes) {
+      return new Heap(memory, added, removed + bytes);
+    }
+  }
+
+  private final CollectionMaps collections;
+  private final ViewMaps views;
   private final ClusterRoles cluster;
   private final int nextTable;
   private final long version;
+  private final Heap heap;
 
   private Catalog(
-      Map<UUID, CollectionEntry> byUuid,
-      NavigableMap<String, CollectionEntry> byName,
-      NavigableMap<String, ViewEntry> views,
+      CollectionMaps collections,
+      ViewMaps views,
       ClusterRoles cluster,
       int nextTable,
-      long version) {
-    this.byUuid = byUuid;
-    this.byName = byName;
+      long version,
+      Heap heap) {
+    this.collections = collections;
     this.views = views;
     this.cluster = cluster;
     this.nextTable = nextTable;
     this.version = version;
+    this.heap = heap;
   }
 
-  /** Reads the catalog from a snapshot. */
-  static Catalog read(Snapshot snapshot) {
-    Map<UUID, CollectionEntry> byUuid = new HashMap<>();
-    NavigableMap<String, CollectionEntry> byName = new TreeMap<>();
-    NavigableMap<String, ViewEntry> views = new TreeMap<>();
-    ClusterRoles cluster = ClusterRoles.NONE;
-    int nextTable = Tables.FIRST_FREE;
-    long version = 0;
+  static Catalog empty(CatalogMemory memory) {
+    return new Catalog(
+        CollectionMaps.EMPTY,
+        ViewMaps.EMPTY,
+        ClusterRoles.NONE,
+        Tables.FIRST_FREE,
+        0,
+        new Heap(memory, 0, 0));
+  }
+
+  /** Reads the catalog of a snapshot; it shares the entries that are the same in this one. */
+  Catalog read(Snapshot snapshot) {
+    Catalog read = empty(heap.memory());
     try (EntryCursor rows = snapshot.scan(Tables.CATALOG, KeyRange.ALL, false)) {
       while (rows.next()) {
         Doc row = new Doc(rows.value());
         if (rows.key().length == NEXT_TABLE_KEY.length) {
-          nextTable = row.get("next").int32();
+          read = read.numberedFrom(row.get("next").int32());
         } else if (rows.key().length == ClusterRoles.KEY.length) {
-          cluster = ClusterRoles.decode(row);
-          version = Math.max(version, cluster.version());
+          read = read.with(ClusterRoles.decode(row));
         } else if (ViewEntry.isRow(row)) {
-          ViewEntry view = ViewEntry.decode(row);
-          views.put(view.namespace().toString(), view);
-          version = Math.max(version, view.version());
+          ViewEntry stored = ViewEntry.decode(row);
+          ViewEntry known = view(stored.namespace());
+          read = read.with(known != null && known.encode().sameBytes(row) ? known : stored);
         } else {
-          CollectionEntry collection = CollectionEntry.decode(row);
-          byUuid.put(collection.uuid(), collection);
-          byName.put(collection.namespace().toString(), collection);
-          version = Math.max(version, collection.version());
+          CollectionEntry known = find(Uuids.of(row.get("uuid")));
+          boolean same = known != null && known.encode().sameBytes(row);
+          read = read.with(same ? known : CollectionEntry.decode(row), 0);
         }
       }
     }
-    return byUuid.isEmpty() && version == 0 && nextTable == Tables.FIRST_FREE
-        ? EMPTY
-        : new Catalog(byUuid, byName, views, cluster, nextTable, version);
+    return read;
   }
 
   /** The collection of that name, or null. */
   public CollectionEntry find(Namespace namespace) {
-    return byName.get(namespace.toString());
+    return collections.byName().get(namespace.toString());
   }
 
   /** The collection of that UUID, or null. */
   public CollectionEntry find(UUID uuid) {
-    return byUuid.get(uuid);
+    return uuid == null ? null : collections.byUuid().get(uuid);
   }
 
+  /** All collections, in order of their names. There may be very many: see {@link #having}. */
   public Collection<CollectionEntry> all() {
-    return byName.values();
+    return collections.byName().values();
+  }
+
+  /** The collections with that trait, in order of their names. */
+  public Collection<CollectionEntry> having(Trait trait) {
+    return collections.having(trait);
   }
 
   /** The collections of one database, in order of their names. */
   public Collection<CollectionEntry> inDatabase(String database) {
-    return byName.subMap(database + ".", true, database + "/", false).values();
+    return collections.byName().subMap(database + ".", database + "/").values();
+  }
+
+  /** The databases that have a view, or a collection that counts; looks at few of each. */
+  public SortedSet<String> databases(Predicate<Namespace> counts) {
+    SortedSet<String> names = new TreeSet<>();
+    addDatabases(collections.byName(), CollectionEntry::namespace, counts, names);
+    addDatabases(views.byName(), ViewEntry::namespace, view -> true, names);
+    return names;
+  }
+
+  private static <T> void addDatabases(
+      NavigableMap<String, T> byName,
+      Function<T, Namespace> nameOf,
+      Predicate<Namespace> counts,
+      Set<String> into) {
+    Map.Entry<String, T> entry = byName.ceilingEntry("");
+    while (entry != null) {
+      Namespace name = nameOf.apply(entry.getValue());
+      if (counts.test(name)) {
+        into.add(name.database());
+        entry = byName.ceilingEntry(name.database() + "/");
+      } else {
+        entry = byName.higherEntry(entry.getKey());
+      }
+    }
   }
 
   /** The view of that name, or null. {@link #find} knows collections only. */
   public ViewEntry view(Namespace namespace) {
-    return views.isEmpty() ? null : views.get(namespace.toString());
+    return views.byName().isEmpty() ? null : views.byName().get(namespace.toString());
   }
 
   public Collection<ViewEntry> views() {
-    return views.values();
+    return views.byName().values();
   }
 
   /** The views of one database, in order of their names. */
   public Collection<ViewEntry> viewsIn(String database) {
-    return views.subMap(database + ".", true, database + "/", false).values();
+    return views.byName().subMap(database + ".", database + "/").values();
+  }
+
+  /** The views that read a collection or view of that name directly. */
+  public Collection<ViewEntry> viewsReading(Namespace namespace) {
+    return views.reading(namespace);
   }
 
   /**
@@ -148,54 +210,92 @@ public final class Catalog {
     return nextTable;
   }
 
+  /** About how much of the heap it takes. */
+  long heapBytes() {
+    return heap.added() - heap.removed();
+  }
+
+  /** The heap that the catalog from which this one was made does not share with it. */
+  long bytesLeftTo(Catalog before) {
+    int entries = collections.byName().size() + views.byName().size();
+    return heap.removed() - before.heap.removed() + HeapSizes.ofChange(entries);
+  }
+
+  /**
+   * Checks that the node has room for this catalog, which is the result of a planned command. What
+   * does not grow it always fits, and so do the few collections that the node needs for itself.
+   *
+   * @param start the catalog that the plan began with
+   * @param before the catalog before the command
+   * @throws TapdbException if it has not
+   */
+  public void requireRoom(Catalog start, Catalog before, String database, Doc command) {
+    long more = heapBytes() - before.heapBytes();
+    boolean mayBeOwn =
+        NODE_DATABASES.contains(database)
+            && command.firstName().equals("create")
+            && more <= NODE_COLLECTION_BYTES
+            && inDatabase(database).size() + viewsIn(database).size() <= NODE_COLLECTIONS;
+    long inPlan = heapBytes() - start.heapBytes();
+    if (more > 0 && inPlan > 0 && !mayBeOwn) {
+      heap.memory().requireRoom(inPlan);
+    }
+  }
+
   /** The same collections, with other numbers for further tables. */
   public Catalog numberedFrom(int table) {
-    return new Catalog(byUuid, byName, views, cluster, table, version);
+    return new Catalog(collections, views, cluster, table, version, heap);
   }
 
   /** This catalog with the collection added or changed. */
   Catalog with(CollectionEntry collection, int tablesUsed) {
-    CollectionEntry before = byUuid.get(collection.uuid());
-    Map<UUID, CollectionEntry> uuids = new HashMap<>(byUuid);
-    uuids.put(collection.uuid(), collection);
-    NavigableMap<String, CollectionEntry> names = new TreeMap<>(byName);
-    if (before != null) {
-      names.remove(before.namespace().toString());
-    }
-    names.put(collection.namespace().toString(), collection);
+    CollectionEntry before = find(collection.uuid());
+    Catalog rest = before == null ? this : without(before, version);
     return new Catalog(
-        uuids,
-        names,
+        rest.collections.plus(collection),
         views,
         cluster,
         nextTable + tablesUsed,
-        Math.max(version, collection.version()));
+        Math.max(version, collection.version()),
+        rest.heap.plus(HeapSizes.of(collection)));
   }
 
   Catalog without(CollectionEntry collection, long timestamp) {
-    Map<UUID, CollectionEntry> uuids = new HashMap<>(byUuid);
-    uuids.remove(collection.uuid());
-    NavigableMap<String, CollectionEntry> names = new TreeMap<>(byName);
-    names.remove(collection.namespace().toString());
-    return new Catalog(uuids, names, views, cluster, nextTable, Math.max(version, timestamp));
+    return new Catalog(
+        collections.minus(collection),
+        views,
+        cluster,
+        nextTable,
+        Math.max(version, timestamp),
+        heap.minus(HeapSizes.of(collection)));
   }
 
   /** This catalog with the view added or changed. */
   Catalog with(ViewEntry view) {
-    NavigableMap<String, ViewEntry> changed = new TreeMap<>(views);
-    changed.put(view.namespace().toString(), view);
+    ViewEntry before = view(view.namespace());
+    Catalog rest = before == null ? this : without(before, version);
     return new Catalog(
-        byUuid, byName, changed, cluster, nextTable, Math.max(version, view.version()));
+        collections,
+        rest.views.plus(view),
+        cluster,
+        nextTable,
+        Math.max(version, view.version()),
+        rest.heap.plus(HeapSizes.of(view)));
   }
 
   Catalog without(ViewEntry view, long timestamp) {
-    NavigableMap<String, ViewEntry> changed = new TreeMap<>(views);
-    changed.remove(view.namespace().toString());
-    return new Catalog(byUuid, byName, changed, cluster, nextTable, Math.max(version, timestamp));
+    return new Catalog(
+        collections,
+        views.minus(view),
+        cluster,
+        nextTable,
+        Math.max(version, timestamp),
+        heap.minus(HeapSizes.of(view)));
   }
 
   Catalog with(ClusterRoles roles) {
-    return new Catalog(byUuid, byName, views, roles, nextTable, Math.max(version, roles.version()));
+    return new Catalog(
+        collections, views, roles, nextTable, Math.max(version, roles.version()), heap);
   }
 
   static byte[] key(UUID uuid) {

@@ -1,55 +1,115 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.catalog;
 
+import io.tapdb.document.Reservation;
 import io.tapdb.engine.store.Snapshot;
-import java.util.ArrayList;
-import java.util.List;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
- * The current catalog, and earlier ones for readers of older snapshots.
+ * The current catalog, and earlier ones for readers of older snapshots. Charges both to {@link
+ * CatalogMemory}.
  *
- * <p>Only the commit lane adds to it; any thread reads. The list is short, since DDL is rare. For
- * an older snapshot the catalog is read from that snapshot.
+ * <p>Only the commit lane adds to it; any thread reads. Catalogs share what has not changed between
+ * them, so the last some thousand fit. For an older snapshot the catalog is read from that
+ * snapshot.
  */
-public final class CatalogHistory {
-  private static final int MAX_LINKS = 64;
+public final class CatalogHistory implements AutoCloseable {
+  /**
+   * A catalog and the timestamp of the entry that created it.
+   *
+   * @param leftBytes the heap that all changes up to here have left to the catalogs before them
+   */
+  private record Link(long timestamp, Catalog catalog, long leftBytes) {}
 
-  /** A catalog and the timestamp of the entry that created it. */
-  private record Link(long timestamp, Catalog catalog) {}
+  private record Links(Link newest, PSortedMap<Long, Link> earlier) {}
 
-  private volatile List<Link> newestFirst;
+  private final long maxEarlierBytes;
+  private final Reservation currentBytes;
+  private final Reservation earlierBytes;
+  private volatile Links links;
 
-  /** Begins with the catalog in the store. */
+  /** The catalog that was last read from an old snapshot, while somebody uses it. */
+  private WeakReference<Catalog> lastRead = new WeakReference<>(null);
+
+  private long lastReadAt;
+
+  /** Begins with the catalog in the store, without a limit. */
   public CatalogHistory(Snapshot snapshot) {
-    this.newestFirst = List.of(new Link(0, Catalog.read(snapshot)));
+    this(snapshot, CatalogMemory.unlimited());
+  }
+
+  /** Begins with the catalog in the store, even if that is beyond the limit. */
+  public CatalogHistory(Snapshot snapshot, CatalogMemory memory) {
+    Catalog stored = Catalog.empty(memory).read(snapshot);
+    this.links = new Links(new Link(0, stored, 0), TreePMap.empty(Long::compareUnsigned));
+    this.maxEarlierBytes = memory.earlier().limit();
+    this.currentBytes = memory.current().open();
+    this.earlierBytes = memory.earlier().open();
+    resize(currentBytes, stored.heapBytes());
   }
 
   /** The newest catalog, which may not be visible to readers yet. */
   public Catalog newest() {
-    return newestFirst.getFirst().catalog();
+    return links.newest().catalog();
   }
 
   /** The snapshot together with its catalog. */
   public ReadView readView(Snapshot snapshot) {
-    Catalog catalog = at(snapshot.timestamp());
-    return new ReadView(snapshot, catalog == null ? Catalog.read(snapshot) : catalog);
+    Links now = links;
+    if (Long.compareUnsigned(now.newest().timestamp(), snapshot.timestamp()) <= 0) {
+      return new ReadView(snapshot, now.newest().catalog());
+    }
+    Map.Entry<Long, Link> kept = now.earlier().floorEntry(snapshot.timestamp());
+    return new ReadView(snapshot, kept == null ? read(snapshot) : kept.getValue().catalog());
   }
 
-  /** The catalog at that timestamp, or null if it is too old. */
-  private Catalog at(long timestamp) {
-    for (Link link : newestFirst) {
-      if (Long.compareUnsigned(link.timestamp(), timestamp) <= 0) {
-        return link.catalog();
-      }
+  /** One at a time, so that many readers of one old snapshot do not build a catalog each. */
+  private synchronized Catalog read(Snapshot snapshot) {
+    Catalog catalog = lastReadAt == snapshot.timestamp() ? lastRead.get() : null;
+    if (catalog == null) {
+      catalog = newest().read(snapshot);
+      lastRead = new WeakReference<>(catalog);
+      lastReadAt = snapshot.timestamp();
     }
-    return null;
+    return catalog;
   }
 
   /** Replaces the catalog from that entry on; commit lane only. */
   public void add(long timestamp, Catalog catalog) {
-    List<Link> links = new ArrayList<>(newestFirst.size() + 1);
-    links.add(new Link(timestamp, catalog));
-    links.addAll(newestFirst.subList(0, Math.min(newestFirst.size(), MAX_LINKS - 1)));
-    newestFirst = List.copyOf(links);
+    Link before = links.newest();
+    PSortedMap<Long, Link> earlier = links.earlier();
+    if (before.timestamp() != timestamp) {
+      earlier = earlier.plus(before.timestamp(), before);
+    }
+    long left = before.leftBytes() + catalog.bytesLeftTo(before.catalog());
+    // the last one stays: readers use it until the entry is published
+    while (earlier.size() > 1 && heldBytes(earlier, left) > maxEarlierBytes) {
+      earlier = earlier.minusFirstEntry();
+    }
+    links = new Links(new Link(timestamp, catalog, left), earlier);
+    resize(currentBytes, catalog.heapBytes());
+    resize(earlierBytes, heldBytes(earlier, left));
+  }
+
+  private static long heldBytes(PSortedMap<Long, Link> earlier, long left) {
+    return earlier.isEmpty() ? 0 : left - earlier.firstEntry().getValue().leftBytes();
+  }
+
+  private static void resize(Reservation reservation, long bytes) {
+    if (bytes > reservation.bytes()) {
+      reservation.growAnyway(bytes - reservation.bytes());
+    } else {
+      reservation.shrink(reservation.bytes() - bytes);
+    }
+  }
+
+  /** Gives its memory back to the accounts. */
+  @Override
+  public void close() {
+    currentBytes.close();
+    earlierBytes.close();
   }
 }

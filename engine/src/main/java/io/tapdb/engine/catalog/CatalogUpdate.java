@@ -21,16 +21,6 @@ import java.util.function.UnaryOperator;
  * planned; one that does not fit is a broken invariant.
  */
 public final class CatalogUpdate {
-  /** The index that every collection must have. */
-  private static final Doc ID_INDEX =
-      new DocWriter()
-          .put("v", 2)
-          .open("key")
-          .put("_id", 1)
-          .close()
-          .put("name", IndexEntry.ID_NAME)
-          .build();
-
   /** A row of the catalog's table; a null value removes it. */
   public record Row(byte[] key, byte[] value) {}
 
@@ -123,7 +113,7 @@ public final class CatalogUpdate {
 
   private Doc idIndex() {
     return new DocWriter()
-        .copyAll(ID_INDEX)
+        .copyAll(IndexDefinition.PLAIN_ID.spec())
         .put(Collation.FIELD, command.get(Collation.FIELD))
         .build();
   }

@@ -47,6 +47,16 @@ public record CollectionEntry(
 
   public static final String MEMORY = "memory";
 
+  /** The options that declare links. */
+  public static final String MIRROR = "mirror";
+
+  public static final String SOURCES = "sources";
+
+  /** Keeps the options, but not the row or log entry that they are a part of. */
+  public CollectionEntry {
+    options = options.isEmpty() ? Doc.EMPTY : options.detached();
+  }
+
   /** Whether its documents and index keys never reach the store on disk. */
   public boolean isInMemory() {
     return Tables.isInMemory(recordTable);

@@ -2,6 +2,7 @@
 package io.tapdb.engine.catalog;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.index.IndexField;
@@ -39,8 +40,23 @@ public record IndexDefinition(
     boolean sparse,
     boolean hidden) {
 
-  /** Parses a validated specification. */
-  static IndexDefinition of(Doc given) {
+  /** The index on {@code _id} without a collation, which most collections share. */
+  static final IndexDefinition PLAIN_ID =
+      parse(
+          new DocWriter()
+              .put("v", 2)
+              .open("key")
+              .put("_id", 1)
+              .close()
+              .put("name", IndexEntry.ID_NAME)
+              .build());
+
+  /** The definition with that validated specification. */
+  static IndexDefinition of(Doc spec) {
+    return spec.sameBytes(PLAIN_ID.spec()) ? PLAIN_ID : parse(spec);
+  }
+
+  private static IndexDefinition parse(Doc given) {
     Doc spec = given.detached();
     String name = spec.get("name").string();
     boolean isId = name.equals(IndexEntry.ID_NAME);

@@ -21,6 +21,11 @@ public record ViewEntry(Namespace namespace, Doc options, long version) {
   /** The option with the stages of a view. */
   public static final String PIPELINE = "pipeline";
 
+  /** Keeps the options, but not the row or log entry that they are a part of. */
+  public ViewEntry {
+    options = options.detached();
+  }
+
   /** The collection or view that it reads, which need not exist. */
   public Namespace source() {
     return new Namespace(namespace.database(), options.get(VIEW_ON).string());

@@ -7,6 +7,7 @@ import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.OWN;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -117,8 +118,10 @@ final class Offers {
         return "the collection " + collection.namespace() + " here is not one of the origin";
       }
     }
+    Set<Namespace> knownViews = new HashSet<>();
+    origin.views().forEach(view -> knownViews.add(view.namespace()));
     for (ViewEntry view : catalog.viewsIn(database)) {
-      if (origin.views().stream().noneMatch(other -> other.namespace().equals(view.namespace()))) {
+      if (!knownViews.contains(view.namespace())) {
         return "the view " + view.namespace() + " here is not one of the origin";
       }
     }

@@ -9,34 +9,27 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
-import java.util.Collection;
-import java.util.List;
 
-/**
- * Drops a collection or view; returns how many indexes it had, or -1 if it did not exist. Dropping
- * {@code system.views} drops all views of the database.
- */
+/** Drops a collection or view; returns how many indexes it had, or -1 if it did not exist. */
 public record DropCollection(Namespace namespace) implements WriteTask<Integer> {
   @Override
   public Planned<Integer> plan(ReadView readView) {
     CollectionEntry collection = readView.catalog().find(namespace);
     if (collection == null) {
-      return planForViews(readView);
+      return planForView(readView);
     }
     PlanBuilder plan = new PlanBuilder(readView);
     drop(plan, collection);
     return new Planned<>(plan.build(), collection.indexes().size());
   }
 
-  private Planned<Integer> planForViews(ReadView readView) {
-    ViewEntry named = readView.catalog().view(namespace);
-    Collection<ViewEntry> views = named == null ? List.of() : List.of(named);
-    if (namespace.isViewList()) {
-      views = readView.catalog().viewsIn(namespace.database());
-    }
+  private Planned<Integer> planForView(ReadView readView) {
+    ViewEntry view = readView.catalog().view(namespace);
     PlanBuilder plan = new PlanBuilder(readView);
-    views.forEach(view -> drop(plan, view));
-    return new Planned<>(plan.build(), views.isEmpty() ? -1 : 0);
+    if (view != null) {
+      drop(plan, view);
+    }
+    return new Planned<>(plan.build(), view == null ? -1 : 0);
   }
 
   static void drop(PlanBuilder plan, ViewEntry view) {

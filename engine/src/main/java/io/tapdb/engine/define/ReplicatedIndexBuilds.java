@@ -5,6 +5,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.IndexFilling;
 import io.tapdb.engine.write.UnfinishedBuild;
@@ -47,7 +48,9 @@ public final class ReplicatedIndexBuilds implements IndexFilling {
   }
 
   private List<Integer> unfinished() {
-    return catalogs.newest().all().stream().flatMap(each -> building(each).stream()).toList();
+    return catalogs.newest().having(Trait.BUILDING).stream()
+        .flatMap(each -> building(each).stream())
+        .toList();
   }
 
   private static List<Integer> building(CollectionEntry collection) {

@@ -4,16 +4,18 @@ package io.tapdb.engine.define;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.catalog.ViewReads;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Which views of a database read which others: as their source, or in a stage that joins. Checks
@@ -52,7 +54,21 @@ final class ViewGraph {
   static void check(Catalog catalog, Namespace changed) {
     ViewGraph graph = new ViewGraph(catalog);
     graph.extent(catalog.view(changed));
-    catalog.viewsIn(changed.database()).forEach(graph::extent);
+    graph.readersOf(changed).forEach(graph::extent);
+  }
+
+  /** The views that read one, directly or through others, in order of their names. */
+  private Collection<ViewEntry> readersOf(Namespace view) {
+    Map<String, ViewEntry> readers = new TreeMap<>();
+    Deque<Namespace> open = new ArrayDeque<>(List.of(view));
+    while (!open.isEmpty()) {
+      for (ViewEntry reader : catalog.viewsReading(open.remove())) {
+        if (readers.put(reader.namespace().collection(), reader) == null) {
+          open.add(reader.namespace());
+        }
+      }
+    }
+    return readers.values();
   }
 
   private Extent extent(ViewEntry view) {
@@ -63,10 +79,9 @@ final class ViewGraph {
     if (!path.add(view.namespace())) {
       throw cycle(view.namespace());
     }
-    Set<String> names = new LinkedHashSet<>(List.of(view.source().collection()));
-    int stages = collect(view.pipeline(), names);
+    ViewReads reads = ViewReads.of(view);
     Extent below = Extent.NONE;
-    for (String name : names) {
+    for (String name : reads.names()) {
       ViewEntry read = catalog.view(new Namespace(view.namespace().database(), name));
       if (read != null) {
         checkCollations(view, read);
@@ -75,7 +90,8 @@ final class ViewGraph {
     }
     path.remove(view.namespace());
     Extent extent =
-        new Extent(below.depth + 1, below.stages + stages, below.bytes + view.pipeline().length());
+        new Extent(
+            below.depth + 1, below.stages + reads.stages(), below.bytes + view.pipeline().length());
     checkLimits(view.namespace(), extent);
     checked.put(view.namespace(), extent);
     return extent;
@@ -112,50 +128,5 @@ final class ViewGraph {
               + MAX_BYTES
               + " bytes");
     }
-  }
-
-  /** Adds the names that a valid pipeline joins; returns its number of stages, with nested ones. */
-  private static int collect(Value pipeline, Set<String> names) {
-    int stages = 0;
-    FieldCursor element = (pipeline.isArray() ? pipeline.doc() : Doc.EMPTY).fields();
-    while (element.next()) {
-      Doc stage = element.value().doc();
-      stages += 1 + collect(stage.firstName(), stage.get(stage.firstName()), names);
-    }
-    return stages;
-  }
-
-  private static int collect(String stage, Value argument, Set<String> names) {
-    return switch (stage) {
-      case "$lookup", "$graphLookup" -> joined(argument, "from", names);
-      case "$unionWith" -> joined(argument, "coll", names);
-      case "$facet" -> {
-        int stages = 0;
-        FieldCursor facet = argument.doc().fields();
-        while (facet.next()) {
-          stages += collect(facet.value(), names);
-        }
-        yield stages;
-      }
-      default -> 0;
-    };
-  }
-
-  private static int joined(Value argument, String nameField, Set<String> names) {
-    if (argument.isString()) {
-      names.add(argument.string());
-      return 0;
-    }
-    // every field counts, since the stages accept repeated ones
-    int stages = 0;
-    FieldCursor field = argument.doc().fields();
-    while (field.next()) {
-      if (field.nameIs(nameField) && field.value().isString()) {
-        names.add(field.value().string());
-      } else if (field.nameIs("pipeline")) {
-        stages += collect(field.value(), names);
-      }
-    }
-    return stages;
   }
 }

@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
 
 /** Reads the stored options {@code mirror}, {@code sources} and {@code writable}. */
 public final class LinkOptions {
-  public static final String MIRROR = "mirror";
-  public static final String SOURCES = "sources";
+  public static final String MIRROR = CollectionEntry.MIRROR;
+  public static final String SOURCES = CollectionEntry.SOURCES;
   public static final String WRITABLE = "writable";
 
   /** The field of a link that names the user who defined it. It never leaves the set. */

@@ -25,6 +25,9 @@ public final class Validators {
   /** The variables that differ between requests, but are constants in a parsed expression. */
   private static final List<String> OF_REQUEST = List.of("$$NOW", "$$CLUSTER_TIME", "$$USER_ROLES");
 
+  /** Beyond this, the validators of collections that are rarely written are parsed again. */
+  private static final int MAX_IDLE_BYTES = 32 << 20;
+
   /**
    * A parsed validator. It serves one write at a time, and must notice when that one is killed.
    *
@@ -39,7 +42,12 @@ public final class Validators {
    * with each change of them. There are as many as writes have ever been checked at the same time.
    */
   private final Cache<Doc, Deque<Parsed>> idle =
-      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+      Caffeine.newBuilder()
+          .weakKeys()
+          .maximumWeight(MAX_IDLE_BYTES)
+          .weigher((Doc options, Deque<Parsed> pool) -> bytesOf(options))
+          .executor(Runnable::run)
+          .build();
 
   public Validators(Queries queries) {
     this.queries = queries;
@@ -75,6 +83,11 @@ public final class Validators {
         pool.addFirst(parsed);
       }
     }
+  }
+
+  /** An estimate; even the largest validator is kept, or each write would parse it. */
+  private static int bytesOf(Doc options) {
+    return (int) Math.min(512 + 8L * options.length(), MAX_IDLE_BYTES / 2);
   }
 
   private Parsed parse(Doc options, Operation first) {

@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.define.DropCollection;
 import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.StoppableTask;
@@ -43,8 +44,8 @@ public final class UnfinishedOutputs {
 
   /** Drops those that no request will finish, if this node is primary. */
   public void dropLeftovers(Catalog catalog) {
-    for (CollectionEntry each : catalog.all()) {
-      if (each.namespace().isUnfinishedOutput() && !running.contains(each.uuid())) {
+    for (CollectionEntry each : catalog.having(Trait.UNFINISHED_OUTPUT)) {
+      if (!running.contains(each.uuid())) {
         drop(each.namespace());
       }
     }

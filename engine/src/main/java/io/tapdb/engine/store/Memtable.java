@@ -18,6 +18,11 @@ final class Memtable implements Layer {
   /** The heap size of an entry besides its key and value: map slots, version, array headers. */
   private static final int ENTRY_BYTES = 96;
 
+  /** The heap size of an empty section. It counts only where there are more than a few. */
+  private static final int SECTION_BYTES = 1200;
+
+  private static final int FEW_SECTIONS = 64;
+
   private final LongMap<Section> sections = new LongMap<>();
   private final List<Integer> tables = new ArrayList<>();
   private final Set<Integer> counted = new HashSet<>();
@@ -55,6 +60,7 @@ final class Memtable implements Layer {
       sections.put(table, section);
       synchronized (tables) {
         tables.add(table);
+        heapBytes = heapBytes + (tables.size() > FEW_SECTIONS ? SECTION_BYTES : 0);
       }
     }
     return section;

@@ -4,6 +4,7 @@ package io.tapdb.engine.write;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
@@ -124,7 +125,7 @@ public final class MemoryApplier {
     passedBytes = 0;
     need = null;
     try (Snapshot snapshot = store.open()) {
-      for (CollectionEntry collection : catalogs.newest().all()) {
+      for (CollectionEntry collection : catalogs.newest().having(Trait.IN_MEMORY)) {
         long upTo = HeldRecords.upTo(snapshot, collection.recordTable());
         if (upTo != HeldRecords.ALL) {
           need = new Need(collection.uuid(), upTo, store.published());

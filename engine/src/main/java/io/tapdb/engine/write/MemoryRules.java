@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.MemoryTables;
 import java.util.UUID;
@@ -61,10 +62,8 @@ final class MemoryRules {
 
   private long used() {
     long bytes = 0;
-    for (CollectionEntry collection : view.catalog().all()) {
-      if (collection.isInMemory()) {
-        bytes += usedBy(collection);
-      }
+    for (CollectionEntry collection : view.catalog().having(Trait.IN_MEMORY)) {
+      bytes += usedBy(collection);
     }
     return bytes;
   }

@@ -100,9 +100,12 @@ public final class PlanBuilder {
   public void define(String database, UUID uuid, Doc command, Doc about) {
     AuthorRules.checkDefinition(author, catalog, database, command);
     memory.checkDefinition(uuid, command);
+    Catalog changed =
+        CatalogUpdate.apply(catalog, database, uuid, command, view.timestamp()).catalog();
+    changed.requireRoom(view.catalog(), catalog, database, command);
     byte[] entry = LogEntryEncoder.command(database, CollectionEntry.valueOf(uuid), command, about);
     plan.add(new WritePlan.DefinitionStep(database, uuid, command, entry));
-    catalog = CatalogUpdate.apply(catalog, database, uuid, command, view.timestamp()).catalog();
+    catalog = changed;
   }
 
   /** Throws if the author of the plan may not replace documents of the collection. */

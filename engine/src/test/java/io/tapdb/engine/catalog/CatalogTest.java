@@ -4,6 +4,7 @@ package io.tapdb.engine.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Json;
@@ -35,7 +36,9 @@ class CatalogTest {
 
   private CatalogHistory history() {
     try (Snapshot snapshot = store.open()) {
-      return new CatalogHistory(snapshot);
+      // room for some ten earlier catalogs
+      return new CatalogHistory(
+          snapshot, CatalogMemory.limitedTo(MemoryAccount.root("node", Long.MAX_VALUE), 200_000));
     }
   }
 
@@ -49,8 +52,9 @@ class CatalogTest {
     store.publish(new OpTime(timestamp, 1));
     history.add(timestamp, outcome.catalog());
     try (Snapshot snapshot = store.open()) {
-      Catalog read = Catalog.read(snapshot);
+      Catalog read = Catalog.empty(CatalogMemory.unlimited()).read(snapshot);
       assertThat(texts(read)).isEqualTo(texts(history.newest()));
+      assertThat(read.heapBytes()).isEqualTo(history.newest().heapBytes());
       assertThat(read.nextTable()).isEqualTo(history.newest().nextTable());
     }
     return outcome;
@@ -223,6 +227,31 @@ class CatalogTest {
       assertThat(view.find(new Namespace("test", "c0")).uuid()).isEqualTo(ONE);
       assertThat(view.find(new Namespace("test", "c100"))).isNull();
     }
+  }
+
+  @Test
+  void aCollectionIsListedByItsTraitsWhileItHasThem() {
+    change(ONE, "{create: 'c', expireAfterSeconds: 5}");
+    change(TWO, "{create: 'd', storage: 'memory'}");
+    change(TWO, "{startIndexBuild: 'd', indexes: [{v: 2, key: {a: 1}, name: 'a'}]}");
+    change(ONE, "{renameCollection: 'test.c', to: 'test.e'}");
+    assertThat(history.newest().having(Trait.EXPIRING)).containsExactly(find("e"));
+    assertThat(history.newest().having(Trait.BUILDING)).containsExactly(find("d"));
+    change(TWO, "{commitIndexBuild: 'd', names: ['a']}");
+    change(ONE, "{drop: 'e'}");
+    assertThat(history.newest().having(Trait.EXPIRING)).isEmpty();
+    assertThat(history.newest().having(Trait.BUILDING)).isEmpty();
+    assertThat(history.newest().having(Trait.IN_MEMORY)).containsExactly(find("d"));
+  }
+
+  @Test
+  void aViewIsListedByWhatItReads() {
+    change(null, "{create: 'v', viewOn: 'a', pipeline: [{$unionWith: 'b'}]}");
+    assertThat(history.newest().viewsReading(new Namespace("test", "b"))).hasSize(1);
+    change(null, "{collMod: 'v', viewOn: 'bb', pipeline: []}");
+    assertThat(history.newest().viewsReading(new Namespace("test", "a"))).isEmpty();
+    assertThat(history.newest().viewsReading(new Namespace("test", "b"))).isEmpty();
+    assertThat(history.newest().viewsReading(new Namespace("test", "bb"))).hasSize(1);
   }
 
   @Test

@@ -16,6 +16,9 @@ import java.util.TreeMap;
 
 /** Describes what a node holds, for the description of a backup. */
 public final class SourceContents {
+  /** The description travels in one reply, so its list of collections for people ends here. */
+  private static final int MAX_LISTED_BYTES = 4 << 20;
+
   private SourceContents() {}
 
   /** The description of a backup with those checkpoints. */
@@ -77,16 +80,29 @@ public final class SourceContents {
   }
 
   private static void list(Listings listings, DocWriter details) {
+    long unlisted = 0;
     details.openArray("collections");
     for (String database : listings.databases()) {
       for (Doc listed : listings.collectionsOf(database)) {
         Namespace name = new Namespace(database, listed.get("name").string());
-        if (!name.isViewList()) {
-          details.add(row(name, listed, listings.sizeOf(name), listings.indexesOf(name)));
+        if (name.isViewList()) {
+          continue;
+        }
+        Doc row =
+            unlisted > 0
+                ? null
+                : row(name, listed, listings.sizeOf(name), listings.indexesOf(name));
+        if (row != null && row.length() <= MAX_LISTED_BYTES - details.size()) {
+          details.add(row);
+        } else {
+          unlisted++;
         }
       }
     }
     details.close();
+    if (unlisted > 0) {
+      details.putCount("moreCollections", unlisted);
+    }
   }
 
   /** A view has neither size nor indexes. */

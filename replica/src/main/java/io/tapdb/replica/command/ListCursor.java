@@ -12,11 +12,16 @@ final class ListCursor implements QueryCursor {
   /** The overhead of an array element, in bytes. */
   private static final int ELEMENT_BYTES = 12;
 
+  /** The heap of a document besides its bytes. */
+  private static final long DOCUMENT_BYTES = 48;
+
   private final List<Doc> documents;
+  private final long heldBytes;
   private int at;
 
   ListCursor(List<Doc> documents) {
     this.documents = documents;
+    this.heldBytes = documents.stream().mapToLong(each -> DOCUMENT_BYTES + each.length()).sum();
   }
 
   @Override
@@ -43,7 +48,7 @@ final class ListCursor implements QueryCursor {
 
   @Override
   public long heldBytes() {
-    return documents.subList(at, documents.size()).stream().mapToLong(Doc::length).sum();
+    return heldBytes;
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EnginePorts;
 import io.tapdb.engine.EngineSettings;
+import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.write.TransactionRules;
@@ -20,6 +21,7 @@ import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.level.RequiredLevels;
 import io.tapdb.replica.level.StoredLevel;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import java.io.IOException;
@@ -52,6 +54,7 @@ public final class NodeData {
   private final TransactionRules rules;
   private final RequiredLevels levels;
   private final MemoryTables memory;
+  private final CatalogMemory catalogMemory;
   private volatile Opened now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
@@ -78,13 +81,18 @@ public final class NodeData {
   }
 
   private NodeData(
-      NodePorts ports, NodeSettings settings, MemberFiles files, TransactionRules rules) {
+      NodePorts ports,
+      NodeSettings settings,
+      MemberFiles files,
+      TransactionRules rules,
+      NodeMemory accounts) {
     this.ports = ports;
     this.settings = settings;
     this.files = files;
     this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
     this.rules = rules;
     this.memory = new MemoryTables(settings.heapBytes() / 8);
+    this.catalogMemory = CatalogMemory.ofHeap(accounts.node(), settings.heapBytes());
     this.levels = new RequiredLevels(ports.stores().mark());
   }
 
@@ -93,13 +101,18 @@ public final class NodeData {
    *
    * @param files the small files of the member
    * @param rules what keeps transactions apart
+   * @param accounts where the memory of the data is charged
    * @throws IOException if something on disk is damaged, missing or inconsistent; the message says
    *     what to do
    */
   public static NodeData open(
-      NodePorts ports, NodeSettings settings, MemberFiles files, TransactionRules rules)
+      NodePorts ports,
+      NodeSettings settings,
+      MemberFiles files,
+      TransactionRules rules,
+      NodeMemory accounts)
       throws IOException {
-    NodeData data = new NodeData(ports, settings, files, rules);
+    NodeData data = new NodeData(ports, settings, files, rules, accounts);
     data.open();
     return data;
   }
@@ -112,7 +125,11 @@ public final class NodeData {
         stores.stableStore().flushed(),
         ports.oplogDisk(),
         !files.readOnlyBackup().isEmpty());
-    Engine engine = Engine.open(EngineSettings.ofHeap(settings.heapBytes(), rules), stores, memory);
+    Engine engine =
+        Engine.open(
+            EngineSettings.ofHeap(settings.heapBytes(), rules).withCatalog(catalogMemory),
+            stores,
+            memory);
     Oplog oplog = Oplog.open(ports.oplogDisk(), settings.oplog(), engine.flushed());
     past = StartupFacts.read(files, settings.isMember());
     whole =

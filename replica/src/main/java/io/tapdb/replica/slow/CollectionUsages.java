@@ -88,4 +88,10 @@ public final class CollectionUsages {
     recent.keySet().removeIf(gone);
     earlier.keySet().removeIf(gone);
   }
+
+  /** The same for one collection. */
+  public synchronized void forget(Namespace gone) {
+    recent.remove(gone);
+    earlier.remove(gone);
+  }
 }

@@ -63,6 +63,26 @@ class ListCommandsTest {
   }
 
   @Test
+  void findsByNameWhatItListsWithoutAFilter() {
+    node.ok("{create: 'v', viewOn: 'a'}");
+    assertThat(
+            names(
+                "test",
+                "{listCollections: 1, filter: {name: {$in: ['v', 'b', 'x', 'b', 'system.views']}}}"))
+        .containsExactly("b", "system.views", "v");
+    assertThat(names("test", "{listCollections: 1, filter: {name: {$in: ['a', 'b'], $ne: 'a'}}}"))
+        .containsExactly("b");
+    assertThat(
+            names(
+                "test",
+                "{listCollections: 1, filter: {name: {$in: ['b', {$regularExpression: {pattern: 'x', options: ''}}]}}}"))
+        .containsExactly("a.x", "b");
+    assertThat(names("test", "{listCollections: 1, filter: {name: 'a', type: 'view'}}")).isEmpty();
+    assertThat(names("local", "{listCollections: 1, filter: {name: {$eq: 'oplog.rs'}}}"))
+        .containsExactly("oplog.rs");
+  }
+
+  @Test
   void showsNamesAndTypesAloneWhenOnlyThoseAreWanted() {
     Doc reply = node.ok("{listCollections: 1, nameOnly: true, filter: {name: 'b'}}");
     assertThat(show(reply, "cursor.firstBatch"))

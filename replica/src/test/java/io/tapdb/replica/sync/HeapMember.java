@@ -141,7 +141,8 @@ final class HeapMember implements DirectPeers.Party {
                   Map.of(),
                   AccessSettings.OFF),
               files,
-              TransactionRules.SOUND);
+              TransactionRules.SOUND,
+              NodeMemory.of(MemoryShares.ofHeap(256L << 20)));
     } catch (IOException refused) {
       throw new UncheckedIOException(refused);
     }

@@ -35,6 +35,7 @@ import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.replica.port.AccessSettings;
 import io.tapdb.replica.port.HeapStores;
 import io.tapdb.replica.port.Limits;
+import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.port.ReplySink;
@@ -100,7 +101,13 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
             Map.of(),
             AccessSettings.OFF);
     try {
-      data = NodeData.open(ports, settings, new MemberFiles(disk), TransactionRules.SOUND);
+      data =
+          NodeData.open(
+              ports,
+              settings,
+              new MemberFiles(disk),
+              TransactionRules.SOUND,
+              NodeMemory.of(settings.limits().memory()));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -34,7 +34,8 @@ public final class DbStatsCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), Set.of("scale", "freeStorage"));
     int scale = arguments.scale();
     boolean free = arguments.flag("freeStorage", false);
-    Listings.DatabaseSize size = data.engine().listings().sizeOf(invocation.database());
+    Listings.DatabaseSize size =
+        data.engine().listings().sizeOf(invocation.database(), invocation.operation());
     DocWriter reply =
         new DocWriter()
             .put("db", invocation.database())

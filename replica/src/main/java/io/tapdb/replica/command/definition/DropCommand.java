@@ -68,7 +68,7 @@ public final class DropCommand extends Command {
 
   /** Dropping a collection that does not exist succeeds. */
   private DocWriter reply(Namespace namespace, int indexes) {
-    slow.uses().forget(namespace::equals);
+    slow.uses().forget(namespace);
     DocWriter reply = new DocWriter(64);
     if (indexes > 0) {
       reply.put("nIndexesWas", indexes);

@@ -2,8 +2,10 @@
 package io.tapdb.replica.command.definition;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Listings;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.link.LinkRows;
@@ -23,9 +25,11 @@ import io.tapdb.replica.member.Membership;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 
 /** Lists the collections of a database. */
 public final class ListCollectionsCommand extends Command {
@@ -36,6 +40,12 @@ public final class ListCollectionsCommand extends Command {
 
   private static final Set<String> FIELDS =
       Set.of("cursor", "filter", "nameOnly", "authorizedCollections", "includePendingDrops");
+
+  /** The heap of a row besides its bytes. */
+  private static final int ROW_BYTES = 48;
+
+  /** A filter with more names than this is tested against all collections. */
+  private static final int MAX_LOOKUPS = 1000;
 
   private final NodeData data;
   private final Membership member;
@@ -54,12 +64,24 @@ public final class ListCollectionsCommand extends Command {
     boolean nameOnly = arguments.flag("nameOnly", false);
     // the rule of the command has asked for it if the privilege is missing
     arguments.flag("authorizedCollections", false);
-    Predicate<Doc> filter =
-        data.engine()
-            .reads()
-            .filter(arguments.document("filter", Doc.EMPTY), invocation.operation());
-    List<Doc> found =
-        visible(invocation).filter(filter).map(each -> nameOnly ? nameOf(each) : each).toList();
+    Doc condition = arguments.document("filter", Doc.EMPTY);
+    Operation operation = invocation.operation();
+    Predicate<Doc> filter = data.engine().reads().filter(condition, operation);
+    UnaryOperator<Doc> visible = visible(invocation);
+    List<Doc> found = new ArrayList<>();
+    candidates(
+        invocation,
+        condition,
+        row -> {
+          operation.checkForInterrupt();
+          Doc seen = visible.apply(row);
+          if (seen != null && filter.test(seen)) {
+            Doc shown = nameOnly ? nameOf(seen) : seen;
+            operation.memory().grow((long) ROW_BYTES + shown.length(), "the list of collections");
+            found.add(shown.detached());
+          }
+        });
+    found.sort(Comparator.comparing(each -> each.get("name").string()));
     replies.list(
         invocation,
         new Namespace(invocation.database(), "$cmd.listCollections"),
@@ -67,21 +89,53 @@ public final class ListCollectionsCommand extends Command {
         arguments.document("cursor", Doc.EMPTY));
   }
 
-  /** What the sender may know; the filter sees no more, or it could be used to find out. */
-  private Stream<Doc> visible(Invocation invocation) {
+  /**
+   * What the sender may know of a row, or null; the filter sees no more, or it could be used to
+   * find out.
+   */
+  private static UnaryOperator<Doc> visible(Invocation invocation) {
     String database = invocation.database();
-    Stream<Doc> all = all(database).stream();
     if (invocation.may(Action.LIST_COLLECTIONS, Resource.database(database))) {
-      return all;
+      return row -> row;
     }
-    return all.filter(
-            each -> invocation.identity().hasAnyRightOn(database, each.get("name").string()))
-        .map(ListCollectionsCommand::nameOf);
+    return row ->
+        invocation.identity().hasAnyRightOn(database, row.get("name").string())
+            ? nameOf(row)
+            : null;
   }
 
-  /** Includes the oplog and the like, which are stored elsewhere. */
-  private List<Doc> all(String database) {
-    List<Doc> all = new ArrayList<>(data.engine().listings().collectionsOf(database));
+  /** Passes on all rows that may match. Drivers ask for a name to see whether it exists. */
+  private void candidates(Invocation invocation, Doc condition, Consumer<Doc> rows) {
+    String database = invocation.database();
+    Listings listings = data.engine().listings();
+    List<Value> names = namesIn(condition.get("name"));
+    if (names.isEmpty() || !names.stream().allMatch(Value::isString)) {
+      listings.list(database, rows);
+    } else {
+      names.stream()
+          .map(Value::string)
+          .distinct()
+          .map(name -> listings.listed(new Namespace(database, name)))
+          .filter(Objects::nonNull)
+          .forEach(rows);
+    }
+    storedElsewhere(database).forEach(rows);
+  }
+
+  /** The values of which a condition demands one; empty if it is of another kind. */
+  private static List<Value> namesIn(Value condition) {
+    if (!condition.isDocument()) {
+      return List.of(condition);
+    }
+    Value in = condition.doc().get("$in");
+    return in.isArray() && in.doc().size() <= MAX_LOOKUPS
+        ? in.doc().values()
+        : List.of(condition.doc().get("$eq"));
+  }
+
+  /** The oplog and the like. */
+  private List<Doc> storedElsewhere(String database) {
+    List<Doc> all = new ArrayList<>();
     if (database.equals(VirtualCollections.LOG.database())) {
       addLocal(all);
     } else if (database.equals(SessionTable.SHOWN.database()) && member.isInSet()) {
@@ -94,7 +148,6 @@ public final class ListCollectionsCommand extends Command {
         && !data.engine().links().rows(ReadAt.NEWEST).isEmpty()) {
       all.add(readOnly(LinkRows.SHOWN));
     }
-    all.sort(Comparator.comparing(each -> each.get("name").string()));
     return all;
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.definition;
 
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Listings;
@@ -39,19 +41,25 @@ public final class ListDatabasesCommand extends Command {
         arguments.flag(
                 "authorizedDatabases", !invocation.may(Action.LIST_DATABASES, Resource.CLUSTER))
             && invocation.isRestricted();
-    Predicate<Doc> filter =
-        data.engine()
-            .reads()
-            .filter(arguments.document("filter", Doc.EMPTY), invocation.operation());
+    Operation operation = invocation.operation();
+    Doc condition = arguments.document("filter", Doc.EMPTY);
+    Predicate<Doc> filter = data.engine().reads().filter(condition, operation);
+    // the size of a database costs a look at each of its collections
+    boolean nameDecides = condition.size() == 1 && condition.has("name");
     DocWriter reply = new DocWriter().openArray("databases");
+    MemoryClaim claim = new MemoryClaim(operation);
     long total = 0;
     for (String name : data.engine().listings().databases()) {
-      if (ownOnly && !invocation.identity().hasAnyRightIn(name)) {
+      operation.checkForInterrupt();
+      if ((ownOnly && !invocation.identity().hasAnyRightIn(name))
+          || (nameDecides && !filter.test(show(name, null)))) {
         continue;
       }
-      Listings.DatabaseSize size = nameOnly ? null : data.engine().listings().sizeOf(name);
+      Listings.DatabaseSize size =
+          nameOnly ? null : data.engine().listings().sizeOf(name, operation);
       Doc shown = show(name, size);
       if (filter.test(shown)) {
+        claim.resizeForBuffer((long) reply.size() + shown.length());
         reply.add(shown);
         total += size == null ? 0 : size.storageBytes() + size.indexBytes();
       }

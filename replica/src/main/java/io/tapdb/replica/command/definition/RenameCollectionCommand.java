@@ -71,7 +71,8 @@ public final class RenameCollectionCommand extends Command {
   }
 
   private DocWriter reply(Namespace from, Namespace to) {
-    slow.uses().forget(each -> each.equals(from) || each.equals(to));
+    slow.uses().forget(from);
+    slow.uses().forget(to);
     return new DocWriter(16);
   }
 

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * The reply of {@code clusterReplicationStatus}, as this member knows it. The data must be open.
@@ -68,9 +67,7 @@ public final class ClusterStatus {
 
   private void databases() {
     ClusterRoles roles = catalog.cluster();
-    SortedSet<String> names = new TreeSet<>();
-    catalog.all().forEach(collection -> names.add(collection.namespace().database()));
-    catalog.views().forEach(view -> names.add(view.namespace().database()));
+    SortedSet<String> names = catalog.databases(collection -> true);
     roles.all().forEach(role -> names.add(role.database()));
     names.removeIf(StreamScope::isInternal);
     Map<String, Value> offered = new HashMap<>();

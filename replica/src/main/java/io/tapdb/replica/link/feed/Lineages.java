@@ -10,9 +10,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.write.WriteListener;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -72,17 +70,23 @@ public final class Lineages {
   }
 
   private void sweep(DocumentEdit edit) {
-    Set<String> present = new HashSet<>();
     Catalog catalog = context.data().engine().databases().catalog();
-    catalog.all().forEach(each -> present.add(each.uuid().toString()));
     edit.stored()
         .forEach(
             ROWS,
             row -> {
               Value id = row.get("_id");
-              if (id.isString() && !present.contains(id.string()) && !edit.isFull()) {
+              if (id.isString() && !exists(catalog, id.string()) && !edit.isFull()) {
                 edit.remove(ROWS, id.string());
               }
             });
+  }
+
+  private static boolean exists(Catalog catalog, String uuid) {
+    try {
+      return catalog.find(UUID.fromString(uuid)) != null;
+    } catch (IllegalArgumentException notOurs) {
+      return false;
+    }
   }
 }

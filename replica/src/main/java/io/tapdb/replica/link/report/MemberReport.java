@@ -120,15 +120,18 @@ final class MemberReport {
 
   private void collections(boolean isLocal, Namespace only, DocWriter into) {
     try (ReadView view = view(isLocal)) {
-      for (CollectionEntry each : view.catalog().all()) {
-        if (only == null ? isOfUsers(each.namespace()) : each.namespace().equals(only)) {
-          collection(each, view, into.addOpen());
-          into.put(
-                  "options",
-                  only == null ? Value.MISSING : Value.of(LinkOptions.shown(each.options())))
-              .close();
-        }
-      }
+      Stream<CollectionEntry> shown =
+          only == null
+              ? view.catalog().all().stream().filter(each -> isOfUsers(each.namespace()))
+              : Stream.ofNullable(view.catalog().find(only));
+      shown.forEach(
+          each -> {
+            collection(each, view, into.addOpen());
+            into.put(
+                    "options",
+                    only == null ? Value.MISSING : Value.of(LinkOptions.shown(each.options())))
+                .close();
+          });
     }
   }
 
