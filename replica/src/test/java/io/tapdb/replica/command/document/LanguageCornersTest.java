@@ -88,7 +88,7 @@ class LanguageCornersTest {
     }
     Doc reply = node.run("test", pipeline("'c'", stages + ", {$out: 'o'}"));
     // compiled code may need less stack, and succeed
-    assertThat(TestNode.show(reply, reply.has("code") ? "code" : "ok")).isIn("2", "1.0");
+    assertThat(TestNode.show(reply, reply.has("code") ? "code" : "ok")).isIn("1", "1.0");
   }
 
   @Test
