@@ -17,7 +17,7 @@ public final class WorkMeter {
   public static final WorkMeter NONE = new WorkMeter(null);
 
   /** Work is measured in bytes that are looked at one by one. */
-  public static final int BETWEEN_CHECKS = 1 << 16;
+  private static final int BETWEEN_CHECKS = 1 << 16;
 
   private static final int STEP = BETWEEN_CHECKS / 128;
   private static final int START_OF_PASS = 32;
@@ -51,6 +51,11 @@ public final class WorkMeter {
   /** Counts one pass over a value of this size, to find a field in it, compare it or copy it. */
   public void pass(long bytes) {
     count(START_OF_PASS + bytes / BYTES_PER_UNIT);
+  }
+
+  /** Checks at once, as after work that may take milliseconds. */
+  public void checkNow() {
+    count(BETWEEN_CHECKS);
   }
 
   /** The same order, with each comparison counted. */

@@ -23,6 +23,11 @@ interface Accumulator {
     long add(Doc row, Variables variables);
 
     /** The result; called once, after the last row. */
+    /** Removes a row that has been added; only percentiles can. */
+    default void remove(Doc row, Variables variables) {
+      throw new IllegalStateException("this accumulator cannot remove a row");
+    }
+
     Value result();
   }
 }

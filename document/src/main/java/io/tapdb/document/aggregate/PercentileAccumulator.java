@@ -42,6 +42,11 @@ record PercentileAccumulator(Percentiles wanted, Operation operation) implements
       }
 
       @Override
+      public void remove(Doc row, Variables variables) {
+        numbers.remove(wanted.input().evaluate(row, variables));
+      }
+
+      @Override
       public Value result() {
         return wanted.of(numbers, new Variables(operation));
       }

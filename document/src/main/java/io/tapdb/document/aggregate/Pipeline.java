@@ -6,6 +6,7 @@ import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -58,7 +59,8 @@ public final class Pipeline {
     }
     checkOutput(stages);
     SearchStages.checkFirst(stages);
-    return of(stages);
+    return new Pipeline(
+        PipelineOptimizer.arrange(stages, context.expressions().operation().meter()));
   }
 
   private static void checkOutput(List<Stage> stages) {
@@ -133,7 +135,7 @@ public final class Pipeline {
 
   /** A pipeline of these stages, optimized. */
   static Pipeline of(List<Stage> stages) {
-    return new Pipeline(PipelineOptimizer.arrange(stages));
+    return new Pipeline(PipelineOptimizer.arrange(stages, WorkMeter.NONE));
   }
 
   /** The stages of this pipeline and then those of another, optimized together. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.And;
@@ -15,14 +16,18 @@ import java.util.List;
  * sorts, and {@code $unwind} into {@code $lookup}. The result of the pipeline does not change.
  */
 final class PipelineOptimizer {
-  private final List<Stage> stages;
+  private static final int WORK_PER_CONDITION = 128;
 
-  private PipelineOptimizer(List<Stage> stages) {
+  private final List<Stage> stages;
+  private final WorkMeter meter;
+
+  private PipelineOptimizer(List<Stage> stages, WorkMeter meter) {
+    this.meter = meter;
     this.stages = new ArrayList<>(stages);
   }
 
-  static List<Stage> arrange(List<Stage> stages) {
-    PipelineOptimizer order = new PipelineOptimizer(stages);
+  static List<Stage> arrange(List<Stage> stages, WorkMeter meter) {
+    PipelineOptimizer order = new PipelineOptimizer(stages, meter);
     boolean changed = true;
     while (changed) {
       changed = false;
@@ -35,6 +40,7 @@ final class PipelineOptimizer {
 
   /** Optimizes two adjacent stages; returns whether it changed anything. */
   private boolean improve(int i) {
+    meter.count(1);
     Stage first = stages.get(i);
     Stage second = stages.get(i + 1);
     if (second instanceof Match match) {
@@ -106,6 +112,7 @@ final class PipelineOptimizer {
     List<Filter> parts =
         match.filter() instanceof And and ? and.children() : List.of(match.filter());
     for (Filter part : parts) {
+      meter.count((long) WORK_PER_CONDITION * (1 + part.children().size()));
       Filter earlier = isIndependent(part, before) ? part : throughRenames(part, before);
       if (earlier == null) {
         staying.add(part);

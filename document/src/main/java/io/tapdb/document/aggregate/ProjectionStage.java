@@ -12,6 +12,7 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.expression.Variables;
 import io.tapdb.document.filter.PathFilter;
 import io.tapdb.document.projection.Projection;
 import java.util.ArrayList;
@@ -75,10 +76,12 @@ record ProjectionStage(String name, Value specification, Projection projection) 
   @Override
   public Rows apply(Rows input, StageContext context) {
     return new TransformedRows(input, context.operation()) {
+      private final Variables variables = new Variables(context.operation());
+
       @Override
       public Doc next() {
         Doc row = pull();
-        return row == null ? null : Metadata.carry(row, projection.apply(row));
+        return row == null ? null : Metadata.carry(row, projection.apply(row, variables));
       }
     };
   }

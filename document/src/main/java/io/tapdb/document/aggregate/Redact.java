@@ -16,6 +16,7 @@ import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Variables;
+import java.util.Map;
 
 /** {@code $redact}: an expression decides for each level of a row whether it is kept. */
 final class Redact implements Stage {
@@ -36,9 +37,14 @@ final class Redact implements Stage {
         specification,
         context
             .expressions()
-            .with("KEEP", Value.of("keep"))
-            .with("PRUNE", Value.of("prune"))
-            .with("DESCEND", Value.of("descend")));
+            .with(
+                Map.of(
+                    "KEEP",
+                    Value.of("keep"),
+                    "PRUNE",
+                    Value.of("prune"),
+                    "DESCEND",
+                    Value.of("descend"))));
   }
 
   @Override
@@ -71,6 +77,7 @@ final class Redact implements Stage {
   /** What is kept of a value, or missing. */
   private static Value redacted(Value value, Expression decision, Variables variables) {
     variables.countStep();
+    variables.meter().pass(value.length());
     if (!value.isDocument()) {
       return value.isArray() ? descended(value, decision, variables) : value;
     }

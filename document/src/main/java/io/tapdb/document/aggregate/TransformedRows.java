@@ -3,33 +3,31 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 
 /** Rows computed from input rows; closing them closes the input. */
 abstract class TransformedRows implements Rows {
-  private static final int ROWS_BETWEEN_CHECKS = 128;
 
   private final Rows input;
-  private final Operation operation;
-  private int steps;
+  private final WorkMeter meter;
 
   TransformedRows(Rows input, Operation operation) {
     this.input = input;
-    this.operation = operation;
+    this.meter = operation.meter();
   }
 
   /** The next input row, or null. */
   final Doc pull() {
     step();
-    return input.next();
+    Doc row = input.next();
+    meter.pass(row == null ? 0 : row.length());
+    return row;
   }
 
   /** Counts a row read or returned, and regularly checks for interrupts. */
   final void step() {
-    if (++steps >= ROWS_BETWEEN_CHECKS) {
-      steps = 0;
-      operation.checkForInterrupt();
-    }
+    meter.step();
   }
 
   @Override

@@ -2,21 +2,28 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.HeldMemory;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ExpressionPaths;
+import io.tapdb.document.expression.ValueLimits;
 
 /** {@code $unwind}: one row per element of an array. */
 record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean preserve)
     implements Stage {
+  /** Up to this size, copying the other fields for each element costs less than sharing them. */
+  private static final int WIDE_BYTES = 2048;
+
   static Stage parse(Value specification, PipelineContext context) {
     if (specification.isString()) {
       return new Unwind(specification, path(specification), null, false);
@@ -92,8 +99,17 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
   @Override
   public Rows apply(Rows input, StageContext context) {
     return new TransformedRows(input, context.operation()) {
+      private final WorkMeter meter = context.operation().meter();
+      private final HeldMemory held = new HeldMemory(context.operation(), "$unwind");
       private Doc row;
       private FieldCursor elements;
+
+      /** The first result of a wide row, whose other fields the later results share; or null. */
+      private Doc shared;
+
+      /** The fields of that result that differ from element to element. */
+      private Doc changing;
+
       private long index;
 
       @Override
@@ -102,9 +118,13 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
           if (elements != null) {
             if (elements.next()) {
               step();
-              return withElement(row, elements.value(), index++);
+              return unwound(elements.value());
             }
             elements = null;
+            shared = null;
+            changing = null;
+            row = null;
+            held.close();
           }
           row = pull();
           if (row == null) {
@@ -112,6 +132,7 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
           }
           Value value = path.valueIn(row);
           if (value.isArray() && !value.doc().isEmpty()) {
+            held.resize(row.length());
             elements = value.doc().fields();
             index = 0;
           } else if (value.isArray()) {
@@ -124,9 +145,36 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
         }
       }
 
+      private Doc unwound(Value element) {
+        Doc result;
+        if (shared == null) {
+          result = withElement(row, element, index);
+        } else {
+          result = shared.patched(withElement(changing, element, index));
+          ValueLimits.checkBytes(result.length());
+        }
+        if (index++ == 0
+            && !Metadata.isOn(row)
+            && result.length() - element.length() > WIDE_BYTES) {
+          held.resize((long) row.length() + result.length());
+          shared = result;
+          changing = changingFields(result);
+        }
+        meter.pass(result.length());
+        return result;
+      }
+
       @Override
       public long heldBytes() {
-        return super.heldBytes() + (elements == null ? 0 : row.length());
+        return super.heldBytes()
+            + (elements == null ? 0 : row.length())
+            + (shared == null ? 0 : shared.length());
+      }
+
+      @Override
+      public void close() {
+        held.close();
+        super.close();
       }
     };
   }
@@ -144,6 +192,14 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
   /** The output for a row whose array is empty, if that is preserved. */
   Doc withoutElements(Doc row) {
     return indexed(FieldEdit.set(row, path, Value.MISSING), Value.NULL);
+  }
+
+  private Doc changingFields(Doc result) {
+    DocWriter fields = new DocWriter().put(path.first(), result.get(path.first()));
+    if (indexPath != null && !indexPath.first().equals(path.first())) {
+      fields.put(indexPath.first(), result.get(indexPath.first()));
+    }
+    return fields.build();
   }
 
   private Doc indexed(Doc row, Value index) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A BSON document (or array) in place: an immutable slice of a byte array.
@@ -13,7 +14,7 @@ import java.util.function.Function;
  * outside must have passed {@link BsonCheck}. Equality is identity; compare with {@link BsonOrder}
  * or {@link #sameBytes}.
  */
-public sealed class Doc permits AnnotatedDoc {
+public sealed class Doc permits AnnotatedDoc, PatchedDoc {
   /** The empty document. */
   public static final Doc EMPTY = new Doc(new byte[] {5, 0, 0, 0, 0});
 
@@ -113,6 +114,21 @@ public sealed class Doc permits AnnotatedDoc {
     return new DocWriter().copyAllBut(this, names).build();
   }
 
+  /**
+   * This document with other values for some fields, made in time that does not grow with the size
+   * of the rest.
+   *
+   * @param patch has only fields that this document has exactly once
+   */
+  public Doc patched(Doc patch) {
+    return new PatchedDoc(this, patch);
+  }
+
+  /** A document with the wanted fields, for a reader that ignores all others; usually this one. */
+  public Doc withAtLeast(Predicate<String> wanted) {
+    return this;
+  }
+
   /** The name of the first field, or null in an empty document. */
   public String firstName() {
     FieldCursor field = fields();
@@ -121,14 +137,15 @@ public sealed class Doc permits AnnotatedDoc {
 
   public boolean sameBytes(Doc other) {
     return Arrays.equals(
-        bytes, offset, offset + length, other.bytes, other.offset, other.offset + other.length);
+        bytes(), offset, offset + length, other.bytes(), other.offset, other.offset + other.length);
   }
 
   /**
    * An array with exactly the bytes of this document; a copy unless the underlying array is one.
    */
   public byte[] toByteArray() {
-    return bytes.length == length ? bytes : Arrays.copyOfRange(bytes, offset, offset + length);
+    byte[] all = bytes();
+    return all.length == length ? all : Arrays.copyOfRange(all, offset, offset + length);
   }
 
   /** This document in an array of its own size, so that it does not keep a larger array alive. */

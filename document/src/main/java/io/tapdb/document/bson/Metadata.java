@@ -100,4 +100,9 @@ public enum Metadata {
     }
     return new AnnotatedDoc(row, all);
   }
+
+  /** Whether a row has any metadata. */
+  public static boolean isOn(Doc row) {
+    return row instanceof AnnotatedDoc;
+  }
 }

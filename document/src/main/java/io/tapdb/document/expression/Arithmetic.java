@@ -18,18 +18,20 @@ final class Arithmetic {
   private Arithmetic() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$add", (operands, variables) -> add(operands));
+    registry.variadic("$add", Arithmetic::add);
     registry.binary("$subtract", Arithmetic::subtract);
-    registry.variadic("$multiply", (operands, variables) -> multiply(operands));
+    registry.variadic("$multiply", Arithmetic::multiply);
     registry.binary("$divide", Arithmetic::divide);
-    registry.binary("$mod", Arithmetic::remainder);
+    registry.fixed(
+        "$mod", 2, (operands, variables) -> remainder(operands[0], operands[1], variables));
   }
 
-  private static Value add(Value[] operands) {
+  private static Value add(Value[] operands, Variables variables) {
     NumberSum sum = new NumberSum();
     boolean date = false;
     for (Value operand : operands) {
       if (operand.isNumber()) {
+        variables.countOperand(operand);
         sum.add(operand);
       } else if (operand.type() == BsonTypes.DATE) {
         if (date) {
@@ -114,7 +116,7 @@ final class Arithmetic {
     return dateOf(millis, "$subtract");
   }
 
-  private static Value multiply(Value[] operands) {
+  private static Value multiply(Value[] operands, Variables variables) {
     boolean decimal = false;
     for (Value operand : operands) {
       if (operand.isNullish()) {
@@ -128,6 +130,7 @@ final class Arithmetic {
     if (decimal) {
       Decimal128 product = new Decimal128(1);
       for (Value operand : operands) {
+        variables.countStep();
         product = Decimals.multiply(product, Numeric.decimal(operand));
       }
       return Value.of(product);
@@ -177,7 +180,7 @@ final class Arithmetic {
         : Value.of(Numbers.toDouble(dividend) / Numbers.toDouble(divisor));
   }
 
-  private static Value remainder(Value dividend, Value divisor) {
+  private static Value remainder(Value dividend, Value divisor, Variables variables) {
     if (dividend.isNullish() || divisor.isNullish()) {
       return Value.NULL;
     }
@@ -194,6 +197,8 @@ final class Arithmetic {
       throw new TapdbException(QueryErrorCode.MOD_BY_ZERO, "can't $mod by zero");
     }
     if (Numeric.anyDecimal(dividend, divisor)) {
+      // the quotient may have 12,000 digits
+      variables.meter().checkNow();
       return Value.of(Decimals.remainder(Numeric.decimal(dividend), Numeric.decimal(divisor)));
     }
     if (Numeric.anyDouble(dividend, divisor)) {

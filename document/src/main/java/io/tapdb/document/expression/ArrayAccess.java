@@ -15,7 +15,7 @@ final class ArrayAccess {
 
   static void register(OperatorRegistry registry) {
     registry.unary("$isArray", value -> Value.of(value.isArray()));
-    registry.unary("$size", ArrayAccess::size);
+    registry.fixed("$size", 1, ArrayAccess::size);
     registry.fixed("$arrayElemAt", 2, ArrayAccess::elementAt);
     registry.unary("$first", array -> end("$first", array, 0));
     registry.unary("$last", array -> end("$last", array, -1));
@@ -33,9 +33,9 @@ final class ArrayAccess {
     return operand;
   }
 
-  private static Value size(Value array) {
-    return Value.of(
-        require(array, QueryErrorCode.SIZE_OF_NON_ARRAY, "The argument to $size").doc().size());
+  private static Value size(Value[] operands, Variables variables) {
+    require(operands[0], QueryErrorCode.SIZE_OF_NON_ARRAY, "The argument to $size");
+    return Value.of(ArrayElementCache.size(operands[0], variables));
   }
 
   private static Value elementAt(Value[] operands, Variables variables) {
@@ -54,7 +54,7 @@ final class ArrayAccess {
     int at =
         Numeric.int32(
             index, QueryErrorCode.ELEMENT_INDEX_NOT_INT, "$arrayElemAt's second argument");
-    return variables.elements().at(array, at, variables);
+    return ArrayElementCache.at(array, at, variables);
   }
 
   private static Value end(String name, Value array, int index) {
@@ -99,7 +99,7 @@ final class ArrayAccess {
       Value array, Value wanted, int from, int to, Variables variables, Collation collation) {
     FieldCursor element = array.doc().fields();
     for (int i = 0; i < to && element.next(); i++) {
-      variables.countStep();
+      variables.meter().pass((long) element.value().length() + wanted.length());
       if (i >= from && Comparisons.compare(element.value(), wanted, collation) == 0) {
         return i;
       }

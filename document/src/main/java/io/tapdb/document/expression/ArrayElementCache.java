@@ -15,6 +15,7 @@ final class ArrayElementCache {
   private static final class Asked {
     private Value array = Value.MISSING;
     private int times;
+    private int size;
     private List<Value> elements;
   }
 
@@ -24,11 +25,11 @@ final class ArrayElementCache {
   private int next;
 
   /** The element at this index, counted from the end when negative, or missing. */
-  Value at(Value array, int index, Variables variables) {
+  static Value at(Value array, int index, Variables variables) {
     if (array.length() <= SHORT_BYTES) {
       return ArrayAccess.at(array, index);
     }
-    Asked asked = asked(array);
+    Asked asked = variables.elements().asked(array);
     if (++asked.times <= FEW_ASKED) {
       return ArrayAccess.at(array, index);
     }
@@ -40,6 +41,18 @@ final class ArrayElementCache {
     return place >= 0 && place < size ? asked.elements.get(place) : Value.MISSING;
   }
 
+  /** The number of elements. */
+  static int size(Value array, Variables variables) {
+    if (array.length() <= SHORT_BYTES) {
+      return array.doc().size();
+    }
+    Asked asked = variables.elements().asked(array);
+    if (asked.size < 0) {
+      asked.size = array.doc().size();
+    }
+    return asked.size;
+  }
+
   private Asked asked(Value array) {
     for (Asked each : latest) {
       if (each.array.bytes() == array.bytes() && each.array.offset() == array.offset()) {
@@ -49,6 +62,7 @@ final class ArrayElementCache {
     Asked oldest = latest[next++ % latest.length];
     oldest.array = array;
     oldest.times = 0;
+    oldest.size = -1;
     oldest.elements = null;
     return oldest;
   }

@@ -14,14 +14,11 @@ final class ArrayExpression extends ScopedExpression {
     this.elements = elements;
   }
 
-  static Expression of(List<Expression> elements) {
+  static Expression of(List<Expression> elements, boolean folds) {
     ArrayExpression array = new ArrayExpression(elements.toArray(new Expression[0]));
-    for (Expression element : elements) {
-      if (element.constant() == null) {
-        return array;
-      }
-    }
-    return new Constant(array.evaluate(Doc.EMPTY, new Variables(Operation.UNSTOPPABLE)));
+    return folds
+        ? new Constant(array.evaluate(Doc.EMPTY, new Variables(Operation.UNSTOPPABLE)))
+        : array;
   }
 
   @Override

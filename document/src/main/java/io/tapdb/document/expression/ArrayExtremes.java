@@ -74,7 +74,7 @@ final class ArrayExtremes {
     List<Value> elements =
         ArrayBuilding.elements(array, variables).stream()
             .filter(element -> !element.isNullish())
-            .sorted(order)
+            .sorted(variables.meter().counting(order))
             .limit(count)
             .toList();
     return ArrayBuilding.arrayOf(elements, variables);

@@ -62,11 +62,7 @@ final class ArraySorting {
       return Value.NULL;
     }
     List<Value> elements = elements(array, variables);
-    elements.sort(
-        (a, b) -> {
-          variables.countStep();
-          return order.compare(a, b);
-        });
+    elements.sort(variables.meter().counting(order));
     return ArrayBuilding.arrayOf(elements, variables);
   }
 
@@ -85,9 +81,14 @@ final class ArraySorting {
       Doc document = element.isDocument() ? element.doc() : Doc.EMPTY;
       byte[] key = pattern.keyOf(document);
       variables.hold(key.length);
+      variables.meter().pass((long) key.length + element.length());
       keyed.add(new Keyed(key, element));
     }
-    keyed.sort(Comparator.comparing(Keyed::key, Arrays::compareUnsigned));
+    keyed.sort(
+        (a, b) -> {
+          variables.meter().pass(a.key().length);
+          return Arrays.compareUnsigned(a.key(), b.key());
+        });
     return ArrayBuilding.arrayOf(keyed.stream().map(Keyed::element).toList(), variables);
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
@@ -27,23 +26,34 @@ final class Call implements Expression {
 
   /**
    * Folds an expression whose operands are constant into its value. An expression that fails is
-   * kept, since it may be in a branch that is never evaluated. So is one with a much larger value
-   * than its operands, because the memory of constants is not counted.
+   * kept, since it may be in a branch that is never evaluated. So is one whose value finds no room
+   * in the {@link Folding}.
    */
   static Expression folded(Expression expression, Expression[] operands, ParseContext context) {
-    long most = MemoryClaim.STEP_BYTES;
+
     for (Expression operand : operands) {
       if (operand != null && operand.constant() == null) {
         return expression;
       }
-      most += operand == null ? 0 : operand.constant().length();
     }
     try {
       Value value = expression.evaluate(Doc.EMPTY, new Variables(context.operation()));
-      return value.length() > most ? expression : new Constant(value);
+      boolean fits = isPartOf(operands, value) || context.folding().admits(value.length());
+      return fits ? new Constant(value) : expression;
     } catch (TapdbException failsWhenEvaluated) {
+      // unless the request has been stopped
+      context.operation().checkForInterrupt();
       return expression;
     }
+  }
+
+  private static boolean isPartOf(Expression[] operands, Value value) {
+    for (Expression operand : operands) {
+      if (operand != null && operand.constant().bytes() == value.bytes()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override
@@ -60,7 +70,10 @@ final class Call implements Expression {
   private Value compute(Doc root, Variables variables) {
     Value[] values = new Value[operands.length];
     for (int i = 0; i < values.length; i++) {
-      values[i] = operands[i] == null ? null : operands[i].evaluate(root, variables);
+      if (operands[i] != null) {
+        values[i] = operands[i].evaluate(root, variables);
+        variables.countOperand(values[i]);
+      }
     }
     return function.apply(values, variables);
   }

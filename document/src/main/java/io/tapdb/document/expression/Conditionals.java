@@ -80,6 +80,7 @@ final class Conditionals implements Expression {
   @Override
   public Value evaluate(Doc root, Variables variables) {
     for (int i = 0; i < conditions.length; i++) {
+      variables.meter().pass(0);
       if (Truth.of(conditions[i].evaluate(root, variables))) {
         return results[i].evaluate(root, variables);
       }

@@ -54,8 +54,12 @@ record ConversionTarget(byte type, Value subtype, BinaryFormat format) {
   }
 
   /** Converts a value that is neither null nor missing. */
-  Value convert(Value value) {
+  Value convert(Value value, Variables variables) {
     boolean binary = value.type() == BsonTypes.BINARY;
+    if ((binary || value.isString()) && value.type() != type) {
+      variables.countStep();
+      variables.holdInBuffer(value.length());
+    }
     if (binary && type == BsonTypes.STRING) {
       return requiredFormat().write(value);
     }

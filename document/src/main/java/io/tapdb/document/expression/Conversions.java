@@ -8,7 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
 /** {@code $convert} and its shorthands such as {@code $toInt}. */
-final class Conversions implements Expression {
+final class Conversions extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
       NamedArguments.of("$convert")
           .required("input")
@@ -53,7 +53,11 @@ final class Conversions implements Expression {
   }
 
   private static void shortForm(OperatorRegistry registry, String name, ConversionTarget to) {
-    registry.unary(name, value -> value.isNullish() ? Value.NULL : to.convert(value));
+    registry.fixed(
+        name,
+        1,
+        (operands, variables) ->
+            operands[0].isNullish() ? Value.NULL : to.convert(operands[0], variables));
   }
 
   private static Expression parse(Value argument, ExpressionParser parser) {
@@ -62,7 +66,7 @@ final class Conversions implements Expression {
   }
 
   @Override
-  public Value evaluate(Doc root, Variables variables) {
+  Value compute(Doc root, Variables variables) {
     Value target = to.evaluate(root, variables);
     Value value = input.evaluate(root, variables);
     if (value.isNullish()) {
@@ -72,9 +76,9 @@ final class Conversions implements Expression {
       return Value.NULL;
     }
     ConversionTarget wanted = ConversionTarget.of(target, format.evaluate(root, variables));
-    variables.countBytes(value.length());
+    variables.countOperand(value);
     try {
-      return wanted.convert(value);
+      return wanted.convert(value, variables);
     } catch (TapdbException failure) {
       if (onError == null || failure.code() != ErrorCode.CONVERSION_FAILURE) {
         throw failure;

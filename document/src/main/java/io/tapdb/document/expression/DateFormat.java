@@ -40,12 +40,15 @@ record DateFormat(String format) {
     return new DateFormat(format);
   }
 
-  String format(ZonedDateTime date) {
+  String format(ZonedDateTime date, Variables variables) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < format.length(); i++) {
       char c = format.charAt(i);
       if (c == '%') {
+        int before = text.length();
         append(format.charAt(++i), date, text);
+        variables.holdInBuffer(text.length() - before);
+        ValueLimits.checkBytes(text.length());
       } else {
         text.append(c);
       }

@@ -23,7 +23,7 @@ final class DateFormatting {
             .optional("format")
             .optional("timezone")
             .optional("onNull"),
-        (operands, variables) -> toText(operands));
+        (operands, variables) -> toText(operands, variables));
     registry.named(
         NamedArguments.of("$dateFromString")
             .required("dateString")
@@ -31,10 +31,13 @@ final class DateFormatting {
             .optional("timezone")
             .optional("onError")
             .optional("onNull"),
-        (operands, variables) -> fromText(operands));
+        (operands, variables) -> {
+          variables.countStep();
+          return fromText(operands);
+        });
   }
 
-  private static Value toText(Value[] operands) {
+  private static Value toText(Value[] operands, Variables variables) {
     Value format = operands[1];
     Value zone = operands[2];
     // invalid options are reported even if there is no date
@@ -55,7 +58,7 @@ final class DateFormatting {
     if (given == null) {
       given = meant.equals(ZoneOffset.UTC) ? UTC_FORMAT : LOCAL_FORMAT;
     }
-    return Value.of(given.format(Dates.at(Dates.millis(operands[0]), meant)));
+    return Value.of(given.format(Dates.at(Dates.millis(operands[0]), meant), variables));
   }
 
   /** Whether an option is given but null or missing. */

@@ -86,6 +86,10 @@ final class Decimals {
       int exponent = Math.clamp(-(long) rounded.scale(), MIN_EXPONENT, MAX_EXPONENT);
       return new Decimal128(BigDecimal.ZERO.setScale(-exponent));
     }
+    if ((long) rounded.precision() - rounded.scale() < MIN_EXPONENT) {
+      // rounding it would divide by a power of ten with as many digits as the exponent says
+      return of(BigDecimal.ZERO);
+    }
     if (-rounded.scale() < MIN_EXPONENT) {
       rounded = rounded.setScale(-MIN_EXPONENT, RoundingMode.HALF_EVEN);
       return rounded.signum() == 0 ? of(BigDecimal.ZERO) : new Decimal128(rounded);

@@ -12,16 +12,20 @@ import java.util.Arrays;
  */
 public final class Distribution {
   /** About as many numbers as fit into the memory of a digest. */
-  private static final int MAX_EXACT = 32_768;
+  public static final int MAX_EXACT = 32_768;
 
   private static final int COMPRESSION = 2000;
+  private static final int FEW_UNSORTED = 16;
 
   /** The digest multiplies numbers by their counts, which must not overflow. */
   private static final double SCALE = 0x1p-40;
 
   private final int limit;
   private double[] numbers = {};
-  private boolean sorted;
+
+  /** How many of the first numbers are in order. */
+  private int sorted;
+
   private MergingDigest digest;
   private long count;
   private long negativeInfinities;
@@ -60,9 +64,35 @@ public final class Distribution {
         numbers = Arrays.copyOf(numbers, Math.max(4, 2 * numbers.length));
       }
       numbers[(int) count] = number;
-      sorted = false;
     }
     count++;
+  }
+
+  /**
+   * Removes a value that has been added; there must never have been more than {@link #MAX_EXACT}.
+   */
+  public void remove(Value value) {
+    if (value.isNumber() && !Numbers.isNaN(value)) {
+      sort();
+      int at = Arrays.binarySearch(numbers, 0, sorted, Numbers.toDouble(value));
+      System.arraycopy(numbers, at + 1, numbers, at, --sorted - at);
+      count--;
+    }
+  }
+
+  private void sort() {
+    if (count - sorted > FEW_UNSORTED) {
+      Arrays.sort(numbers, 0, (int) count);
+      sorted = (int) count;
+    }
+    // a window asks for a result after each number
+    for (; sorted < count; sorted++) {
+      double number = numbers[sorted];
+      int found = Arrays.binarySearch(numbers, 0, sorted, number);
+      int at = found < 0 ? -found - 1 : found;
+      System.arraycopy(numbers, at, numbers, at + 1, sorted - at);
+      numbers[at] = number;
+    }
   }
 
   private void addToDigest(double number) {
@@ -89,10 +119,7 @@ public final class Distribution {
     if (digest != null) {
       return Value.of(estimate(rank - negativeInfinities));
     }
-    if (!sorted) {
-      Arrays.sort(numbers, 0, (int) count);
-      sorted = true;
-    }
+    sort();
     return Value.of(numbers[(int) rank]);
   }
 

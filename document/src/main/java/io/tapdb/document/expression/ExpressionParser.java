@@ -22,6 +22,7 @@ import java.util.Set;
  */
 public final class ExpressionParser {
   private static final int MAX_DEPTH = 100;
+  private static final int BYTES_PER_VARIABLE = 16;
 
   private final ParseContext context;
   private final Scope scope;
@@ -66,6 +67,8 @@ public final class ExpressionParser {
   }
 
   Expression operand(Value value) {
+    // a name is looked up among all variables in scope
+    context.operation().meter().pass(value.length() + (long) BYTES_PER_VARIABLE * nextSlot());
     return switch (value.type()) {
       case BsonTypes.STRING -> text(value);
       case BsonTypes.DOCUMENT -> deeper().document(value.doc());
@@ -103,7 +106,7 @@ public final class ExpressionParser {
     if (text.startsWith("$$")) {
       return variable(text.substring(2));
     }
-    return FieldReference.of(current(), ExpressionPaths.parse(text.substring(1)));
+    return FieldReference.of(current(), ExpressionPaths.parse(text.substring(1)), context);
   }
 
   private Expression variable(String text) {
@@ -113,7 +116,7 @@ public final class ExpressionParser {
     Expression variable = variableNamed(name);
     return dot < 0
         ? variable
-        : FieldReference.of(variable, ExpressionPaths.parse(text.substring(dot + 1)));
+        : FieldReference.of(variable, ExpressionPaths.parse(text.substring(dot + 1)), context);
   }
 
   private Expression current() {
@@ -196,7 +199,7 @@ public final class ExpressionParser {
       names.add(name);
       values.add(operand(field.value()));
     }
-    return ObjectExpression.of(names, values);
+    return ObjectExpression.of(names, values, context.folding().admits(values, document));
   }
 
   private Expression array(Doc elements) {
@@ -205,6 +208,6 @@ public final class ExpressionParser {
     while (element.next()) {
       values.add(operand(element.value()));
     }
-    return ArrayExpression.of(values);
+    return ArrayExpression.of(values, context.folding().admits(values, elements));
   }
 }

@@ -24,10 +24,12 @@ final class FieldOperators {
     registry.special("$getField", FieldOperators::get);
     registry.named(
         NamedArguments.of("$setField").required("field").required("input").required("value"),
-        (operands, variables) -> set("$setField", operands[0], operands[1], operands[2]));
+        (operands, variables) ->
+            set("$setField", operands[0], operands[1], operands[2], variables));
     registry.named(
         NamedArguments.of("$unsetField").required("field").required("input"),
-        (operands, variables) -> set("$unsetField", operands[0], operands[1], Value.MISSING));
+        (operands, variables) ->
+            set("$unsetField", operands[0], operands[1], Value.MISSING, variables));
   }
 
   private static Expression get(Value argument, ExpressionParser parser) {
@@ -53,7 +55,8 @@ final class FieldOperators {
     return StringOperands.require(name, notString, operator + "'s 'field'").string();
   }
 
-  private static Value set(String operator, Value field, Value input, Value value) {
+  private static Value set(
+      String operator, Value field, Value input, Value value, Variables variables) {
     String name = name(operator, field, QueryErrorCode.SET_FIELD_NAME);
     if (input.isNullish()) {
       return Value.NULL;
@@ -69,6 +72,7 @@ final class FieldOperators {
       throw new TapdbException(
           QueryErrorCode.NUL_IN_PATH_PART, "'field' of " + operator + " may not contain '\\0'");
     }
+    variables.hold((long) input.length() + field.length() + value.length());
     return Value.of(replaced(input.doc(), name, ValueLimits.checkNesting(value)));
   }
 

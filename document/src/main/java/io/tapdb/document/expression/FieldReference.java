@@ -12,6 +12,8 @@ import io.tapdb.document.bson.Value;
  * the values in its documents; numbers in the path are field names.
  */
 final class FieldReference implements Expression {
+  private static final int ELEMENT_BYTES = 8;
+
   private final Expression base;
   private final FieldPath path;
   private final int last;
@@ -22,37 +24,43 @@ final class FieldReference implements Expression {
     this.last = path.size() - 1;
   }
 
-  static Expression of(Expression base, FieldPath path) {
-    FieldReference reference = new FieldReference(base, path);
-    Value constant = base.constant();
-    return constant == null ? reference : new Constant(reference.under(constant, 0));
+  static Expression of(Expression base, FieldPath path, ParseContext context) {
+    return Call.folded(new FieldReference(base, path), new Expression[] {base}, context);
   }
 
   @Override
   public Value evaluate(Doc root, Variables variables) {
-    return base == RootReference.ROOT ? in(root, 0) : under(base.evaluate(root, variables), 0);
-  }
-
-  private Value under(Value value, int part) {
-    if (value.isDocument()) {
-      return in(value.doc(), part);
+    if (base == RootReference.ROOT) {
+      variables.meter().pass(root.length());
+      return in(root, 0, variables);
     }
-    return value.isArray() ? overArray(value.doc(), part) : Value.MISSING;
+    Value value = base.evaluate(root, variables);
+    variables.meter().pass(value.length());
+    return under(value, 0, variables);
   }
 
-  private Value in(Doc document, int part) {
+  private Value under(Value value, int part, Variables variables) {
+    if (value.isDocument()) {
+      return in(value.doc(), part, variables);
+    }
+    return value.isArray() ? overArray(value.doc(), part, variables) : Value.MISSING;
+  }
+
+  private Value in(Doc document, int part, Variables variables) {
     Value value = document.get(path.part(part));
-    return part == last ? value : under(value, part + 1);
+    return part == last ? value : under(value, part + 1, variables);
   }
 
-  private Value overArray(Doc elements, int part) {
+  private Value overArray(Doc elements, int part, Variables variables) {
     DocWriter found = DocWriter.array();
     FieldCursor element = elements.fields();
     while (element.next()) {
       Value value = element.value();
       if (value.isDocument()) {
-        Value nested = in(value.doc(), part);
+        Value nested = in(value.doc(), part, variables);
         if (!nested.isMissing()) {
+          variables.hold(nested.length() + (long) ELEMENT_BYTES);
+          variables.meter().pass(nested.length());
           found.add(nested);
         }
       }

@@ -47,6 +47,7 @@ final class FilterArray extends ScopedExpression {
     }
     ArrayAccess.require(array, QueryErrorCode.FILTER_OF_NON_ARRAY, "input to $filter");
     int wanted = limit(root, variables);
+    variables.countOperand(array);
     ArrayWriter kept = new ArrayWriter(variables);
     FieldCursor element = array.doc().fields();
     while (wanted > 0 && element.next()) {

@@ -27,6 +27,7 @@ final class IfNull implements Expression {
   @Override
   public Value evaluate(Doc root, Variables variables) {
     for (int i = 0; i < operands.length - 1; i++) {
+      variables.meter().pass(0);
       Value value = operands[i].evaluate(root, variables);
       if (!value.isNullish()) {
         return value;

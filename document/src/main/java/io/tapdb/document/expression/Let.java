@@ -47,6 +47,7 @@ final class Let extends ScopedExpression {
   Value compute(Doc root, Variables variables) {
     Value[] bound = new Value[values.length];
     for (int i = 0; i < bound.length; i++) {
+      variables.meter().pass(0);
       bound[i] = values[i].evaluate(root, variables);
     }
     for (int i = 0; i < bound.length; i++) {

@@ -28,6 +28,7 @@ final class Logic implements Expression {
   @Override
   public Value evaluate(Doc root, Variables variables) {
     for (Expression operand : operands) {
+      variables.meter().pass(0);
       if (Truth.of(operand.evaluate(root, variables)) == decisive) {
         return Value.of(decisive);
       }

@@ -17,15 +17,12 @@ final class ObjectExpression extends ScopedExpression {
     this.values = values;
   }
 
-  static Expression of(List<String> names, List<Expression> values) {
+  static Expression of(List<String> names, List<Expression> values, boolean folds) {
     ObjectExpression object =
         new ObjectExpression(names.toArray(new String[0]), values.toArray(new Expression[0]));
-    for (Expression value : values) {
-      if (value.constant() == null) {
-        return object;
-      }
-    }
-    return new Constant(object.evaluate(Doc.EMPTY, new Variables(Operation.UNSTOPPABLE)));
+    return folds
+        ? new Constant(object.evaluate(Doc.EMPTY, new Variables(Operation.UNSTOPPABLE)))
+        : object;
   }
 
   @Override
@@ -34,7 +31,7 @@ final class ObjectExpression extends ScopedExpression {
     for (int i = 0; i < names.length; i++) {
       Value value = values[i].evaluate(root, variables);
       ValueLimits.checkBytes((long) writer.size() + value.length());
-      variables.holdInBuffer(value.length());
+      variables.holdInBuffer((long) names[i].length() + value.length());
       writer.put(names[i], ValueLimits.checkNesting(value));
     }
     return Value.of(writer.build());

@@ -15,6 +15,7 @@ final class ObjectOperators {
           MergedObject merged = new MergedObject(UnaryOperator.identity());
           for (Value operand : operands) {
             long before = merged.heldBytes();
+            variables.countBytes(operand.length());
             merged.add(operand);
             variables.hold(merged.heldBytes() - before);
           }

@@ -37,6 +37,17 @@ final class OperatorRegistry {
     fixed(name, 1, (operands, variables) -> function.apply(operands[0]));
   }
 
+  /** The same for an operator that copies its operand. */
+  void copying(String name, Unary function) {
+    fixed(
+        name,
+        1,
+        (operands, variables) -> {
+          variables.hold(operands[0].length());
+          return function.apply(operands[0]);
+        });
+  }
+
   void binary(String name, Binary function) {
     fixed(name, 2, (operands, variables) -> function.apply(operands[0], operands[1]));
   }

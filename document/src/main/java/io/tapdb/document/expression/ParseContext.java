@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
@@ -21,30 +22,44 @@ import java.util.random.RandomGenerator;
  * @param random the source of {@code $rand} and {@code $sample}
  * @param variables the values of the command's variables
  * @param collation how strings are compared
+ * @param folding the room for computed constants
  */
 public record ParseContext(
     Operation operation,
     long nowMillis,
     RandomGenerator random,
     Map<String, Value> variables,
-    Collation collation) {
+    Collation collation,
+    Folding folding) {
+
+  private static final int WORK_PER_VARIABLE = 16;
 
   public ParseContext(Operation operation, long nowMillis, RandomGenerator random) {
-    this(operation, nowMillis, random, Map.of(), Collation.SIMPLE);
+    this(operation, nowMillis, random, Map.of(), Collation.SIMPLE, new Folding());
   }
 
   /** The same context with another collation. */
   public ParseContext withCollation(Collation other) {
     return other.equals(collation)
         ? this
-        : new ParseContext(operation, nowMillis, random, variables, other);
+        : new ParseContext(operation, nowMillis, random, variables, other, folding);
   }
 
-  /** The same context with one more variable. */
+  /** The same context with one more variable, to parse a text anew, such as for each row. */
   public ParseContext with(String name, Value value) {
+    return with(Map.of(name, value), new Folding());
+  }
+
+  /** The same context with more variables, for a text that is parsed once. */
+  public ParseContext with(Map<String, Value> added) {
+    return with(added, folding);
+  }
+
+  private ParseContext with(Map<String, Value> added, Folding room) {
+    operation.meter().count((long) WORK_PER_VARIABLE * variables.size());
     Map<String, Value> more = new LinkedHashMap<>(variables);
-    more.put(name, value);
-    return new ParseContext(operation, nowMillis, random, more, collation);
+    more.putAll(added);
+    return new ParseContext(operation, nowMillis, random, more, collation, room);
   }
 
   /**
@@ -52,7 +67,10 @@ public record ParseContext(
    * expressions that read no field; each may use the variables before it.
    */
   public ParseContext withLet(Doc let) {
-    ParseContext context = this;
+    ParseContext context = with(Map.of());
+    // the values stay until the operation ends, and its reservation with them
+    MemoryClaim claim = new MemoryClaim(operation);
+    long computedBytes = 0;
     FieldCursor field = let.fields();
     while (field.next()) {
       VariableNames.checkUser(field.name());
@@ -66,7 +84,9 @@ public record ParseContext(
                 + " command let expressions run before the query examines any documents.");
       }
       Value value = expression.evaluate(Doc.EMPTY, new Variables(operation));
-      context = context.with(field.name(), value);
+      computedBytes += Math.max(0, value.length() - field.value().length());
+      claim.resize(computedBytes);
+      context.variables.put(field.name(), value);
     }
     return context;
   }

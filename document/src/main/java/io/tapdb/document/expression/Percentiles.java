@@ -50,7 +50,7 @@ public final class Percentiles {
     Distribution numbers = Distribution.exact();
     FieldCursor element = value.doc().fields();
     while (element.next()) {
-      variables.countStep();
+      variables.holdInBuffer(Double.BYTES);
       numbers.add(element.value());
     }
     return of(numbers, variables);

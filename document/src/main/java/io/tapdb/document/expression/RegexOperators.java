@@ -91,6 +91,7 @@ final class RegexOperators extends ScopedExpression {
     if (!input.isNullish()) {
       StringOperands.require(input, QueryErrorCode.REGEX_INPUT_NOT_STRING, "'input'");
     }
+    variables.countOperand(input);
     RegexProgram program = constant;
     if (program == null) {
       program =
@@ -102,11 +103,16 @@ final class RegexOperators extends ScopedExpression {
     if (program == null || input.isNullish()) {
       return nothing();
     }
+    if (kind != Kind.MATCH) {
+      // as a Java string, with up to two bytes for each
+      variables.hold(2L * input.length());
+    }
     String text = kind == Kind.MATCH ? null : input.string();
     return switch (kind) {
       case MATCH -> Value.of(program.find(input));
       case FIND ->
-          program.search(text, m -> m.find() ? match(m, text, characters(text, m)) : Value.NULL);
+          program.search(
+              text, m -> m.find() ? match(m, text, characters(text, m), variables) : Value.NULL);
       case FIND_ALL -> program.search(text, m -> all(m, text, variables));
     };
   }
@@ -131,12 +137,22 @@ final class RegexOperators extends ScopedExpression {
       variables.countStep();
       index += text.codePointCount(counted, matcher.start());
       counted = matcher.start();
-      matches.add(match(matcher, text, index));
+      long before = variables.held();
+      Value match = match(matcher, text, index, variables);
+      variables.holdOnly(before);
+      matches.add(match);
     }
     return matches.build();
   }
 
-  private static Value match(MatchResult match, String text, int index) {
+  private static Value match(MatchResult match, String text, int index, Variables variables) {
+    // groups may overlap, so each can be as long as the text
+    long characters = 0;
+    for (int i = 0; i <= match.groupCount(); i++) {
+      characters += match.end(i) - match.start(i);
+    }
+    ValueLimits.checkBytes(characters);
+    variables.holdInBuffer(characters + match.groupCount());
     DocWriter writer = new DocWriter(64);
     writer.put("match", text.substring(match.start(), match.end()));
     writer.put("idx", index).openArray("captures");

@@ -34,7 +34,7 @@ final class SetOperators {
   private static Set<Value> setOf(
       Value array, AnyErrorCode notArray, String what, Variables variables, Collation collation) {
     ArrayAccess.require(array, notArray, what);
-    Set<Value> set = new TreeSet<>(collation);
+    Set<Value> set = new TreeSet<>(variables.meter().counting(collation));
     FieldCursor element = array.doc().fields();
     while (element.next()) {
       variables.countStep();
@@ -46,7 +46,7 @@ final class SetOperators {
   }
 
   private static Value union(Value[] operands, Variables variables, Collation collation) {
-    Set<Value> union = new TreeSet<>(collation);
+    Set<Value> union = new TreeSet<>(variables.meter().counting(collation));
     for (Value operand : operands) {
       if (operand.isNullish()) {
         return Value.NULL;

@@ -4,8 +4,8 @@ package io.tapdb.document.expression;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -16,8 +16,9 @@ final class Statistics {
   private Statistics() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$sum", (operands, variables) -> sum(spread(operands, variables)));
-    registry.variadic("$avg", (operands, variables) -> average(spread(operands, variables)));
+    registry.variadic("$sum", (operands, variables) -> sum(spread(operands, variables), variables));
+    registry.variadic(
+        "$avg", (operands, variables) -> average(spread(operands, variables), variables));
     registry.variadic("$min", extreme(-1));
     registry.variadic("$max", extreme(1));
     registry.variadic(
@@ -39,21 +40,23 @@ final class Statistics {
     return elements;
   }
 
-  private static Value sum(List<Value> values) {
+  private static Value sum(List<Value> values, Variables variables) {
     NumberSum sum = new NumberSum();
     for (Value value : values) {
       if (value.isNumber()) {
+        variables.countOperand(value);
         sum.add(value);
       }
     }
     return sum.result();
   }
 
-  private static Value average(List<Value> values) {
+  private static Value average(List<Value> values, Variables variables) {
     NumberSum sum = new NumberSum();
     int count = 0;
     for (Value value : values) {
       if (value.isNumber()) {
+        variables.countOperand(value);
         sum.add(value);
         count++;
       }
@@ -63,14 +66,14 @@ final class Statistics {
 
   private static ComparingFunction extreme(int direction) {
     return (operands, variables, collation) ->
-        extreme(spread(operands, variables), direction, collation);
+        extreme(spread(operands, variables), direction, variables.meter().counting(collation));
   }
 
-  private static Value extreme(List<Value> values, int direction, Collation collation) {
+  private static Value extreme(List<Value> values, int direction, Comparator<Value> order) {
     Value best = Value.NULL;
     for (Value value : values) {
       if (!value.isNullish()
-          && (best == Value.NULL || Comparisons.compare(value, best, collation) * direction > 0)) {
+          && (best == Value.NULL || Integer.signum(order.compare(value, best)) * direction > 0)) {
         best = value;
       }
     }

@@ -13,9 +13,9 @@ final class Strings {
 
   static void register(OperatorRegistry registry) {
     registry.variadic("$concat", Strings::concat);
-    registry.unary("$toLower", text -> cased(StringOperands.of(text), 'A', 'Z', 'a' - 'A'));
-    registry.unary("$toUpper", text -> cased(StringOperands.of(text), 'a', 'z', 'A' - 'a'));
-    registry.binary("$strcasecmp", Strings::compareIgnoringCase);
+    registry.copying("$toLower", text -> cased(StringOperands.of(text), 'A', 'Z', 'a' - 'A'));
+    registry.copying("$toUpper", text -> cased(StringOperands.of(text), 'a', 'z', 'A' - 'a'));
+    registry.fixed("$strcasecmp", 2, Strings::compareIgnoringCase);
     registry.unary(
         "$strLenBytes",
         text ->
@@ -72,7 +72,10 @@ final class Strings {
     return copy;
   }
 
-  private static Value compareIgnoringCase(Value a, Value b) {
+  private static Value compareIgnoringCase(Value[] operands, Variables variables) {
+    Value a = operands[0];
+    Value b = operands[1];
+    variables.hold((long) a.length() + b.length());
     Value left = cased(StringOperands.of(a), 'a', 'z', 'A' - 'a');
     Value right = cased(StringOperands.of(b), 'a', 'z', 'A' - 'a');
     return Value.of(Integer.signum(Comparisons.compare(left, right, Collation.SIMPLE)));

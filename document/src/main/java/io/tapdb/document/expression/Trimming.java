@@ -3,8 +3,7 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.bson.Value;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.BitSet;
 
 /** {@code $trim}, {@code $ltrim} and {@code $rtrim}. */
 final class Trimming {
@@ -35,23 +34,29 @@ final class Trimming {
                   : StringOperands.require(
                           characters, QueryErrorCode.TRIM_BY_NON_STRING, name + " 'chars'")
                       .string();
-          return trimmed(text.string(), characters(set), left, right);
+          variables.holdInBuffer(text.length());
+          return trimmed(text.string(), characters(set, variables), left, right);
         });
   }
 
-  private static Set<Integer> characters(String text) {
-    Set<Integer> set = new HashSet<>();
-    text.codePoints().forEach(set::add);
+  private static BitSet characters(String text, Variables variables) {
+    BitSet set = new BitSet();
+    text.codePoints()
+        .forEach(
+            character -> {
+              variables.countBytes(1);
+              set.set(character);
+            });
     return set;
   }
 
-  private static Value trimmed(String text, Set<Integer> set, boolean left, boolean right) {
+  private static Value trimmed(String text, BitSet set, boolean left, boolean right) {
     int from = 0;
     int to = text.length();
-    while (left && from < to && set.contains(text.codePointAt(from))) {
+    while (left && from < to && set.get(text.codePointAt(from))) {
       from += Character.charCount(text.codePointAt(from));
     }
-    while (right && to > from && set.contains(text.codePointBefore(to))) {
+    while (right && to > from && set.get(text.codePointBefore(to))) {
       to -= Character.charCount(text.codePointBefore(to));
     }
     return Value.of(text.substring(from, to));

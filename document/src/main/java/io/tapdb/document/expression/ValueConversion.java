@@ -136,7 +136,7 @@ final class ValueConversion {
       throw failedToParse("number", text);
     }
     try {
-      return named ? Decimal128.parse(number) : Decimals.of(new BigDecimal(number));
+      return named ? Decimal128.parse(number) : Decimals.of(DecimalText.parse(number));
     } catch (NumberFormatException | ArithmeticException notANumber) {
       throw failedToParse("number", text);
     }

@@ -3,7 +3,10 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
+import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
@@ -12,16 +15,21 @@ import java.util.random.RandomGenerator;
  * operation that the evaluation runs for. Belongs to one thread.
  */
 public final class Variables {
-  private static final int WORK_PER_STEP = 512;
-  private static final int WORK_BETWEEN_CHECKS = 128 * WORK_PER_STEP;
+  /** Arithmetic and functions of decimals take up to a millisecond. */
+  private static final int WORK_PER_DECIMAL = 4096;
 
   private static final int ELEMENT_BYTES = 72;
 
   private final Operation operation;
+  private final WorkMeter meter;
   private final RandomGenerator random;
   private Value[] slots = {};
-  private long countBytes;
   private ArrayElementCache elements;
+
+  /**
+   * The cache between evaluations. Its memory is not counted then, so the collector may take it.
+   */
+  private WeakReference<ArrayElementCache> idleElements;
 
   /** How many expressions that count their memory are being evaluated, and what they hold. */
   private int scopes;
@@ -36,6 +44,7 @@ public final class Variables {
   /** For an evaluation in which {@code $rand} draws from this source. */
   public Variables(Operation operation, RandomGenerator random) {
     this.operation = operation;
+    this.meter = operation.meter();
     this.random = random;
   }
 
@@ -60,16 +69,26 @@ public final class Variables {
    * interrupts.
    */
   public void countStep() {
-    countBytes(WORK_PER_STEP);
+    meter.step();
   }
 
   /** Counts bytes read or copied, and regularly checks for interrupts. */
   public void countBytes(long bytes) {
-    countBytes += bytes;
-    if (countBytes >= WORK_BETWEEN_CHECKS) {
-      countBytes = 0;
-      operation.checkForInterrupt();
+    meter.count(bytes);
+  }
+
+  /** Counts the work on an operand. */
+  void countOperand(Value operand) {
+    if (operand.type() == BsonTypes.DECIMAL128) {
+      meter.count(WORK_PER_DECIMAL);
+    } else {
+      meter.pass(operand.length());
     }
+  }
+
+  /** Where the work of the evaluation is counted. */
+  public WorkMeter meter() {
+    return meter;
   }
 
   /** Begins to count memory, until {@link #leave}; returns what is held already. */
@@ -79,7 +98,7 @@ public final class Variables {
   }
 
   /** Counts memory that the current expression is about to use. */
-  void hold(long bytes) {
+  public void hold(long bytes) {
     if (scopes > 0) {
       holdOnly(held + bytes);
     }
@@ -87,6 +106,7 @@ public final class Variables {
 
   /** Counts bytes that the current expression is about to append to a buffer. */
   public void holdInBuffer(long bytes) {
+    meter.pass(bytes);
     hold(MemoryClaim.BUFFER_FACTOR * bytes);
   }
 
@@ -125,19 +145,21 @@ public final class Variables {
   public void leave() {
     if (--scopes == 0) {
       holdOnly(0);
-      if (claim != null) {
-        // variables may refer to large values, and a stage keeps them from row to row
-        Arrays.fill(slots, null);
-        elements = null;
-        claim = null;
-      }
+      claim = null;
+      // variables may refer to large values, and a stage keeps them from row to row
+      Arrays.fill(slots, null);
+      elements = null;
     }
   }
 
   /** Finds elements of arrays by position. */
   ArrayElementCache elements() {
+    if (elements == null && idleElements != null) {
+      elements = idleElements.get();
+    }
     if (elements == null) {
       elements = new ArrayElementCache();
+      idleElements = new WeakReference<>(elements);
     }
     return elements;
   }

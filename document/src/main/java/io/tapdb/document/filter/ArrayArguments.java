@@ -21,6 +21,7 @@ final class ArrayArguments {
     boolean elementwise = false;
     for (int i = 0; element.next(); i++) {
       Value value = element.value();
+      parser.meter().pass(value.length());
       boolean match = value.isDocument() && "$elemMatch".equals(value.doc().firstName());
       elementwise |= i == 0 && match;
       if (elementwise) {
@@ -34,8 +35,8 @@ final class ArrayArguments {
     }
     // an empty $all matches nothing
     return tests.isEmpty()
-        ? new InList(argument, List.of(), List.of(), parser.collation())
-        : new AllOfMatcher(tests);
+        ? new InList(argument, List.of(), List.of(), parser)
+        : new AllOfMatcher(tests, parser.meter());
   }
 
   private static ValueMatcher oneOfAll(Value value, FilterParser parser) {
@@ -62,7 +63,7 @@ final class ArrayArguments {
     String first = firstName(document);
     boolean operators = first.startsWith("$") && !TopLevelOperators.BY_NAME.containsKey(first);
     return operators
-        ? new ElemMatchValue(argument, inside.operators(document))
-        : new ElemMatchObject(argument, inside.document(document));
+        ? new ElemMatchValue(argument, inside.operators(document), parser.meter())
+        : new ElemMatchObject(argument, inside.document(document), parser.meter());
   }
 }

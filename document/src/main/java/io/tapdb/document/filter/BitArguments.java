@@ -3,6 +3,7 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
@@ -13,8 +14,8 @@ import java.util.BitSet;
 final class BitArguments {
   private BitArguments() {}
 
-  static ValueMatcher parse(BitMatcher.Kind kind, Value argument) {
-    return new BitMatcher(kind, argument, positions(kind, argument));
+  static ValueMatcher parse(BitMatcher.Kind kind, Value argument, WorkMeter meter) {
+    return new BitMatcher(kind, argument, positions(kind, argument), meter);
   }
 
   private static int[] positions(BitMatcher.Kind kind, Value argument) {
@@ -30,7 +31,8 @@ final class BitArguments {
       return BitSet.valueOf(new long[] {mask(argument)}).stream().toArray();
     }
     if (argument.type() == BsonTypes.BINARY) {
-      return BitSet.valueOf(argument.binaryData()).stream().toArray();
+      // the mask is read in place; its positions would take 32 times its size
+      return new int[0];
     }
     throw LeafOperators.bad(
         kind.operator() + " takes an Array, a number, or a BinData but received: " + argument);

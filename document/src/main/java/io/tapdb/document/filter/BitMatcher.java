@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -33,12 +34,15 @@ final class BitMatcher implements ValueMatcher {
   }
 
   private static final int LAST_BIT = 63;
+  private static final int BINARY_HEADER = 5;
 
   private final Kind kind;
   private final Value argument;
   private final int[] positions;
+  private final WorkMeter meter;
 
-  BitMatcher(Kind kind, Value argument, int[] positions) {
+  BitMatcher(Kind kind, Value argument, int[] positions, WorkMeter meter) {
+    this.meter = meter;
     this.kind = kind;
     this.argument = argument;
     this.positions = positions;
@@ -46,32 +50,41 @@ final class BitMatcher implements ValueMatcher {
 
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
-    if (value.type() == BsonTypes.BINARY) {
-      return binary(value);
+    boolean binary = value.type() == BsonTypes.BINARY;
+    if (!binary && !(value.isNumber() && Numbers.isIntegral(value))) {
+      return false;
     }
-    return value.isNumber() && Numbers.isIntegral(value) && number(Numbers.toLong(value));
-  }
-
-  private boolean number(long number) {
+    meter.pass(argument.length());
+    long number = binary ? 0 : Numbers.toLong(value);
+    int maskBytes = argument.type() == BsonTypes.BINARY ? argument.length() - BINARY_HEADER : 0;
+    for (int at = 0; at < maskBytes; at++) {
+      if (decides(binary ? byteOf(value, at) : byteOf(number, at), byteOf(argument, at))) {
+        return !kind.all;
+      }
+    }
     for (int bit : positions) {
-      boolean set = (number >> Math.min(bit, LAST_BIT) & 1) != 0;
-      if ((set == kind.set) != kind.all) {
+      if (decides(binary ? byteOf(value, bit >> 3) : byteOf(number, bit >> 3), 1 << (bit & 7))) {
         return !kind.all;
       }
     }
     return kind.all;
   }
 
-  private boolean binary(Value value) {
-    int length = value.length() - 5;
-    for (int bit : positions) {
-      int at = bit >> 3;
-      boolean set = at < length && (value.bytes()[value.offset() + 5 + at] >> (bit & 7) & 1) != 0;
-      if ((set == kind.set) != kind.all) {
-        return !kind.all;
-      }
-    }
-    return kind.all;
+  /** Whether one of the masked bits fails a test of all, or passes a test of any. */
+  private boolean decides(int bits, int mask) {
+    return ((kind.set == kind.all ? ~bits : bits) & mask) != 0;
+  }
+
+  /** The sign of a number extends to the left without end. */
+  private static int byteOf(long number, int at) {
+    return (int) (number >> Math.min((long) Byte.SIZE * at, LAST_BIT)) & 0xff;
+  }
+
+  /** Binary data end in zeros. */
+  private static int byteOf(Value binary, int at) {
+    return at < binary.length() - BINARY_HEADER
+        ? binary.bytes()[binary.offset() + BINARY_HEADER + at] & 0xff
+        : 0;
   }
 
   @Override

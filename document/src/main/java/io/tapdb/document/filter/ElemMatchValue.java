@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 
@@ -8,7 +9,7 @@ import io.tapdb.document.bson.Value;
  * {@code $elemMatch} with operators: matches arrays in which at least one element passes all of
  * them.
  */
-record ElemMatchValue(Value argument, ValueMatcher test) implements ValueMatcher {
+record ElemMatchValue(Value argument, ValueMatcher test, WorkMeter meter) implements ValueMatcher {
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
     if (!value.isArray()) {
@@ -16,6 +17,7 @@ record ElemMatchValue(Value argument, ValueMatcher test) implements ValueMatcher
     }
     FieldCursor element = value.doc().fields();
     for (int i = 0; element.next(); i++) {
+      meter.pass(element.elementEnd() - element.elementStart());
       if (test.accepts(element.value(), null)) {
         if (position != null) {
           position.set(i);

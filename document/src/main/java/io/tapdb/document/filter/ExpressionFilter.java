@@ -55,8 +55,9 @@ final class ExpressionFilter implements Filter {
 
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
-    return Truth.of(
-        expression.evaluate(document, new Variables(operation, randomness.apply(document))));
+    Variables variables = new Variables(operation, randomness.apply(document));
+    variables.meter().pass(random ? document.length() : 0);
+    return Truth.of(expression.evaluate(document, variables));
   }
 
   @Override

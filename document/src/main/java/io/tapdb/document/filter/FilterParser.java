@@ -2,7 +2,10 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -21,6 +24,7 @@ import java.util.random.RandomGenerator;
  */
 final class FilterParser {
   private static final int MAX_DEPTH = 100;
+  private static final int MAX_PATH_PARTS = 200;
 
   private final ParseContext context;
   private final boolean stored;
@@ -45,6 +49,10 @@ final class FilterParser {
 
   ParseContext context() {
     return context;
+  }
+
+  WorkMeter meter() {
+    return context.operation().meter();
   }
 
   Collation collation() {
@@ -83,6 +91,7 @@ final class FilterParser {
     List<Filter> parts = new ArrayList<>();
     FieldCursor field = filter.fields();
     while (field.next()) {
+      meter().pass(field.elementEnd() - field.elementStart());
       String name = field.name();
       Filter part =
           name.startsWith("$") ? topLevel(name, field.value()) : atPath(name, field.value());
@@ -90,7 +99,7 @@ final class FilterParser {
         parts.add(part);
       }
     }
-    return parts.isEmpty() ? Always.TRUE : LogicalFilter.and(parts);
+    return parts.isEmpty() ? Always.TRUE : LogicalFilter.and(parts, meter());
   }
 
   private Filter topLevel(String name, Value argument) {
@@ -101,20 +110,32 @@ final class FilterParser {
     return operator.parse(argument, this);
   }
 
+  private FieldPath path(String name) {
+    // the node's own parsing reads stored definitions, which must not be refused
+    if (name.length() >= MAX_PATH_PARTS
+        && context.operation() != Operation.UNSTOPPABLE
+        && name.chars().filter(c -> c == '.').count() >= MAX_PATH_PARTS) {
+      throw new TapdbException(
+          QueryErrorCode.FILTER_PATH_TOO_LONG,
+          "FieldPath is too long: it has more than " + MAX_PATH_PARTS + " parts");
+    }
+    return FieldPath.of(name);
+  }
+
   private Filter atPath(String name, Value value) {
-    FieldPath path = FieldPath.of(name);
+    FieldPath path = path(name);
     if (isOperators(value)) {
       Filter near = inElement ? null : NearFilter.parse(path, value.doc());
       return near == null ? atPath(path, operators(value.doc())) : near;
     }
     if (value.type() == BsonTypes.REGEX) {
-      return new PathFilter(path, RegexArguments.literal(value, this), false);
+      return new PathFilter(path, RegexArguments.literal(value, this), false, meter());
     }
-    return new PathFilter(path, LeafOperators.equality(value, this), false);
+    return new PathFilter(path, LeafOperators.equality(value, this), false, meter());
   }
 
   /** Applies tests to a path; each of them may match a different element of an array. */
-  static Filter atPath(FieldPath path, ValueMatcher test) {
+  private Filter atPath(FieldPath path, ValueMatcher test) {
     boolean negated = false;
     ValueMatcher inner = test;
     while (inner instanceof NotMatcher not) {
@@ -122,7 +143,7 @@ final class FilterParser {
       inner = not.test();
     }
     if (!(inner instanceof AllOfMatcher all)) {
-      return new PathFilter(path, inner, negated);
+      return new PathFilter(path, inner, negated, meter());
     }
     if (all.tests().size() == 1) {
       ValueMatcher only = all.tests().getFirst();
@@ -130,7 +151,7 @@ final class FilterParser {
     }
     List<Filter> parts = new ArrayList<>();
     all.tests().forEach(part -> parts.add(atPath(path, part)));
-    Filter and = LogicalFilter.and(parts);
+    Filter and = LogicalFilter.and(parts, meter());
     return negated ? new Not(and) : and;
   }
 
@@ -151,6 +172,8 @@ final class FilterParser {
     List<ValueMatcher> tests = new ArrayList<>();
     FieldCursor field = operators.fields();
     while (field.next()) {
+      // an operator may look for its siblings
+      meter().pass(operators.length());
       String name = field.name();
       LeafOperators.Parser operator = LeafOperators.BY_NAME.get(name);
       if (operator == null) {
@@ -161,6 +184,6 @@ final class FilterParser {
         tests.add(test);
       }
     }
-    return tests.size() == 1 ? tests.getFirst() : new AllOfMatcher(tests);
+    return tests.size() == 1 ? tests.getFirst() : new AllOfMatcher(tests, meter());
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
@@ -52,7 +53,16 @@ public final class Filters {
 
   /** The conjunction of the filters. */
   public static Filter and(List<Filter> filters) {
-    return filters.isEmpty() ? Always.TRUE : LogicalFilter.and(filters);
+    return filters.isEmpty() ? Always.TRUE : LogicalFilter.and(filters, meterOf(filters));
+  }
+
+  private static WorkMeter meterOf(List<Filter> filters) {
+    for (Filter filter : filters) {
+      if (filter instanceof LogicalFilter logical) {
+        return logical.meter;
+      }
+    }
+    return WorkMeter.NONE;
   }
 
   /**
@@ -82,9 +92,9 @@ public final class Filters {
       return null;
     }
     return switch (filter) {
-      case And unused -> new And(moved);
-      case Or unused -> new Or(moved);
-      case Nor unused -> new Nor(moved);
+      case And and -> new And(moved, and.meter);
+      case Or or -> new Or(moved, or.meter);
+      case Nor nor -> new Nor(moved, nor.meter);
       default -> null;
     };
   }
@@ -140,7 +150,7 @@ public final class Filters {
    */
   public static List<Value> valuesAt(Doc document, FieldPath path, boolean elements) {
     TestedValues tested = new TestedValues(elements);
-    var unused = new PathWalk(path).any(document, tested, null);
+    var unused = new PathWalk(path, WorkMeter.NONE).any(document, tested, null);
     return tested.values();
   }
 }

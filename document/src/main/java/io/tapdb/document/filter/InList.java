@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
@@ -11,6 +12,7 @@ import java.util.List;
 /** {@code $in}: matches any of several values, or strings that match any of several patterns. */
 final class InList implements ValueMatcher {
   private final Value argument;
+  private final WorkMeter meter;
   private final Collation collation;
 
   /** The comparable forms of the values. */
@@ -19,14 +21,20 @@ final class InList implements ValueMatcher {
   private final RegexMatcher[] patterns;
   private final boolean nullish;
 
-  InList(Value argument, List<Value> values, List<RegexMatcher> patterns, Collation collation) {
+  InList(Value argument, List<Value> values, List<RegexMatcher> patterns, FilterParser parser) {
+    Collation collation = parser.collation();
+    this.meter = parser.meter();
     this.collation = collation.forOperand(argument);
     this.argument = argument;
     this.sorted =
         values.stream()
             .filter(value -> !value.isNullish())
-            .map(collation::comparable)
-            .sorted(BsonOrder.COMPARATOR)
+            .map(
+                value -> {
+                  meter.pass(value.length());
+                  return collation.comparable(value);
+                })
+            .sorted(meter.counting(BsonOrder.COMPARATOR))
             .toArray(Value[]::new);
     this.patterns = patterns.toArray(new RegexMatcher[0]);
     this.nullish = values.stream().anyMatch(Value::isNullish);
@@ -41,6 +49,7 @@ final class InList implements ValueMatcher {
       return true;
     }
     for (RegexMatcher pattern : patterns) {
+      meter.pass(value.length());
       if (pattern.accepts(value, position)) {
         return true;
       }

@@ -53,12 +53,16 @@ final class LeafOperators {
         "$elemMatch", (argument, siblings, parser) -> ArrayArguments.elemMatch(argument, parser));
     for (BitMatcher.Kind kind : BitMatcher.Kind.values()) {
       operators.put(
-          kind.operator(), (argument, siblings, parser) -> BitArguments.parse(kind, argument));
+          kind.operator(),
+          (argument, siblings, parser) -> BitArguments.parse(kind, argument, parser.meter()));
     }
-    operators.put("$geoWithin", (argument, siblings, parser) -> GeoMatcher.within(argument));
-    operators.put("$within", (argument, siblings, parser) -> GeoMatcher.within(argument));
     operators.put(
-        "$geoIntersects", (argument, siblings, parser) -> GeoMatcher.intersects(argument));
+        "$geoWithin", (argument, siblings, parser) -> GeoMatcher.within(argument, parser.meter()));
+    operators.put(
+        "$within", (argument, siblings, parser) -> GeoMatcher.within(argument, parser.meter()));
+    operators.put(
+        "$geoIntersects",
+        (argument, siblings, parser) -> GeoMatcher.intersects(argument, parser.meter()));
     for (String name : NearFilter.NAMES) {
       operators.put(name, (argument, siblings, parser) -> refuse(name + " must be top-level expr"));
     }
@@ -111,6 +115,7 @@ final class LeafOperators {
     FieldCursor element = argument.doc().fields();
     while (element.next()) {
       Value value = element.value();
+      parser.meter().pass(value.length());
       if (FilterParser.isOperators(value)) {
         throw bad("cannot nest $ under " + name);
       }
@@ -123,7 +128,7 @@ final class LeafOperators {
     }
     return values.size() == 1 && patterns.isEmpty()
         ? new Equality(values.getFirst(), parser.collation())
-        : new InList(argument, values, patterns, parser.collation());
+        : new InList(argument, values, patterns, parser);
   }
 
   private static ValueMatcher not(Value argument, FilterParser parser) {

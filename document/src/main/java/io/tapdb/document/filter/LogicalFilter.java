@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.expression.Dependencies;
 import java.util.ArrayList;
@@ -11,12 +12,16 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
   private final String name;
   private final List<Filter> children;
 
+  /** Counts each child that is tested; the children count what they read. */
+  final WorkMeter meter;
+
   /**
    * Combines filters.
    *
    * @param name of the operator, without the dollar sign
    */
-  LogicalFilter(String name, List<Filter> children) {
+  LogicalFilter(String name, List<Filter> children, WorkMeter meter) {
+    this.meter = meter;
     this.name = name;
     this.children = List.copyOf(children);
   }
@@ -67,7 +72,7 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
   }
 
   /** The conjunction of the filters, with nested ones flattened. */
-  static Filter and(List<Filter> filters) {
+  static Filter and(List<Filter> filters, WorkMeter meter) {
     List<Filter> flat = new ArrayList<>();
     for (Filter filter : filters) {
       if (filter instanceof And and) {
@@ -76,11 +81,11 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
         flat.add(filter);
       }
     }
-    return flat.size() == 1 ? flat.getFirst() : new And(flat);
+    return flat.size() == 1 ? flat.getFirst() : new And(flat, meter);
   }
 
   /** The disjunction of the filters, with nested ones flattened. */
-  static Filter or(List<Filter> filters) {
+  static Filter or(List<Filter> filters, WorkMeter meter) {
     List<Filter> flat = new ArrayList<>();
     for (Filter filter : filters) {
       if (filter instanceof Or or) {
@@ -89,6 +94,6 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
         flat.add(filter);
       }
     }
-    return flat.size() == 1 ? flat.getFirst() : new Or(flat);
+    return flat.size() == 1 ? flat.getFirst() : new Or(flat, meter);
   }
 }

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import java.util.List;
 
 /** {@code $nor}: matches if none of its filters does. */
 public final class Nor extends LogicalFilter {
-  Nor(List<Filter> children) {
-    super("nor", children);
+  Nor(List<Filter> children, WorkMeter meter) {
+    super("nor", children, meter);
   }
 
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
     for (Filter child : children()) {
+      meter.pass(0);
       if (child.matches(document, null)) {
         return false;
       }

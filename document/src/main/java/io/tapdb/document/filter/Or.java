@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import java.util.List;
 
 /** {@code $or}: matches if at least one of its filters does. */
 public final class Or extends LogicalFilter {
-  Or(List<Filter> children) {
-    super("or", children);
+  Or(List<Filter> children, WorkMeter meter) {
+    super("or", children, meter);
   }
 
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
     for (Filter child : children()) {
+      meter.pass(0);
       if (child.matches(document, position)) {
         return true;
       }

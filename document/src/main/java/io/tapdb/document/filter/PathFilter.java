@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
@@ -13,12 +14,14 @@ import java.util.List;
 public final class PathFilter implements Filter {
   private final FieldPath path;
   private final PathWalk walk;
+  private final WorkMeter meter;
   private final ValueMatcher test;
   private final boolean negated;
 
-  PathFilter(FieldPath path, ValueMatcher test, boolean negated) {
+  PathFilter(FieldPath path, ValueMatcher test, boolean negated, WorkMeter meter) {
+    this.meter = meter;
     this.path = path;
-    this.walk = new PathWalk(path);
+    this.walk = new PathWalk(path, meter);
     this.test = test;
     this.negated = negated;
   }
@@ -33,7 +36,7 @@ public final class PathFilter implements Filter {
   }
 
   PathFilter at(FieldPath other) {
-    return new PathFilter(other, test, negated);
+    return new PathFilter(other, test, negated, meter);
   }
 
   /** The name of the operator, without any negation. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
@@ -23,10 +24,12 @@ import io.tapdb.document.bson.Value;
  */
 final class PathWalk {
   private final FieldPath path;
+  private final WorkMeter meter;
   private final int[] indexes;
   private final int last;
 
-  PathWalk(FieldPath path) {
+  PathWalk(FieldPath path, WorkMeter meter) {
+    this.meter = meter;
     this.path = path;
     this.last = path.size() - 1;
     this.indexes = new int[path.size()];
@@ -41,6 +44,7 @@ final class PathWalk {
   }
 
   private boolean document(Doc document, int part, ValueMatcher test, ArrayPosition position) {
+    meter.pass(document.length());
     Value value = document.get(path.part(part));
     if (part == last) {
       boolean through = value.isArray() && test.descendsIntoArrays();
@@ -54,10 +58,12 @@ final class PathWalk {
         : test.accepts(Value.MISSING, position);
   }
 
-  private static boolean elements(Value array, ValueMatcher test, ArrayPosition position) {
+  private boolean elements(Value array, ValueMatcher test, ArrayPosition position) {
     FieldCursor element = array.doc().fields();
     for (int i = 0; element.next(); i++) {
-      if (test.accepts(element.value(), position)) {
+      Value value = element.value();
+      meter.pass(value.length());
+      if (test.accepts(value, position)) {
         return found(i, position);
       }
     }
@@ -69,6 +75,7 @@ final class PathWalk {
     FieldCursor element = array.fields();
     for (int i = 0; element.next(); i++) {
       Value value = element.value();
+      meter.pass(value.length());
       if (value.isDocument() && document(value.doc(), part, test, position)) {
         return found(i, position);
       }

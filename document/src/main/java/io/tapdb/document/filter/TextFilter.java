@@ -3,6 +3,7 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -20,9 +21,11 @@ import io.tapdb.document.text.TextSearch;
 public final class TextFilter implements Filter {
   private final Value argument;
   private final TextQuery query;
+  private final WorkMeter meter;
   private volatile TextSearch search;
 
-  private TextFilter(Value argument) {
+  private TextFilter(Value argument, WorkMeter meter) {
+    this.meter = meter;
     this.argument = argument;
     this.query = TextQuery.parse(argument);
   }
@@ -31,7 +34,7 @@ public final class TextFilter implements Filter {
     if (parser.isInElement()) {
       throw LeafOperators.bad("$text can only be applied to the top-level document");
     }
-    return new TextFilter(argument);
+    return new TextFilter(argument, parser.meter());
   }
 
   /** The error for a collection without a text index. */
@@ -41,7 +44,7 @@ public final class TextFilter implements Filter {
 
   /** Makes the filter read the fields of this index. */
   public TextSearch bind(TextFields fields) {
-    TextSearch bound = new TextSearch(query, fields);
+    TextSearch bound = new TextSearch(query, fields, meter);
     search = bound;
     return bound;
   }

@@ -30,9 +30,13 @@ final class TopLevelOperators {
   private static Map<String, Parser> all() {
     Map<String, Parser> operators = new HashMap<>();
     operators.put(
-        "$and", (argument, parser) -> LogicalFilter.and(filters("$and", argument, parser)));
-    operators.put("$or", (argument, parser) -> LogicalFilter.or(filters("$or", argument, parser)));
-    operators.put("$nor", (argument, parser) -> new Nor(filters("$nor", argument, parser)));
+        "$and",
+        (argument, parser) -> LogicalFilter.and(filters("$and", argument, parser), parser.meter()));
+    operators.put(
+        "$or",
+        (argument, parser) -> LogicalFilter.or(filters("$or", argument, parser), parser.meter()));
+    operators.put(
+        "$nor", (argument, parser) -> new Nor(filters("$nor", argument, parser), parser.meter()));
     operators.put("$expr", TopLevelOperators::expression);
     operators.put("$jsonSchema", SchemaFilter::parse);
     operators.put("$sampleRate", SampleRate::parse);
@@ -66,6 +70,7 @@ final class TopLevelOperators {
         throw new TapdbException(
             ErrorCode.BAD_VALUE, "$or/$and/$nor entries need to be full objects");
       }
+      parser.meter().pass(0);
       filters.add(inside.document(element.value().doc()));
     }
     if (filters.isEmpty()) {
@@ -99,6 +104,7 @@ final class TopLevelOperators {
 
   /** A field of a DBRef, whose name starts with a dollar sign. */
   private static Filter reference(String name, Value argument, FilterParser parser) {
-    return new PathFilter(FieldPath.of(name), LeafOperators.equality(argument, parser), false);
+    return new PathFilter(
+        FieldPath.of(name), LeafOperators.equality(argument, parser), false, parser.meter());
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.geometry.S2Polygon;
 import com.google.common.geometry.S2Polyline;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
@@ -26,7 +27,11 @@ final class GeoJson {
   private final List<S2Polyline> lines = new ArrayList<>();
   private final List<S2Polygon> polygons = new ArrayList<>();
 
-  private GeoJson() {}
+  private final WorkMeter meter;
+
+  private GeoJson(WorkMeter meter) {
+    this.meter = meter;
+  }
 
   static TapdbException invalid(String reason) {
     return new TapdbException(ErrorCode.BAD_VALUE, reason);
@@ -37,16 +42,16 @@ final class GeoJson {
    *
    * @param inQuery whether a polygon may ask for strict winding, and so exceed a hemisphere
    */
-  static Geometry parse(Doc geometry, boolean inQuery) {
+  static Geometry parse(Doc geometry, boolean inQuery, WorkMeter meter) {
     String type = type(geometry);
     if (type.equals("Point")) {
       return Geometry.of(point(geometry));
     }
-    GeoJson parts = new GeoJson();
+    GeoJson parts = new GeoJson(meter);
     if (type.equals("GeometryCollection")) {
       parts.collection(geometry);
     } else if (type.equals("Polygon") && inQuery && hasStrictWinding(geometry)) {
-      parts.polygons.add(Rings.leftOf(geometry.get("coordinates")));
+      parts.polygons.add(Rings.leftOf(geometry.get("coordinates"), meter));
     } else {
       parts.add(type, geometry);
     }
@@ -81,16 +86,20 @@ final class GeoJson {
     switch (type) {
       case "Point" -> points.add(position(coordinates).onSphere());
       case "LineString" -> lines.add(line(coordinates));
-      case "Polygon" -> polygons.add(Rings.polygon(coordinates));
+      case "Polygon" -> polygons.add(Rings.polygon(coordinates, meter));
       case "MultiPoint" ->
           members(coordinates, "MultiPoint coordinates")
-              .forEach(point -> points.add(position(point).onSphere()));
+              .forEach(
+                  point -> {
+                    meter.pass(point.length());
+                    points.add(position(point).onSphere());
+                  });
       case "MultiLineString" ->
           members(coordinates, "MultiLineString coordinates")
               .forEach(line -> lines.add(line(line)));
       case "MultiPolygon" ->
           members(coordinates, "MultiPolygon coordinates")
-              .forEach(polygon -> polygons.add(Rings.polygon(polygon)));
+              .forEach(polygon -> polygons.add(Rings.polygon(polygon, meter)));
       case "GeometryCollection" -> throw invalid("GeometryCollections cannot be nested");
       default -> throw invalid("unknown GeoJSON type: " + type);
     }
@@ -113,9 +122,10 @@ final class GeoJson {
   }
 
   /** The vertices of a line or a ring; one that repeats the one before it is left out. */
-  static List<S2Point> vertices(Value coordinates) {
+  static List<S2Point> vertices(Value coordinates, WorkMeter meter) {
     List<S2Point> vertices = new ArrayList<>();
     for (Value pair : members(coordinates, "GeoJSON coordinates")) {
+      meter.pass(pair.length());
       S2Point vertex = position(pair).onSphere();
       if (vertices.isEmpty() || vertex.crossProd(vertices.getLast()).norm() > MIN_SINE) {
         vertices.add(vertex);
@@ -126,8 +136,8 @@ final class GeoJson {
     return vertices;
   }
 
-  private static S2Polyline line(Value coordinates) {
-    List<S2Point> vertices = vertices(coordinates);
+  private S2Polyline line(Value coordinates) {
+    List<S2Point> vertices = vertices(coordinates, meter);
     if (vertices.size() < 2) {
       throw invalid("GeoJSON LineString must have at least 2 vertices");
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.geo;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -13,7 +14,7 @@ public abstract sealed class GeoRegion permits PlaneRegion, SphereCircle, Sphere
    *
    * @param within whether a shape must lie inside the region, or only touch it
    */
-  public static GeoRegion parse(Value argument, boolean within) {
+  public static GeoRegion parse(Value argument, boolean within, WorkMeter meter) {
     if (!argument.isDocument()) {
       throw GeoJson.invalid("geometry must be an object");
     }
@@ -25,7 +26,7 @@ public abstract sealed class GeoRegion permits PlaneRegion, SphereCircle, Sphere
         if (region != null) {
           throw GeoJson.invalid("a geo query doesn't accept multiple shapes");
         }
-        region = shape(field.name(), field.value(), within);
+        region = shape(field.name(), field.value(), within, meter);
       }
     }
     if (region == null) {
@@ -37,13 +38,13 @@ public abstract sealed class GeoRegion permits PlaneRegion, SphereCircle, Sphere
     return region;
   }
 
-  private static GeoRegion shape(String specifier, Value shape, boolean within) {
+  private static GeoRegion shape(String specifier, Value shape, boolean within, WorkMeter meter) {
     if (!shape.isDocument() && !shape.isArray()) {
       throw GeoJson.invalid("unknown geo specifier: " + specifier + ": " + shape);
     }
     List<Value> parts = shape.doc().values();
     return switch (specifier) {
-      case "$geometry" -> new SphereRegion(shape, within);
+      case "$geometry" -> new SphereRegion(shape, within, meter);
       case "$box" -> PlaneRegion.box(parts);
       case "$polygon" -> PlaneRegion.polygon(parts);
       case "$center" -> PlaneRegion.circle(centre(parts), radius(parts));
@@ -68,8 +69,8 @@ public abstract sealed class GeoRegion permits PlaneRegion, SphereCircle, Sphere
   }
 
   /** Whether the value is a valid shape that meets the condition. */
-  public final boolean matches(Value value) {
-    Geometry shape = Geometry.storedOrNull(value);
+  public final boolean matches(Value value, WorkMeter meter) {
+    Geometry shape = Geometry.storedOrNull(value, meter);
     return shape != null && matches(shape);
   }
 

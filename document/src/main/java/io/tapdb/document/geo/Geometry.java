@@ -13,9 +13,11 @@ import com.google.common.geometry.S2Region;
 import com.google.common.geometry.S2ShapeIndex;
 import com.google.common.geometry.S2ShapeIndexRegion;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +27,9 @@ import java.util.stream.Stream;
  */
 public final class Geometry {
   private static final RecentShapes RECENT = new RecentShapes(4 << 20);
+
+  private static final int WORK_PER_POINT = 256;
+  private static final int WORK_PER_SHAPE = 4096;
 
   private final Position position;
   private final List<S2Point> points;
@@ -53,17 +58,29 @@ public final class Geometry {
    * @throws TapdbException with the reason if the value is neither
    */
   static Geometry stored(Value value) {
+    return stored(value, WorkMeter.NONE);
+  }
+
+  private static Geometry stored(Value value, WorkMeter meter) {
     if (!value.isDocument() && !value.isArray()) {
       throw GeoJson.invalid("geo element must be an array or object: " + value);
     }
-    return Position.isPair(value) ? of(Position.parse(value, true)) : RECENT.parse(value.doc());
+    return Position.isPair(value)
+        ? of(Position.parse(value, true))
+        : RECENT.parse(value.doc(), meter);
   }
 
   /** Like {@link #stored}, but null if the value is not a valid shape. */
   static Geometry storedOrNull(Value value) {
+    return storedOrNull(value, WorkMeter.NONE);
+  }
+
+  static Geometry storedOrNull(Value value, WorkMeter meter) {
     try {
-      return value.isDocument() || value.isArray() ? stored(value) : null;
+      return value.isDocument() || value.isArray() ? stored(value, meter) : null;
     } catch (TapdbException invalid) {
+      // unless the request has been stopped
+      meter.checkNow();
       return null;
     }
   }
@@ -117,27 +134,32 @@ public final class Geometry {
   }
 
   /** Whether both have a point in common. */
-  boolean intersects(Geometry other) {
-    if (other.points.stream().anyMatch(this::touches) || points.stream().anyMatch(other::touches)) {
-      return true;
-    }
-    if (!lines.isEmpty()
-        && (other.lines.stream().anyMatch(this::isCrossedBy)
-            || lines.stream().anyMatch(other::overlaps))) {
-      return true;
-    }
-    for (S2Polygon polygon : other.polygons) {
-      if (polygons.stream().anyMatch(polygon::intersects)) {
+  boolean intersects(Geometry other, WorkMeter meter) {
+    return any(other.points, this::touches, meter)
+        || any(points, other::touches, meter)
+        || (!lines.isEmpty()
+            && (any(other.lines, line -> isCrossedBy(line, meter), meter)
+                || any(lines, line -> other.overlaps(line, meter), meter)))
+        || any(other.polygons, polygon -> any(polygons, polygon::intersects, meter), meter)
+        || any(other.lines, line -> overlaps(line, meter), meter);
+  }
+
+  /** Tests the parts one by one, since a call of S2 cannot be interrupted. */
+  private static <T> boolean any(List<T> parts, Predicate<T> test, WorkMeter meter) {
+    for (T part : parts) {
+      meter.count(part instanceof S2Point ? WORK_PER_POINT : WORK_PER_SHAPE);
+      if (test.test(part)) {
         return true;
       }
     }
-    return other.lines.stream().anyMatch(this::overlaps);
+    return false;
   }
 
   /** Asks the index, since comparing all pairs of edges takes minutes for long lines. */
-  private boolean isCrossedBy(S2Polyline line) {
+  private boolean isCrossedBy(S2Polyline line, WorkMeter meter) {
     S2EdgeQuery edges = new S2EdgeQuery(index());
     for (int i = 1; i < line.numVertices(); i++) {
+      meter.step();
       for (S2EdgeQuery.Edges crossed :
           edges.getCrossings(line.vertex(i - 1), line.vertex(i)).values()) {
         if (!crossed.isEmpty()) {
@@ -148,28 +170,19 @@ public final class Geometry {
     return false;
   }
 
-  private boolean overlaps(S2Polyline line) {
-    return polygons.stream().anyMatch(polygon -> !polygon.intersectWithPolyline(line).isEmpty());
+  private boolean overlaps(S2Polyline line, WorkMeter meter) {
+    return any(polygons, polygon -> !polygon.intersectWithPolyline(line).isEmpty(), meter);
   }
 
   /** Whether each part of the other shape lies in one part of this one. */
-  boolean contains(Geometry other) {
-    for (S2Point point : other.points) {
-      if (!touches(point)) {
-        return false;
-      }
-    }
-    for (S2Polyline line : other.lines) {
-      if (polygons.stream().noneMatch(polygon -> polygon.subtractFromPolyline(line).isEmpty())) {
-        return false;
-      }
-    }
-    for (S2Polygon inner : other.polygons) {
-      if (polygons.stream().noneMatch(polygon -> polygon.contains(inner))) {
-        return false;
-      }
-    }
-    return true;
+  boolean contains(Geometry other, WorkMeter meter) {
+    Predicate<S2Polyline> lineLeaves =
+        line -> !any(polygons, polygon -> polygon.subtractFromPolyline(line).isEmpty(), meter);
+    Predicate<S2Polygon> polygonLeaves =
+        inner -> !any(polygons, polygon -> polygon.contains(inner), meter);
+    return !any(other.points, point -> !touches(point), meter)
+        && !any(other.lines, lineLeaves, meter)
+        && !any(other.polygons, polygonLeaves, meter);
   }
 
   /** The angle in radians to the nearest point of this shape. */

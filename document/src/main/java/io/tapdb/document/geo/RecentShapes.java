@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.geo;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -29,13 +30,13 @@ final class RecentShapes {
   }
 
   /** Parses stored GeoJSON, unless it is known. */
-  Geometry parse(Doc geoJson) {
+  Geometry parse(Doc geoJson, WorkMeter meter) {
     if (geoJson.length() < MIN_BYTES || geoJson.length() > maxBytes) {
-      return GeoJson.parse(geoJson, false);
+      return GeoJson.parse(geoJson, false, meter);
     }
     Geometry shape = get(ByteBuffer.wrap(geoJson.bytes(), geoJson.offset(), geoJson.length()));
     if (shape == null) {
-      shape = GeoJson.parse(geoJson, false);
+      shape = GeoJson.parse(geoJson, false, meter);
       put(ByteBuffer.wrap(geoJson.toByteArray()), shape);
     }
     return shape;

@@ -1,23 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.geo;
 
+import com.google.common.geometry.S2ContainsPointQuery;
 import com.google.common.geometry.S2Error;
 import com.google.common.geometry.S2Loop;
 import com.google.common.geometry.S2Point;
 import com.google.common.geometry.S2Polygon;
+import com.google.common.geometry.S2Shape;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Validates the rings of GeoJSON polygons, and makes polygons of them. */
 final class Rings {
   private Rings() {}
 
   /** The area inside the first ring and outside the others; a ring encloses its smaller side. */
-  static S2Polygon polygon(Value coordinates) {
+  static S2Polygon polygon(Value coordinates, WorkMeter meter) {
     List<S2Loop> loops = new ArrayList<>();
     for (Value ring : GeoJson.members(coordinates, "Polygon coordinates")) {
-      S2Loop loop = loop(ring);
+      S2Loop loop = loop(ring, meter);
       loop.normalize();
       if (!loops.isEmpty() && !loops.getFirst().contains(loop)) {
         throw GeoJson.invalid(
@@ -28,36 +33,65 @@ final class Rings {
       }
       loops.add(loop);
     }
-    S2Polygon polygon = new S2Polygon(loops);
-    if (polygon.numLoops() > 1) {
-      checkHoles(polygon);
+    if (loops.size() == 1) {
+      return new S2Polygon(loops);
     }
+    S2Polygon polygon = withHoles(loops.getFirst(), loops.subList(1, loops.size()));
+    checkCrossings(polygon);
+    checkNesting(polygon, meter);
     return polygon;
   }
 
-  private static void checkHoles(S2Polygon polygon) {
+  /** Tells S2 how the loops are nested; to find out, it would compare each with all others. */
+  private static S2Polygon withHoles(S2Loop shell, List<S2Loop> holes) {
+    Map<S2Loop, List<S2Loop>> children = new IdentityHashMap<>();
+    children.put(null, List.of(shell));
+    children.put(shell, holes.stream().sorted().toList());
+    holes.forEach(hole -> children.put(hole, List.of()));
+    S2Polygon polygon = new S2Polygon();
+    polygon.initWithNestedLoops(children);
+    return polygon;
+  }
+
+  private static void checkCrossings(S2Polygon polygon) {
+    // S2 checks crossings, then depths, then all pairs of loops; a wrong depth stops it before
+    // those
     S2Error error = new S2Error();
-    if (polygon.findValidationError(error)) {
+    polygon.loop(0).setDepth(-1);
+    boolean failed = polygon.findValidationError(error);
+    polygon.loop(0).setDepth(0);
+    if (failed && error.code() != S2Error.Code.POLYGON_INVALID_LOOP_DEPTH) {
       throw GeoJson.invalid("Polygon isn't valid: " + error.text());
     }
+  }
+
+  /** No loops cross, so a hole inside another has all its vertices in or on that one. */
+  private static void checkNesting(S2Polygon polygon, WorkMeter meter) {
+    S2ContainsPointQuery query =
+        new S2ContainsPointQuery(polygon.index(), S2ContainsPointQuery.Options.CLOSED);
     for (int i = 1; i < polygon.numLoops(); i++) {
-      if (polygon.loop(i).depth() != 1) {
-        throw GeoJson.invalid("Polygon interior loops cannot be nested");
+      S2Loop hole = polygon.loop(i);
+      for (S2Shape around : query.getContainingShapes(hole.vertex(0))) {
+        meter.step();
+        if (around != hole && around != polygon.loop(0) && ((S2Loop) around).containsNested(hole)) {
+          throw GeoJson.invalid("Polygon interior loops cannot be nested");
+        }
       }
     }
   }
 
   /** The area to the left of a single ring, however large it is. */
-  static S2Polygon leftOf(Value coordinates) {
+  static S2Polygon leftOf(Value coordinates, WorkMeter meter) {
     List<Value> rings = GeoJson.members(coordinates, "Polygon coordinates");
     if (rings.size() > 1) {
       throw GeoJson.invalid("Only one simple loop is allowed in a big polygon");
     }
-    return new S2Polygon(loop(rings.getFirst()));
+    return new S2Polygon(loop(rings.getFirst(), meter));
   }
 
-  private static S2Loop loop(Value ring) {
-    List<S2Point> vertices = GeoJson.vertices(ring);
+  private static S2Loop loop(Value ring, WorkMeter meter) {
+    meter.step();
+    List<S2Point> vertices = GeoJson.vertices(ring, meter);
     if (!vertices.getFirst().equalsPoint(vertices.getLast())) {
       throw GeoJson.invalid("Loop is not closed, first vertex does not equal last vertex");
     }

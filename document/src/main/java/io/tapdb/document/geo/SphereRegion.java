@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.geo;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 
@@ -8,12 +9,14 @@ import java.util.List;
 final class SphereRegion extends GeoRegion {
   private final Geometry geometry;
   private final boolean within;
+  private final WorkMeter meter;
 
-  SphereRegion(Value shape, boolean within) {
+  SphereRegion(Value shape, boolean within, WorkMeter meter) {
+    this.meter = meter;
     this.geometry =
         Position.isPair(shape)
             ? Geometry.of(Position.parse(shape, false).checkOnSphere())
-            : GeoJson.parse(shape.doc(), true);
+            : GeoJson.parse(shape.doc(), true, meter);
     this.within = within;
     if (within && !geometry.hasArea()) {
       throw GeoJson.invalid("$geoWithin not supported with provided geometry: it has no polygon");
@@ -22,7 +25,8 @@ final class SphereRegion extends GeoRegion {
 
   @Override
   boolean matches(Geometry shape) {
-    return shape.isOnSphere() && (within ? geometry.contains(shape) : geometry.intersects(shape));
+    return shape.isOnSphere()
+        && (within ? geometry.contains(shape, meter) : geometry.intersects(shape, meter));
   }
 
   @Override

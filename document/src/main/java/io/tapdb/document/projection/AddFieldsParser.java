@@ -32,6 +32,7 @@ final class AddFieldsParser {
     while (field.next()) {
       String name = field.name();
       Value value = field.value();
+      context.operation().meter().count(prefix.length() + name.length() + 32L);
       FieldPath path = ExpressionPaths.parse(prefix + name);
       if (path.size() > ProjectionParser.MAX_DEPTH) {
         throw new TapdbException(

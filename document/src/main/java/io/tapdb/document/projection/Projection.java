@@ -58,9 +58,15 @@ public final class Projection {
   }
 
   public Doc apply(Doc document) {
+    return apply(document, new Variables(operation));
+  }
+
+  /** The same for one of many rows, whose shared arrays the variables remember. */
+  public Doc apply(Doc document, Variables variables) {
     Doc source = positional == null ? document : positional.apply(document);
-    Doc projected = root.apply(source, document, new Variables(operation));
+    Doc projected = root.apply(root.read(source), document, variables);
     for (SliceProjection slice : slices) {
+      variables.meter().pass(projected.length());
       projected = slice.apply(projected);
     }
     return projected;

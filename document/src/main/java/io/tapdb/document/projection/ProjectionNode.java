@@ -25,6 +25,8 @@ import java.util.Map;
  * Filled by a parser and immutable afterwards.
  */
 final class ProjectionNode implements ProjectionItem {
+  private static final int BYTES_PER_ITEM = 16;
+
   private final Map<String, ProjectionItem> children = new LinkedHashMap<>();
 
   /** The names of the children, for lookup by cursor. */
@@ -74,6 +76,14 @@ final class ProjectionNode implements ProjectionItem {
     }
   }
 
+  /** The document with at least the fields that this node copies. */
+  Doc read(Doc document) {
+    return inclusion
+        ? document.withAtLeast(
+            name -> children.containsKey(name) && !(children.get(name) instanceof Computed))
+        : document;
+  }
+
   boolean isInclusion() {
     return inclusion;
   }
@@ -100,6 +110,7 @@ final class ProjectionNode implements ProjectionItem {
   }
 
   private Doc project(Doc document, Doc root, Variables variables) {
+    variables.meter().pass(document.length() + (long) BYTES_PER_ITEM * items.length);
     DocWriter writer = new DocWriter(document.length());
     boolean[] found = new boolean[items.length];
     boolean[] written = new boolean[items.length];
@@ -161,6 +172,7 @@ final class ProjectionNode implements ProjectionItem {
     switch (items[i]) {
       case Computed computed -> {
         if (inclusion || !found) {
+          variables.holdInBuffer(names.get(i).length());
           writer.put(names.get(i), compute(computed, root, variables));
         }
       }

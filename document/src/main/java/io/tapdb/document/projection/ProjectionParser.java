@@ -104,6 +104,7 @@ final class ProjectionParser {
   }
 
   private FieldPath path(String prefix, String name) {
+    context.operation().meter().count(prefix.length() + name.length() + 32L);
     FieldPath path = ExpressionPaths.parse(prefix + name);
     if (path.size() > MAX_DEPTH) {
       throw new TapdbException(
@@ -245,6 +246,7 @@ final class ProjectionParser {
     }
     // the array is sliced after the fields are selected, so here its path only has to be kept
     for (FieldPath other : slicePaths) {
+      context.operation().meter().pass(0);
       if (other.overlaps(path)) {
         throw new TapdbException(
             QueryErrorCode.PATH_COLLISION_AT_END, "Path collision at " + path.text());

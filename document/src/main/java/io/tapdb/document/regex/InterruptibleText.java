@@ -72,11 +72,17 @@ final class InterruptibleText implements CharSequence {
 
   @Override
   public int length() {
+    look();
     return length;
   }
 
   @Override
   public char charAt(int index) {
+    look();
+    return ascii != null ? (char) ascii[start + index] : decoded.charAt(index);
+  }
+
+  private void look() {
     if (++looks >= LOOKS_BETWEEN_CHECKS) {
       looks = 0;
       operation.checkForInterrupt();
@@ -87,7 +93,6 @@ final class InterruptibleText implements CharSequence {
                 + " text");
       }
     }
-    return ascii != null ? (char) ascii[start + index] : decoded.charAt(index);
   }
 
   @Override

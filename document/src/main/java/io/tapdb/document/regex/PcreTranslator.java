@@ -22,10 +22,14 @@ final class PcreTranslator {
   private static final Pattern COUNT = Pattern.compile("\\{[0-9]+(?:,[0-9]*)?\\}");
   private static final String SPACES = " \t\n\u000b\f\r\u0085\u200e\u200f\u2028\u2029";
 
+  /** As in PCRE. */
+  private static final int MAX_DEPTH = 250;
+
   private final PatternReader text;
   private final PcreCharacterClasses sets;
   private final PcreReferences references;
   private final StringBuilder java = new StringBuilder();
+  private final Probes probes = new Probes(java);
 
   /** For each open group, whether the extended option was set before it. */
   private final Deque<Boolean> open = new ArrayDeque<>();
@@ -105,6 +109,9 @@ final class PcreTranslator {
     if (quantifiers > 0 && !tellsGreed) {
       throw text.invalid("quantifier does not follow a repeatable item");
     }
+    if (quantifiers == 0) {
+      probes.quantifier(text.peek() != '+' && (length == 1 || text.peek(1) == '0'));
+    }
     for (int i = 0; i < length; i++) {
       java.append(text.peek(i));
     }
@@ -114,6 +121,22 @@ final class PcreTranslator {
   }
 
   private void item(char c) {
+    switch (c) {
+      case '(' -> group();
+      case ')' -> close();
+      case '|' -> {
+        text.skip(1);
+        probes.alternative();
+      }
+      default -> {
+        int start = java.length();
+        atom(c);
+        probes.item(start);
+      }
+    }
+  }
+
+  private void atom(char c) {
     switch (c) {
       case '\\' -> {
         text.skip(1);
@@ -128,12 +151,10 @@ final class PcreTranslator {
           sets.characterClass(java);
         }
       }
-      case '(' -> group();
-      case ')' -> close();
-      case '^', '$', '.', '|' -> {
+      case '^', '$', '.' -> {
         text.skip(1);
         // an empty text has a first line too
-        java.append(c == '^' && hasLines ? "(?:^|\\A)" : String.valueOf(c));
+        java.append(c == '^' && hasLines ? "(?>^|\\A)" : String.valueOf(c));
       }
       default -> PcreCharacterClasses.literal(text.nextCodePoint(), java);
     }
@@ -177,13 +198,20 @@ final class PcreTranslator {
   }
 
   private void group() {
+    int start = java.length();
+    int depth = open.size();
     if (references.readNamedReference(java)) {
-      return;
-    }
-    if (references.readGroupStart(java) || opensPlainly()) {
+      probes.item(start);
+    } else if (references.readGroupStart(java) || opensPlainly()) {
       open.push(extended);
     } else {
       options();
+    }
+    if (open.size() > MAX_DEPTH) {
+      throw text.invalid("parentheses are too deeply nested; the limit is " + MAX_DEPTH);
+    }
+    if (open.size() > depth) {
+      probes.opened(start);
     }
   }
 
@@ -236,7 +264,7 @@ final class PcreTranslator {
       throw text.invalid("unmatched closing parenthesis");
     }
     text.skip(1);
-    java.append(')');
+    probes.close();
     extended = open.pop();
   }
 }

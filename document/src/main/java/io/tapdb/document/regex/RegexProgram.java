@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -21,9 +22,12 @@ public final class RegexProgram {
   /** Maximum length of a pattern in UTF-8 bytes, as in MongoDB. */
   private static final int MAX_BYTES = 32_764;
 
+  private static final int WORK_PER_COMPILED_CHARACTER = 64;
+
   private final String pattern;
   private final String options;
   private final Operation operation;
+  private final WorkMeter meter;
   private final Pattern compiled;
   private final boolean movesStart;
   private final LiteralPrefix prefix;
@@ -33,6 +37,8 @@ public final class RegexProgram {
     this.pattern = pattern;
     this.options = options;
     this.operation = operation;
+    this.meter = operation.meter();
+    meter.count((long) WORK_PER_COMPILED_CHARACTER * pattern.length());
     int flags = flags(options);
     PcreTranslator.Translated translated = translate(pattern, options);
     this.compiled = compile(translated.java(), flags);
@@ -146,8 +152,11 @@ public final class RegexProgram {
   }
 
   private <T> T run(CharSequence text, Function<Matcher, T> search) {
+    // the text only counts the looks of one long search
+    meter.step();
     try {
-      return search.apply(compiled.matcher(text));
+      // with transparent bounds, each lookahead asks the text for its length
+      return search.apply(compiled.matcher(text).useTransparentBounds(true));
     } catch (StackOverflowError tooDeep) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,

@@ -41,7 +41,12 @@ final class ArrayKeywords {
   record UniqueItems() implements Keyword {
     @Override
     public boolean accepts(Value value, Variables work) {
-      return !value.isArray() || !new SortedValues(value.doc(), work).hasDuplicate();
+      work.enter();
+      try {
+        return !value.isArray() || !new SortedValues(value.doc(), work).hasDuplicate();
+      } finally {
+        work.leave();
+      }
     }
   }
 

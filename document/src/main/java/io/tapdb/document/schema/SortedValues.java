@@ -16,14 +16,17 @@ import java.util.stream.IntStream;
 
 /** The elements of an array with the equality of JSON, which ignores the order of fields. */
 final class SortedValues {
+  private static final int ELEMENT_BYTES = 8;
+
   private final List<Value> values = new ArrayList<>();
 
   SortedValues(Doc array, Variables work) {
     FieldCursor element = array.fields();
     while (element.next()) {
+      work.holdInBuffer(ELEMENT_BYTES + element.elementEnd() - element.elementStart());
       values.add(withSortedFields(element.value(), work));
     }
-    values.sort(counting(BsonOrder.COMPARATOR, work));
+    values.sort(work.meter().counting(BsonOrder.COMPARATOR));
   }
 
   boolean contains(Value value, Variables work) {

@@ -3,6 +3,7 @@ package io.tapdb.document.text;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
@@ -71,8 +72,13 @@ public final class TextFields {
    * @throws TapdbException if it names an unknown language, or has too many terms
    */
   public Map<String, Double> scores(Doc document) {
+    return scores(document, WorkMeter.NONE);
+  }
+
+  /** The same, with the work counted. */
+  public Map<String, Double> scores(Doc document, WorkMeter meter) {
     Map<String, Double> scores = new HashMap<>();
-    passages(document, passage -> score(passage, scores));
+    passages(document, passage -> score(passage, scores, meter));
     return scores;
   }
 
@@ -80,9 +86,10 @@ public final class TextFields {
    * Adds the scores of one string. Each repetition of a term counts half as much as the one before,
    * and a term counts up to twice as much as its share of the string grows.
    */
-  private static void score(Passage passage, Map<String, Double> scores) {
+  private static void score(Passage passage, Map<String, Double> scores, WorkMeter meter) {
+    meter.pass(passage.text().length());
     Map<String, Integer> counts = new HashMap<>();
-    new Tokenizer(passage.language(), Sensitivity.NONE)
+    new Tokenizer(passage.language(), Sensitivity.NONE, meter)
         .terms(
             passage.text(),
             term -> {

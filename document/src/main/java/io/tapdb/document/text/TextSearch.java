@@ -2,6 +2,7 @@
 package io.tapdb.document.text;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import java.util.ArrayList;
@@ -21,21 +22,25 @@ import java.util.function.Predicate;
  * negated terms and phrases.
  */
 public final class TextSearch {
+  private static final int SHORT_PHRASE = 8;
+
   private final TextFields fields;
+  private final WorkMeter meter;
   private final Sensitivity sensitivity;
   private final SearchString parts;
   private final NavigableSet<String> indexTerms;
   private final NavigableSet<String> terms;
   private final NavigableSet<String> negatedTerms;
 
-  public TextSearch(TextQuery query, TextFields fields) {
+  public TextSearch(TextQuery query, TextFields fields, WorkMeter meter) {
+    this.meter = meter;
     TextLanguage language = query.language() == null ? fields.defaultLanguage() : query.language();
     this.fields = fields;
     this.sensitivity = new Sensitivity(query.caseSensitive(), query.diacriticSensitive());
     this.parts = new SearchString(query.search());
-    this.indexTerms = terms(parts.wanted, new Tokenizer(language, Sensitivity.NONE));
-    this.terms = terms(parts.wanted, new Tokenizer(language, sensitivity));
-    this.negatedTerms = terms(parts.unwanted, new Tokenizer(language, sensitivity));
+    this.indexTerms = terms(parts.wanted, new Tokenizer(language, Sensitivity.NONE, meter));
+    this.terms = terms(parts.wanted, new Tokenizer(language, sensitivity, meter));
+    this.negatedTerms = terms(parts.unwanted, new Tokenizer(language, sensitivity, meter));
   }
 
   private static NavigableSet<String> terms(CharSequence words, Tokenizer tokenizer) {
@@ -51,7 +56,8 @@ public final class TextSearch {
 
   /** The sum of the scores that the document has for the terms; 0 if it has none of them. */
   public double score(Doc document) {
-    Map<String, Double> scores = fields.scores(document);
+    Map<String, Double> scores = fields.scores(document, meter);
+    meter.pass(indexTerms.size() * 64L);
     double sum = 0;
     for (String term : indexTerms) {
       sum += scores.getOrDefault(term, 0.0);
@@ -77,7 +83,7 @@ public final class TextSearch {
   private boolean hasRightTerms(List<TextFields.Passage> passages) {
     Set<String> present = new HashSet<>();
     for (TextFields.Passage passage : passages) {
-      new Tokenizer(passage.language(), sensitivity).terms(passage.text(), present::add);
+      new Tokenizer(passage.language(), sensitivity, meter).terms(passage.text(), present::add);
     }
     return !Collections.disjoint(present, terms) && Collections.disjoint(present, negatedTerms);
   }
@@ -92,7 +98,8 @@ public final class TextSearch {
       Predicate<String> occurs =
           phrase -> {
             operation.checkForInterrupt();
-            return text.contains(sensitivity.normalize(phrase, passage.language()));
+            meter.pass(text.length());
+            return contains(text, sensitivity.normalize(phrase, passage.language()));
           };
       if (parts.negatedPhrases.stream().anyMatch(occurs)) {
         return false;
@@ -100,6 +107,31 @@ public final class TextSearch {
       absent.removeIf(occurs);
     }
     return absent.isEmpty();
+  }
+
+  /** Knuth, Morris and Pratt; {@link String#contains} may take the product of both lengths. */
+  private static boolean contains(String text, String phrase) {
+    if (phrase.length() <= SHORT_PHRASE) {
+      return text.contains(phrase);
+    }
+    int[] borders = new int[phrase.length()];
+    for (int i = 1; i < phrase.length(); i++) {
+      borders[i] = extended(borders[i - 1], phrase.charAt(i), phrase, borders);
+    }
+    int matched = 0;
+    for (int i = 0; i < text.length() && matched < phrase.length(); i++) {
+      matched = extended(matched, text.charAt(i), phrase, borders);
+    }
+    return matched == phrase.length();
+  }
+
+  /** How many characters of the phrase match after one more character of the text. */
+  private static int extended(int matched, char next, String phrase, int[] borders) {
+    int length = matched;
+    while (length > 0 && phrase.charAt(length) != next) {
+      length = borders[length - 1];
+    }
+    return phrase.charAt(length) == next ? length + 1 : 0;
   }
 
   /** The parsed query, as shown by {@code explain}. */

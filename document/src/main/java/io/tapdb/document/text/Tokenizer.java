@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.text;
 
+import io.tapdb.document.WorkMeter;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -13,12 +14,15 @@ final class Tokenizer {
   private static final int LONGEST_WORD = 128;
 
   private static final int KEPT_OF_LONG_WORD = 32;
+  private static final int WORK_PER_CHARACTER = 16;
 
   private final TextLanguage language;
   private final Sensitivity sensitivity;
   private final Lexicon lexicon;
+  private final WorkMeter meter;
 
-  Tokenizer(TextLanguage language, Sensitivity sensitivity) {
+  Tokenizer(TextLanguage language, Sensitivity sensitivity, WorkMeter meter) {
+    this.meter = meter;
     this.language = language;
     this.sensitivity = sensitivity;
     this.lexicon = new Lexicon(language);
@@ -40,6 +44,7 @@ final class Tokenizer {
 
   /** The term of a word; empty if it has none. */
   private String term(String word) {
+    meter.count((long) WORK_PER_CHARACTER * word.length());
     String folded = Characters.foldCase(word, language);
     if (lexicon.isStopWord(folded)) {
       return "";

@@ -61,6 +61,7 @@ final class AddToSet extends Modifier {
               + "' has non-array type "
               + BsonTypes.name(old.type()));
     }
+    run.meter().pass(candidates.size());
     boolean[] present = new boolean[candidates.size()];
     int count = 0;
     FieldCursor element = old.doc().fields();

@@ -25,6 +25,9 @@ final class ElementsNode implements PathNode {
    */
   record Selection(ArrayFilter filter, PathNode node) {}
 
+  /** Each element may match another combination of filters. */
+  private static final int MAX_MERGED = 64;
+
   private final List<Selection> selections;
 
   ElementsNode(List<Selection> selections) {
@@ -54,6 +57,7 @@ final class ElementsNode implements PathNode {
     for (int index = 0; element.next(); index++) {
       Value was = element.value();
       run.enter(index);
+      run.meter().pass(was.length());
       PathNode node = nodeFor(was, merged, run);
       Value now = node == null ? was : filled(was, node.apply(was, run));
       run.leave();
@@ -85,6 +89,9 @@ final class ElementsNode implements PathNode {
     }
     if (matching.isEmpty()) {
       return null;
+    }
+    if (merged.size() >= MAX_MERGED) {
+      merged.clear();
     }
     return merged.computeIfAbsent(
         matching,

@@ -70,6 +70,7 @@ final class FieldsNode implements PathNode {
 
   @Override
   public Value apply(Value old, UpdateRun run) {
+    run.meter().pass(old.length());
     if (matched != null) {
       return withMatchedIndex(run).apply(old, run);
     }
@@ -134,6 +135,9 @@ final class FieldsNode implements PathNode {
     run.enter(names.get(i));
     Value now = nodes[i].apply(old, run);
     run.leave();
+    if (old.isMissing() && !now.isMissing()) {
+      run.grow(names.get(i).length());
+    }
     return now;
   }
 
@@ -230,7 +234,10 @@ final class FieldsNode implements PathNode {
             "can't backfill more than " + MAX_PADDING + " elements");
       }
       while (count < indexes[i]) {
+        long before = edits.size();
         edits.appendElement(count++, Value.NULL);
+        run.grow(edits.size() - before);
+        run.meter().pass(0);
       }
       edits.appendElement(count++, now);
       run.checkSize(edits);

@@ -16,12 +16,14 @@ record LeafNode(String path, int parts, Modifier modifier) implements PathNode {
   @Override
   public Value apply(Value old, UpdateRun run) {
     Value now = modifier.apply(old, run);
+    run.meter().pass((long) old.length() + now.length());
     if (now == old || now.sameBytes(old)) {
       return old;
     }
     if (modifier.creates() && !now.isMissing()) {
       checkStorable(now, run);
     }
+    run.grow(now.length() - old.length());
     return now;
   }
 
@@ -35,6 +37,7 @@ record LeafNode(String path, int parts, Modifier modifier) implements PathNode {
 
   @Override
   public void blocked(String part, Value blocker, UpdateRun run) {
+    run.meter().pass(0);
     switch (modifier.whenBlocked(blocker, run)) {
       case IGNORE -> {}
       case REFUSE_TO_CREATE ->

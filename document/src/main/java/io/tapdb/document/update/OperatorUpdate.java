@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.update;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
@@ -12,8 +13,10 @@ final class OperatorUpdate implements Update {
   private final FieldsNode onUpdate;
   private final FieldsNode onInsert;
   private final boolean needsMatchedIndex;
+  private final Operation operation;
 
-  OperatorUpdate(UpdateTree tree) {
+  OperatorUpdate(UpdateTree tree, Operation operation) {
+    this.operation = operation;
     this.onUpdate = tree.freeze(false);
     this.onInsert = tree.hasOnlyOnInsert() ? tree.freeze(true) : onUpdate;
     this.needsMatchedIndex = tree.hasMatched();
@@ -23,7 +26,10 @@ final class OperatorUpdate implements Update {
   public Doc apply(Doc old, UpdateContext context) {
     FieldsNode tree = context.inserting() ? onInsert : onUpdate;
     Value was = Value.of(old);
-    Value now = tree.apply(was, new UpdateRun(old, context));
+    Value now;
+    try (UpdateRun run = new UpdateRun(old, context, operation)) {
+      now = tree.apply(was, run);
+    }
     if (now == was || now.sameBytes(was)) {
       return old;
     }

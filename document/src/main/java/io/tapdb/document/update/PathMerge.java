@@ -13,11 +13,14 @@ import java.util.NavigableMap;
  * operators for one path are a conflict.
  */
 final class PathMerge {
+  private static final int WORK_PER_CHILD = 64;
+
   private PathMerge() {}
 
   static PathNode merge(PathNode a, PathNode b, UpdateRun run) {
     if (a instanceof FieldsNode left && b instanceof FieldsNode right) {
       NavigableMap<String, PathNode> children = left.children();
+      run.meter().count((long) WORK_PER_CHILD * children.size());
       for (Map.Entry<String, PathNode> child : right.children().entrySet()) {
         run.enter(child.getKey());
         children.merge(child.getKey(), child.getValue(), (x, y) -> merge(x, y, run));
@@ -37,6 +40,7 @@ final class PathMerge {
       ElementsNode left, ElementsNode right, UpdateRun run) {
     List<ElementsNode.Selection> all = new ArrayList<>(left.selections());
     for (ElementsNode.Selection added : right.selections()) {
+      run.meter().count(all.size());
       int same = 0;
       while (same < all.size() && all.get(same).filter() != added.filter()) {
         same++;

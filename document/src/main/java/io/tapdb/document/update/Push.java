@@ -21,6 +21,8 @@ final class Push extends Modifier {
     static final Clauses NONE = new Clauses(null, null, null);
   }
 
+  private static final int ELEMENT_BYTES = 40;
+
   private final List<Value> added;
   private final Clauses clauses;
   private final int nesting;
@@ -39,6 +41,7 @@ final class Push extends Modifier {
 
   @Override
   Value apply(Value old, UpdateRun run) {
+    run.meter().pass(added.size());
     if (!old.isMissing() && !old.isArray()) {
       throw Operand.bad(
           "The field '"
@@ -51,7 +54,11 @@ final class Push extends Modifier {
     if (old.isMissing()) {
       return rebuilt(new ArrayList<>(), 64);
     }
-    return clauses.equals(Clauses.NONE) ? appended(old) : rebuilt(old.doc().values(), old.length());
+    if (onlyAppends()) {
+      return appended(old);
+    }
+    run.borrow((long) ELEMENT_BYTES * old.doc().size() + old.length());
+    return rebuilt(old.doc().values(), old.length());
   }
 
   @Override

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.update;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -39,7 +42,10 @@ final class PushParser {
     Push.Clauses clauses =
         new Push.Clauses(
             whole(given.get("$position"), "$position"),
-            sort(given.get("$sort"), operand.options().order()),
+            sort(
+                given.get("$sort"),
+                operand.options().order(),
+                operand.options().language().operation().meter()),
             whole(given.get("$slice"), "$slice"));
     return new Push(each.doc().values(), clauses);
   }
@@ -58,7 +64,7 @@ final class PushParser {
     return Numbers.toLong(value);
   }
 
-  private static Comparator<Value> sort(Value sort, Comparator<Value> order) {
+  private static Comparator<Value> sort(Value sort, Comparator<Value> order, WorkMeter meter) {
     if (sort == null) {
       return null;
     }
@@ -70,16 +76,22 @@ final class PushParser {
           "The $sort is invalid: use 1/-1 to sort the whole element, "
               + "or {field:1/-1} to sort embedded fields");
     }
-    Comparator<Value> all = null;
+    List<Comparator<Value>> all = new ArrayList<>();
     FieldCursor field = sort.doc().fields();
     while (field.next()) {
-      Comparator<Value> next = byPath(checked(field.name()), directed(order, field.value()));
-      all = all == null ? next : all.thenComparing(next);
+      all.add(meter.counting(byPath(checked(field.name()), directed(order, field.value()))));
     }
-    if (all == null) {
+    if (all.isEmpty()) {
       throw Operand.bad("The $sort pattern is empty when it should be a set of fields.");
     }
-    return all;
+    // a chain of thenComparing would recurse once for each field
+    return (a, b) -> {
+      int result = 0;
+      for (int i = 0; result == 0 && i < all.size(); i++) {
+        result = all.get(i).compare(a, b);
+      }
+      return result;
+    };
   }
 
   private static Comparator<Value> directed(Comparator<Value> order, Value direction) {

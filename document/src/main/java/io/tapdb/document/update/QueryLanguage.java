@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.update;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import java.util.function.Predicate;
@@ -21,4 +22,9 @@ public interface QueryLanguage {
    * @throws io.tapdb.document.TapdbException when it is malformed
    */
   UnaryOperator<Doc> pipeline(Value stages);
+
+  /** The operation for which updates are applied. */
+  default Operation operation() {
+    return Operation.UNSTOPPABLE;
+  }
 }

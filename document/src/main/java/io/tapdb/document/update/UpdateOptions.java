@@ -19,6 +19,7 @@ public record UpdateOptions(
     QueryLanguage language, Comparator<Value> order, List<Doc> arrayFilters, boolean multi) {
   public UpdateOptions {
     arrayFilters = List.copyOf(arrayFilters);
+    order = language.operation().meter().counting(order);
   }
 
   /** The options of a statement that updates one document, without array filters and collation. */

@@ -42,7 +42,7 @@ final class UpdateParser {
 
   private static Update operators(Doc document, UpdateOptions options) {
     ArrayFilters filters = ArrayFilters.parse(options);
-    UpdateTree tree = new UpdateTree(filters);
+    UpdateTree tree = new UpdateTree(filters, options.language().operation().meter());
     FieldCursor operator = document.fields();
     while (operator.next()) {
       Operators.Parser parser = Operators.named(operator.name());
@@ -60,7 +60,7 @@ final class UpdateParser {
       }
     }
     filters.requireAllUsed(document);
-    return new OperatorUpdate(tree);
+    return new OperatorUpdate(tree, options.language().operation());
   }
 
   private static void require(boolean holds, String message) {

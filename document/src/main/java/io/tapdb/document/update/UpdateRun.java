@@ -2,7 +2,10 @@
 package io.tapdb.document.update;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.FieldCursor;
@@ -13,7 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The application of an update to one document: the document, the context and the current path. */
-final class UpdateRun {
+final class UpdateRun implements AutoCloseable {
   /**
    * Factor by which intermediate results may exceed the size limit, as a later operator may shrink
    * the document again.
@@ -27,6 +30,11 @@ final class UpdateRun {
 
   private final Doc root;
   private final UpdateContext context;
+  private final WorkMeter meter;
+  private final MemoryClaim claim;
+
+  /** The bytes that the update has added so far. */
+  private long addedBytes;
 
   /** The names of the fields on the current path; null for an array element. */
   private String[] names = new String[8];
@@ -37,7 +45,9 @@ final class UpdateRun {
   private int lookups;
   private Map<String, Value> fields;
 
-  UpdateRun(Doc root, UpdateContext context) {
+  UpdateRun(Doc root, UpdateContext context, Operation operation) {
+    this.meter = operation.meter();
+    this.claim = new MemoryClaim(operation);
     this.root = root;
     this.context = context;
   }
@@ -49,6 +59,7 @@ final class UpdateRun {
 
   /** The value at a path of the document before the update. */
   Value before(FieldPath path) {
+    meter.pass(root.length());
     if (fields == null && ++lookups <= FEW_LOOKUPS) {
       return path.valueIn(root);
     }
@@ -71,6 +82,7 @@ final class UpdateRun {
   }
 
   void enter(String field) {
+    meter.pass(0);
     if (depth == names.length) {
       names = Arrays.copyOf(names, depth * 2);
       indexes = Arrays.copyOf(indexes, depth * 2);
@@ -129,5 +141,33 @@ final class UpdateRun {
                 ? "Document to upsert is larger than "
                 : "Resulting document after update is larger than ")
             + context.limits().maxBytes());
+  }
+
+  WorkMeter meter() {
+    return meter;
+  }
+
+  /**
+   * Counts bytes that are about to be added to the document. The limit applies to all parts
+   * together, since the new parts are all held until their parent is built.
+   */
+  void grow(long bytes) {
+    if (bytes > 0) {
+      addedBytes += bytes;
+      if (addedBytes > context.limits().maxBytes()) {
+        throw tooLarge(context);
+      }
+      claim.resizeForBuffer(addedBytes);
+    }
+  }
+
+  /** Counts memory that one operator is about to use, until the document next grows. */
+  void borrow(long bytes) {
+    claim.resize(MemoryClaim.BUFFER_FACTOR * addedBytes + bytes);
+  }
+
+  @Override
+  public void close() {
+    claim.close();
   }
 }

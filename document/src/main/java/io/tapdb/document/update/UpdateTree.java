@@ -3,6 +3,7 @@ package io.tapdb.document.update;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldPath;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +23,13 @@ final class UpdateTree {
   private record Leaf(LeafNode node, boolean onlyOnInsert) implements Branch {}
 
   private final ArrayFilters filters;
+  private final WorkMeter meter;
   private final Inner root = inner(false);
   private boolean hasMatched;
   private boolean hasOnlyOnInsert;
 
-  UpdateTree(ArrayFilters filters) {
+  UpdateTree(ArrayFilters filters, WorkMeter meter) {
+    this.meter = meter;
     this.filters = filters;
   }
 
@@ -54,6 +57,7 @@ final class UpdateTree {
   }
 
   private void add(String text, Modifier modifier, boolean onlyOnInsert) {
+    meter.pass(text.length());
     FieldPath path = UpdatePaths.check(text);
     hasMatched |= UpdatePaths.hasMatched(path);
     Inner at = root;
@@ -118,6 +122,7 @@ final class UpdateTree {
         .children()
         .forEach(
             (part, branch) -> {
+              meter.pass(part.length());
               PathNode node = freeze(branch, inserting);
               if (node != null) {
                 children.put(part, node);

@@ -5,14 +5,20 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
 /**
- * An accumulator of {@code $group} over a window. Accumulators cannot remove rows, so one either
- * continues from window to window, or reads each window from its start.
+ * An accumulator of {@code $group} over a window. Its state continues from window to window if it
+ * can. Otherwise each result is computed anew: from the few rows that decide it, or else from the
+ * whole window.
  */
 final class FoldWindow extends Frame {
   private final GroupFunction function;
 
   /** The state that continues, or null. */
-  private final GroupFunction.State running;
+  private GroupFunction.State running;
+
+  private long runningBytes;
+
+  /** Finds the rows that decide a result, or null. */
+  private RankedRows ranked;
 
   /** Keeps the rows of a window that is read again and again from the start of the partition. */
   private final Partition.Reader origin;
@@ -25,20 +31,35 @@ final class FoldWindow extends Frame {
   FoldWindow(Partition partition, Bounds bounds, GroupFunction function, boolean continues) {
     super(partition, bounds);
     this.function = function;
-    this.running = bounds.isWhole() || (continues && !bounds.slides()) ? function.start() : null;
+    boolean runs = bounds.slides() ? function.removesUpTo() > 0 : bounds.isWhole() || continues;
+    this.running = runs ? function.start() : null;
+    this.ranked =
+        bounds.slides() && function.ranking() != null
+            ? new RankedRows(partition, function.ranking())
+            : null;
     this.origin = running == null && !bounds.slides() ? partition.reader() : null;
   }
 
   @Override
   void enter(Doc row) {
+    if (running != null && slides() && size() >= function.removesUpTo()) {
+      running = null;
+      partition.hold(-runningBytes);
+    }
     if (running != null) {
-      partition.hold(running.add(row, partition.variables()));
+      runningBytes += add(row, running);
+    } else if (ranked != null && !ranked.add(row, fromEnd())) {
+      ranked = null;
     }
   }
 
   @Override
   void leave(Doc row) {
-    // the next result starts from scratch
+    if (running != null) {
+      running.remove(row, partition.variables());
+    } else if (ranked != null) {
+      ranked.removeBefore(fromStart().index());
+    }
   }
 
   @Override
@@ -47,15 +68,25 @@ final class FoldWindow extends Frame {
       return running.result();
     }
     GroupFunction.State state = function.start();
-    Partition.Reader reader = slides() ? fromStart() : origin.copy();
     long held = 0;
-    for (long left = size(); left > 0; left--) {
-      long grown = state.add(reader.row(), partition.variables());
-      partition.hold(grown);
-      held += grown;
-      reader.advance();
+    if (ranked != null) {
+      for (Partition.Reader place : ranked.deciding()) {
+        held += add(place.row(), state);
+      }
+    } else {
+      Partition.Reader reader = slides() ? fromStart() : origin.copy();
+      for (long left = size(); left > 0; left--) {
+        held += add(reader.row(), state);
+        reader.advance();
+      }
     }
     partition.hold(-held);
     return state.result();
+  }
+
+  private long add(Doc row, GroupFunction.State state) {
+    long grown = state.add(row, partition.variables());
+    partition.hold(grown);
+    return grown;
   }
 }

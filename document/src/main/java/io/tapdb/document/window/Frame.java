@@ -55,6 +55,11 @@ abstract class Frame implements Column {
     return start.copy();
   }
 
+  /** A reader at the row that enters next. */
+  final Partition.Reader fromEnd() {
+    return end.copy();
+  }
+
   @Override
   public final Value next(Doc row) {
     current++;

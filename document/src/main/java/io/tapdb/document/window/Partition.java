@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.window;
 
+import io.tapdb.document.HeldMemory;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -25,6 +26,7 @@ final class Partition implements AutoCloseable {
   private final Supplier<Doc> source;
   private final WindowScan.Resources resources;
   private final Variables variables;
+  private final HeldMemory charged;
   private final List<Reader> readers = new ArrayList<>();
 
   /** The newest rows, packed with their metadata. The first {@link #dropped} of them are null. */
@@ -40,6 +42,10 @@ final class Partition implements AutoCloseable {
   private boolean ended;
   private long rowBytes;
   private long functionBytes;
+
+  /** What only makes functions faster. */
+  private long optionalBytes;
+
   private SpilledRows spilled;
 
   /**
@@ -51,6 +57,7 @@ final class Partition implements AutoCloseable {
     this.source = source;
     this.resources = resources;
     this.variables = variables;
+    this.charged = new HeldMemory(resources.operation(), "$setWindowFields");
   }
 
   /** A place in the partition that moves forward. */
@@ -73,9 +80,9 @@ final class Partition implements AutoCloseable {
       if (!hasRow()) {
         return null;
       }
-      return index < firstIndex
-          ? Metadata.unpack(spilled.rowAt(position))
-          : Metadata.unpack(held());
+      Doc row = index < firstIndex ? spilled.rowAt(position) : held();
+      variables.meter().pass(row.length());
+      return Metadata.unpack(row);
     }
 
     private Doc held() {
@@ -118,9 +125,11 @@ final class Partition implements AutoCloseable {
     Doc row = Metadata.pack(next);
     // rows always get half of the memory, or they would be spilled one by one
     long room = resources.memoryBytes() - Math.min(functionBytes, resources.memoryBytes() / 2);
-    if (rowBytes > 0 && rowBytes + row.length() > room) {
+    boolean crowded = resources.spill() != null && !charged.tryResize(inMemory() + row.length());
+    if (rowBytes > 0 && (crowded || rowBytes + row.length() > room)) {
       spill();
     }
+    charged.resize(inMemory() + row.length());
     rows.add(row.detached());
     rowBytes += row.length() + ROW_OVERHEAD;
     count++;
@@ -177,6 +186,28 @@ final class Partition implements AutoCloseable {
               + limit
               + " bytes; use smaller windows or partitions");
     }
+    if (!charged.tryResize(inMemory())) {
+      if (rowBytes > 0 && resources.spill() != null) {
+        spill();
+      }
+      charged.resize(inMemory());
+    }
+  }
+
+  /** Counts memory that a function can do without, if there is room. */
+  boolean tryHoldOptional(long bytes) {
+    boolean fits =
+        optionalBytes + bytes <= resources.memoryBytes() && charged.tryResize(inMemory() + bytes);
+    optionalBytes += fits ? bytes : 0;
+    return fits;
+  }
+
+  void releaseOptional(long bytes) {
+    optionalBytes -= bytes;
+  }
+
+  private long inMemory() {
+    return rowBytes + functionBytes + optionalBytes;
   }
 
   /** Returns a copy of a value that a function keeps instead of another, and counts its memory. */
@@ -186,7 +217,7 @@ final class Partition implements AutoCloseable {
   }
 
   long heldBytes() {
-    return rowBytes + functionBytes + (spilled == null ? 0 : spilled.heldBytes());
+    return inMemory() + (spilled == null ? 0 : spilled.heldBytes());
   }
 
   private void deleteSpilled() {
@@ -198,6 +229,7 @@ final class Partition implements AutoCloseable {
 
   @Override
   public void close() {
+    charged.close();
     deleteSpilled();
   }
 }

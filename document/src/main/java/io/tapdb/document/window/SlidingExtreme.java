@@ -32,6 +32,7 @@ final class SlidingExtreme extends ValueWindow {
     }
     while (!candidates.isEmpty()
         && Integer.signum(collation.compare(value, candidates.getLast())) * direction > 0) {
+      partition.variables().meter().pass(value.length());
       partition.hold(-bytes(candidates.removeLast()));
     }
     partition.hold(bytes(value));

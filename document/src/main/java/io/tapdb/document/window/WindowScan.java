@@ -79,6 +79,7 @@ public final class WindowScan implements AutoCloseable {
       variables.countStep();
       Value value = columns.get(i).next(row);
       result = output.with(result, i, value.isMissing() ? Value.NULL : value);
+      variables.meter().pass(result.length());
     }
     current.advance();
     partition.release();

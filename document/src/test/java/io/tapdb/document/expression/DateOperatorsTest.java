@@ -6,6 +6,7 @@ import static io.tapdb.document.expression.ExpressionFixture.fails;
 import static io.tapdb.document.expression.ExpressionFixture.gives;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.testkit.Seeds;
@@ -260,7 +261,10 @@ class DateOperatorsTest {
           assertThat(DateStrings.parse(DateStrings.iso(millis), java.time.ZoneOffset.UTC))
               .isEqualTo(millis);
           DateFormat format = DateFormat.of("%Y-%m-%d %H:%M:%S.%L %z");
-          String text = format.format(Dates.at(millis, Dates.zone(Value.of("Asia/Kathmandu"))));
+          String text =
+              format.format(
+                  Dates.at(millis, Dates.zone(Value.of("Asia/Kathmandu"))),
+                  new Variables(Operation.UNSTOPPABLE));
           if (millis > 600_000_000_000L) {
             assertThat(format.parse(text, java.time.ZoneOffset.UTC)).as(text).isEqualTo(millis);
           }

@@ -5,6 +5,7 @@ import static io.tapdb.document.QueryFixture.doc;
 import static io.tapdb.document.QueryFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ class PathWalkTest {
 
   private static String values(String path, String json, boolean through) {
     Listener listener = new Listener(through);
-    new PathWalk(FieldPath.of(path)).any(doc(json), listener, null);
+    new PathWalk(FieldPath.of(path), WorkMeter.NONE).any(doc(json), listener, null);
     return String.join(" ", listener.seen);
   }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.testkit.Seeds;
@@ -27,7 +28,7 @@ class GeometryTest {
           "[[[0, 0], [10, 0], [10, 10], [0, 10], [0, 0]], [[4, 4], [6, 4], [6, 6], [4, 6], [4, 4]]]");
 
   private static GeoRegion region(String specifier, String shape, boolean within) {
-    return GeoRegion.parse(value("{" + specifier + ": " + shape + "}"), within);
+    return GeoRegion.parse(value("{" + specifier + ": " + shape + "}"), within, WorkMeter.NONE);
   }
 
   private static double distance(String from, String shape) {
@@ -66,10 +67,10 @@ class GeometryTest {
             MultiPolygon | [[[[1, 1], [2, 1], [2, 2], [1, 1]]], [[[8, 8], [9, 8], [9, 9], [8, 8]]]] | true | true
             """)) {
       Value shape = value(Globe.geoJson(row[0], row[1]));
-      assertThat(region("$geometry", FRAME, true).matches(shape))
+      assertThat(region("$geometry", FRAME, true).matches(shape, WorkMeter.NONE))
           .as("%s within", shape)
           .hasToString(row[2]);
-      assertThat(region("$geometry", FRAME, false).matches(shape))
+      assertThat(region("$geometry", FRAME, false).matches(shape, WorkMeter.NONE))
           .as("%s intersects", shape)
           .hasToString(row[3]);
     }
@@ -79,17 +80,21 @@ class GeometryTest {
   void linesAndPointsMeet() {
     GeoRegion equator =
         region("$geometry", Globe.geoJson("LineString", "[[170, 0], [-170, 0]]"), false);
-    assertThat(equator.matches(value("[180, 0]"))).isTrue();
-    assertThat(equator.matches(value("{lng: -175, lat: 0}"))).isTrue();
-    assertThat(equator.matches(value("[0, 0]"))).isFalse();
-    assertThat(equator.matches(value(Globe.geoJson("LineString", "[[179, 1], [179, -1]]"))))
+    assertThat(equator.matches(value("[180, 0]"), WorkMeter.NONE)).isTrue();
+    assertThat(equator.matches(value("{lng: -175, lat: 0}"), WorkMeter.NONE)).isTrue();
+    assertThat(equator.matches(value("[0, 0]"), WorkMeter.NONE)).isFalse();
+    assertThat(
+            equator.matches(
+                value(Globe.geoJson("LineString", "[[179, 1], [179, -1]]")), WorkMeter.NONE))
         .isTrue();
-    assertThat(equator.matches(value(Globe.geoJson("LineString", "[[179, 1], [179, 2]]"))))
+    assertThat(
+            equator.matches(
+                value(Globe.geoJson("LineString", "[[179, 1], [179, 2]]")), WorkMeter.NONE))
         .isFalse();
     GeoRegion point = region("$geometry", Globe.geoJson("Point", "[1, 1]"), false);
-    assertThat(point.matches(value(FRAME))).isTrue();
-    assertThat(point.matches(value("[1, 1]"))).isTrue();
-    assertThat(point.matches(value("[1, 1.00001]"))).isFalse();
+    assertThat(point.matches(value(FRAME), WorkMeter.NONE)).isTrue();
+    assertThat(point.matches(value("[1, 1]"), WorkMeter.NONE)).isTrue();
+    assertThat(point.matches(value("[1, 1.00001]"), WorkMeter.NONE)).isFalse();
   }
 
   private static String circle(String type, double angle, int vertices) {
@@ -115,30 +120,35 @@ class GeometryTest {
     for (int i = 0; i < 30; i++) {
       assertThat(distance("[10, 50]", donut)).isCloseTo(0.05, within(1e-5));
       assertThat(distance("[10, 54]", donut)).isZero();
-      assertThat(region("$geometry", road, false).matches(value(donut))).isFalse();
+      assertThat(region("$geometry", road, false).matches(value(donut), WorkMeter.NONE)).isFalse();
     }
   }
 
   @Test
   void longLinesMeetOnlyWhereTheyCrossOrShareAVertex() {
     GeoRegion outer = region("$geometry", circle("LineString", 0.1, 10_000), false);
-    assertThat(outer.matches(value(circle("LineString", 0.09, 10_000)))).isFalse();
-    assertThat(outer.matches(value(Globe.geoJson("LineString", "[[10, 50], [11, 50], [40, 51]]"))))
+    assertThat(outer.matches(value(circle("LineString", 0.09, 10_000)), WorkMeter.NONE)).isFalse();
+    assertThat(
+            outer.matches(
+                value(Globe.geoJson("LineString", "[[10, 50], [11, 50], [40, 51]]")),
+                WorkMeter.NONE))
         .isTrue();
     GeoRegion road = region("$geometry", Globe.geoJson("LineString", "[[1, 1], [2, 3]]"), false);
-    assertThat(road.matches(value(Globe.geoJson("LineString", "[[2, 3], [7, 3]]")))).isTrue();
+    assertThat(road.matches(value(Globe.geoJson("LineString", "[[2, 3], [7, 3]]")), WorkMeter.NONE))
+        .isTrue();
   }
 
   @Test
   void largeShapesAreParsedAgainOnlyAfterOthersHaveTakenTheirPlace() {
     Doc first = value(circle("Polygon", 0.1, 100)).doc();
     RecentShapes recent = new RecentShapes(2L * first.length());
-    Geometry parsed = recent.parse(first);
-    assertThat(recent.parse(value(circle("Polygon", 0.2, 100)).doc())).isNotSameAs(parsed);
-    assertThat(recent.parse(first.detached())).isSameAs(parsed);
-    recent.parse(value(circle("Polygon", 0.3, 100)).doc());
-    recent.parse(value(circle("Polygon", 0.4, 100)).doc());
-    assertThat(recent.parse(first)).isNotSameAs(parsed);
+    Geometry parsed = recent.parse(first, WorkMeter.NONE);
+    assertThat(recent.parse(value(circle("Polygon", 0.2, 100)).doc(), WorkMeter.NONE))
+        .isNotSameAs(parsed);
+    assertThat(recent.parse(first.detached(), WorkMeter.NONE)).isSameAs(parsed);
+    recent.parse(value(circle("Polygon", 0.3, 100)).doc(), WorkMeter.NONE);
+    recent.parse(value(circle("Polygon", 0.4, 100)).doc(), WorkMeter.NONE);
+    assertThat(recent.parse(first, WorkMeter.NONE)).isNotSameAs(parsed);
   }
 
   @Test
@@ -155,8 +165,8 @@ class GeometryTest {
             $polygon | [[0, 0], [4, 0], [4, 4], [2, 1], [0, 4]] | [0.5, 1] | [2, 3]
             """)) {
       GeoRegion region = region(row[0], row[1], true);
-      assertThat(region.matches(value(row[2]))).as(String.join(" ", row)).isTrue();
-      assertThat(region.matches(value(row[3]))).as(String.join(" ", row)).isFalse();
+      assertThat(region.matches(value(row[2]), WorkMeter.NONE)).as(String.join(" ", row)).isTrue();
+      assertThat(region.matches(value(row[3]), WorkMeter.NONE)).as(String.join(" ", row)).isFalse();
     }
   }
 
@@ -209,7 +219,8 @@ class GeometryTest {
               .isCloseTo(angle, within(1e-11));
           GeoRegion circle =
               region("$centerSphere", "[" + Globe.pair(centre) + ", " + radius + "]", true);
-          assertThat(circle.matches(value(Globe.point(other)))).isEqualTo(angle <= radius);
+          assertThat(circle.matches(value(Globe.point(other)), WorkMeter.NONE))
+              .isEqualTo(angle <= radius);
         });
   }
 
@@ -229,14 +240,22 @@ class GeometryTest {
             Position position = Globe.around(centre, 1.2 * size, random);
             Value point = value(Globe.point(position));
             boolean inside = Globe.windsAround(ring, position);
-            assertThat(List.of(small.matches(point), reversed.matches(point), left.matches(point)))
+            assertThat(
+                    List.of(
+                        small.matches(point, WorkMeter.NONE),
+                        reversed.matches(point, WorkMeter.NONE),
+                        left.matches(point, WorkMeter.NONE)))
                 .containsOnly(inside);
-            assertThat(rest.matches(point)).isEqualTo(!inside);
+            assertThat(rest.matches(point, WorkMeter.NONE)).isEqualTo(!inside);
             assertThat(distance(Globe.point(position), Globe.polygon(ring)) == 0).isEqualTo(inside);
           }
           Position far = Globe.from(centre, 1, 2.5);
-          assertThat(rest.matches(value(Globe.polygon(Globe.star(far, 0.3, random))))).isTrue();
-          assertThat(rest.matches(value(Globe.polygon(Globe.star(centre, size, random)))))
+          assertThat(
+                  rest.matches(value(Globe.polygon(Globe.star(far, 0.3, random))), WorkMeter.NONE))
+              .isTrue();
+          assertThat(
+                  rest.matches(
+                      value(Globe.polygon(Globe.star(centre, size, random))), WorkMeter.NONE))
               .isFalse();
         });
   }
@@ -295,7 +314,7 @@ class GeometryTest {
             return;
           }
           assertThat(distance("[3, 4]", shape.toString())).isBetween(0.0, Math.PI);
-          if (region.matches(shape)) {
+          if (region.matches(shape, WorkMeter.NONE)) {
             assertThat(region.cover(grid))
                 .as("%s and %s", shape, wanted)
                 .anyMatch(

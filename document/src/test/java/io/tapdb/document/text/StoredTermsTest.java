@@ -4,6 +4,7 @@ package io.tapdb.document.text;
 import static io.tapdb.document.QueryFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.WorkMeter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ class StoredTermsTest {
 
   private static String terms(TextLanguage language, String text) {
     List<String> terms = new ArrayList<>();
-    new Tokenizer(language, Sensitivity.NONE).terms(text, terms::add);
+    new Tokenizer(language, Sensitivity.NONE, WorkMeter.NONE).terms(text, terms::add);
     return String.join(" ", terms);
   }
 

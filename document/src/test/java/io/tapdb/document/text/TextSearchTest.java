@@ -8,6 +8,7 @@ import static io.tapdb.document.QueryFixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import java.util.Map;
@@ -20,7 +21,8 @@ class TextSearchTest {
   }
 
   private static TextSearch search(String options) {
-    return new TextSearch(TextQuery.parse(value("{$search: " + options + "}")), fields("{s: 1}"));
+    return new TextSearch(
+        TextQuery.parse(value("{$search: " + options + "}")), fields("{s: 1}"), WorkMeter.NONE);
   }
 
   @Test

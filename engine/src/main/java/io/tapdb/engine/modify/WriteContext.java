@@ -82,6 +82,11 @@ public record WriteContext(
       public UnaryOperator<Doc> pipeline(Value stages) {
         return pipelines.apply(stages, parsing);
       }
+
+      @Override
+      public Operation operation() {
+        return parsing.operation();
+      }
     };
   }
 
