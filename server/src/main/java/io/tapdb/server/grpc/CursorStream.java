@@ -10,7 +10,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.replica.port.Connection;
-import io.tapdb.replica.port.ReplySink;
+import io.tapdb.server.port.DroppedReply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -23,8 +23,13 @@ final class CursorStream {
   /** Minimum time between two fetches after an empty batch. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** The size of batches while memory is tight, so that many slow readers need no refusal. */
+  private static final int TIGHT_BATCH_BYTES = 16 * 1024;
+
   private final GrpcContext context;
+  private final CallConnections.Call call;
   private final Connection connection;
+  private final int usualBatchBytes;
   private final String database;
   private final boolean json;
   private final ServerCallStreamObserver<RunReply> out;
@@ -37,11 +42,13 @@ final class CursorStream {
 
   CursorStream(
       GrpcContext context,
-      Connection connection,
+      CallConnections.Call call,
       RunRequest request,
       ServerCallStreamObserver<RunReply> out) {
     this.context = context;
-    this.connection = connection;
+    this.call = call;
+    this.connection = call.connection();
+    this.usualBatchBytes = connection.replyBytes();
     this.database = request.getDatabase();
     this.json = Payloads.isJson(request);
     this.out = out;
@@ -57,24 +64,24 @@ final class CursorStream {
 
   private void dispatch(byte[] command) {
     askedNanos = System.nanoTime();
-    interest.setOperation(
-        context
-            .dispatcher()
-            .dispatch(
-                connection,
-                database,
-                command,
-                new ReplySink() {
-                  @Override
-                  public void reply(Doc reply) {
-                    context.convert(json ? reply.length() : 0, () -> took(reply));
-                  }
+    connection.replyBytes(call.caller().memory().isTight() ? TIGHT_BATCH_BYTES : usualBatchBytes);
+    interest.setOperation(context.dispatcher().dispatch(connection, database, command, new Sink()));
+  }
 
-                  @Override
-                  public void closeConnection() {
-                    close();
-                  }
-                }));
+  private final class Sink extends ChargedSink {
+    Sink() {
+      super(context, call, json);
+    }
+
+    @Override
+    void send(Doc reply, long room) {
+      took(reply, room);
+    }
+
+    @Override
+    public void closeConnection() {
+      close();
+    }
   }
 
   private synchronized void close() {
@@ -84,7 +91,7 @@ final class CursorStream {
     }
   }
 
-  private void took(Doc reply) {
+  private void took(Doc reply, long room) {
     Value cursor = reply.get("cursor");
     long id = cursor.isDocument() ? Numbers.toLong(cursor.doc().get("id")) : 0;
     boolean late;
@@ -94,11 +101,12 @@ final class CursorStream {
         send(reply, cursor, id);
       }
     }
+    call.caller().memory().releaseReply(room);
     if (!late) {
       continueWhenRead();
     } else if (id != 0) {
       // opened while the client was disconnecting
-      kill(id, collection(cursor));
+      DroppedReply.killCursor(reply, context.dispatcher(), connection);
     }
   }
 

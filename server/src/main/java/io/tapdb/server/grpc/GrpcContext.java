@@ -2,27 +2,50 @@
 package io.tapdb.server.grpc;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.Limits;
-import io.tapdb.server.port.ByteBudget;
+import io.tapdb.server.port.Arrival;
+import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.ConnectionMemory;
 import java.util.concurrent.Executor;
 
 /**
  * What all calls of the gRPC front end share.
  *
- * @param backlog replies of all streams that clients have not read
  * @param workers threads that parse and write long JSON
  */
-record GrpcContext(Dispatcher dispatcher, Limits limits, ByteBudget backlog, Executor workers) {
+record GrpcContext(Dispatcher dispatcher, Limits limits, Executor workers) {
   /**
-   * Runs a task that converts this many bytes of JSON: here if it is short, else on a worker, so
-   * that it does not block the event loop.
+   * Runs what starts a request, in such a way that it does not hold the event loop: on a worker if
+   * it has long JSON to parse, else in the caller's turn. The request is charged while it waits.
    */
-  void convert(int length, Runnable work) {
-    if (length <= WouldBlock.SHORT_BYTES) {
+  void start(Caller caller, RunRequest request, Runnable work) {
+    ConnectionMemory memory = caller.memory();
+    int jsonBytes = Payloads.jsonLength(request);
+    if (jsonBytes > WouldBlock.SHORT_BYTES) {
+      // the text, and the BSON that it becomes
+      Arrival parsing = memory.arrived(2L * jsonBytes);
+      workers.execute(
+          () -> {
+            try {
+              work.run();
+            } finally {
+              parsing.end();
+            }
+          });
+    } else if (caller.turns().mayStart()) {
       work.run();
     } else {
-      workers.execute(work);
+      int bytes = request.getSerializedSize();
+      memory.countReceived(bytes);
+      caller
+          .turns()
+          .inNextTurn(
+              () -> {
+                memory.countReceived(-bytes);
+                work.run();
+              });
     }
   }
 }

@@ -16,7 +16,6 @@ import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.peer.ReplicationService;
-import io.tapdb.server.port.ByteBudget;
 import io.tapdb.server.port.Caller;
 import io.tapdb.server.port.CallerLookup;
 import io.tapdb.server.port.HandoverChannel;
@@ -54,15 +53,13 @@ public final class GrpcFrontEnd implements AutoCloseable {
       Limits limits,
       AtomicLong connectionIds,
       Executor workers) {
-    long backlog = Runtime.getRuntime().maxMemory() / 8;
-    GrpcContext context = new GrpcContext(dispatcher, limits, new ByteBudget(backlog), workers);
-    LargeMessageLimit arrivals = new LargeMessageLimit(limits.memory().connections() / 2);
+    GrpcContext context = new GrpcContext(dispatcher, limits, workers);
     CallerLookup callers = new CallerLookup();
     connections =
         new HandoverChannel(
             socket -> {
               callers.add(socket);
-              PacedFlowController.of(socket, arrivals, Caller.of(socket));
+              PacedFlowController.of(socket, Caller.of(socket));
             });
     calls = new CallConnections(connectionIds);
     // calls run on the event loops: a switch to another thread would cost more than most commands

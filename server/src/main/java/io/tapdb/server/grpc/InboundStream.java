@@ -2,128 +2,62 @@
 package io.tapdb.server.grpc;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
+import io.tapdb.server.port.Arrival;
 import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.ConnectionMemory;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
-import java.util.function.LongSupplier;
 
 /**
  * Follows the messages that arrive on one HTTP/2 stream. Each starts with its length, so the memory
  * it needs is known early.
  */
 final class InboundStream {
-  /** Smaller messages are not subject to {@link LargeMessageLimit}. */
-  private static final int LARGE_BYTES = 64 * 1024;
-
   private static final int PREFIX_BYTES = 5;
-  private static final long LOOK_SECONDS = 5;
-  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  private final Channel channel;
-  private final LargeMessageLimit arrivals;
+  private final ConnectionMemory memory;
   private final IntConsumer release;
-  private final LongSupplier nanos;
   private final Queue<Large> large = new ArrayDeque<>();
   private long received;
   private long taken;
+  private long messageStart;
   private long messageEnd;
   private int prefix;
   private int length;
   private int held;
+  private long charged;
   private boolean closed;
   private boolean needsLogin;
-
-  /** When the client last sent something or was last allowed to continue. */
-  private volatile long busyNanos;
 
   /**
    * A stream that has received nothing yet.
    *
    * @param release called with the number of withheld bytes that the client may now send
-   * @param nanos a monotonic clock
    */
-  InboundStream(
-      Channel channel, LargeMessageLimit arrivals, IntConsumer release, LongSupplier nanos) {
-    this.nanos = nanos;
-    this.channel = channel;
-    this.arrivals = arrivals;
+  InboundStream(ConnectionMemory memory, IntConsumer release) {
+    this.memory = memory;
     this.release = release;
   }
 
-  /**
-   * A large message. It counts towards the limit from the first byte that gRPC consumes to the
-   * last.
-   */
-  private final class Large implements LargeMessageLimit.Message {
+  /** A long message. It has its arrival from the first byte that gRPC consumes to the last. */
+  private static final class Large {
     private final int bytes;
     private final long end;
-    private boolean begun;
-    private volatile boolean admitted;
-    private boolean ended;
+    private Arrival arrival;
 
     Large(int bytes, long end) {
       this.bytes = bytes;
       this.end = end;
     }
 
-    @Override
-    public int bytes() {
-      return bytes;
-    }
-
-    void begin() {
-      begun = true;
-      admitted = arrivals.begin(this);
-      lookWhileWaiting();
-    }
-
-    /** While it waits, it checks regularly for stalled messages. */
-    private void lookWhileWaiting() {
-      if (!admitted && !ended && !closed) {
-        arrivals.dropStalled();
-        var unused =
-            channel.eventLoop().schedule(this::lookWhileWaiting, LOOK_SECONDS, TimeUnit.SECONDS);
-      }
-    }
-
-    @Override
-    public void onAdmitted() {
-      channel
-          .eventLoop()
-          .execute(
-              () -> {
-                // the client was not to blame for the wait
-                busyNanos = nanos.getAsLong();
-                admitted = true;
-                giveBack();
-              });
-    }
-
-    @Override
-    public boolean isStalled() {
-      return admitted && nanos.getAsLong() - busyNanos > STALL_NANOS;
-    }
-
-    @Override
-    public void dropIfStalled() {
-      channel
-          .eventLoop()
-          .execute(
-              () -> {
-                // more bytes may have arrived before this ran
-                if (isStalled()) {
-                  channel.unsafe().close(channel.unsafe().voidPromise());
-                }
-              });
+    boolean isAdmitted() {
+      return arrival != null && arrival.isAdmitted();
     }
   }
 
   /** Follows the message boundaries in received bytes, without consuming them. */
   void received(ByteBuf data, int padding) {
-    busyNanos = nanos.getAsLong();
     int at = data.readerIndex();
     while (at < data.writerIndex()) {
       if (received < messageEnd) {
@@ -139,6 +73,17 @@ final class InboundStream {
       messageEnd += padding;
     }
     received += padding;
+    charge();
+  }
+
+  /** Charges what gRPC has not consumed, and the part of a message that has no room of its own. */
+  private void charge() {
+    long parsed = received < messageEnd ? Math.min(taken, messageStart) : taken;
+    Large coming = large.peek();
+    long covered = coming != null && coming.isAdmitted() ? coming.end : 0;
+    long now = closed ? 0 : Math.max(0, received - Math.max(parsed, covered));
+    memory.countReceived(now - charged);
+    charged = now;
   }
 
   /** A flag byte, then four bytes of length. */
@@ -148,9 +93,10 @@ final class InboundStream {
     length = prefix == 0 ? 0 : length << 8 | (next & 0xff);
     if (++prefix == PREFIX_BYTES) {
       prefix = 0;
+      messageStart = received;
       messageEnd = received + Math.max(0, length);
       needsLogin |= Integer.compareUnsigned(length, Caller.BYTES_BEFORE_LOGIN) > 0;
-      if (length >= LARGE_BYTES) {
+      if (length > Arrival.SHORT_BYTES) {
         large.add(new Large(length, messageEnd));
       }
     }
@@ -162,12 +108,18 @@ final class InboundStream {
    */
   boolean taken(int bytes) {
     taken += bytes;
+    boolean withheld = withholds(bytes);
+    charge();
+    return withheld;
+  }
+
+  private boolean withholds(int bytes) {
     while (!large.isEmpty() && large.element().end <= taken) {
       Large whole = large.remove();
-      whole.ended = true;
-      if (whole.begun) {
+      if (whole.arrival != null) {
+        whole.arrival.complete();
         // gRPC parses it right after this, on this loop: until then it needs even more memory
-        channel.eventLoop().execute(() -> arrivals.end(whole));
+        memory.soon(whole.arrival::end);
         // the whole message had arrived before it was made to wait
         giveBack();
       }
@@ -176,13 +128,14 @@ final class InboundStream {
     if (coming == null || taken <= coming.end - coming.bytes) {
       return false;
     }
-    if (!coming.begun) {
-      coming.begin();
+    if (coming.arrival == null) {
+      coming.arrival = memory.arriving(coming.bytes, this::onAdmitted);
     }
-    if (!coming.admitted) {
+    coming.arrival.received(bytes);
+    if (!coming.isAdmitted()) {
       held += bytes;
     }
-    return !coming.admitted;
+    return !coming.isAdmitted();
   }
 
   /** Whether a message has begun that is not taken before a login. */
@@ -193,6 +146,11 @@ final class InboundStream {
   /** Bytes that have arrived and that gRPC has not consumed. */
   long unread() {
     return received - taken;
+  }
+
+  private void onAdmitted() {
+    charge();
+    giveBack();
   }
 
   private void giveBack() {
@@ -206,9 +164,10 @@ final class InboundStream {
   /** Releases the message that is still incomplete. */
   void close() {
     closed = true;
-    if (!large.isEmpty() && large.element().begun) {
-      arrivals.end(large.element());
+    if (!large.isEmpty() && large.element().arrival != null) {
+      large.element().arrival.end();
     }
     large.clear();
+    charge();
   }
 }

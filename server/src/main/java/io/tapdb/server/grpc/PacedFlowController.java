@@ -4,6 +4,7 @@ package io.tapdb.server.grpc;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -12,13 +13,15 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameWriter;
 import io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.tapdb.server.port.Arrival;
 import io.tapdb.server.port.Caller;
 
 /**
  * HTTP/2 flow control for one connection. By itself, gRPC lets a client send a message to the end
- * once it has started. Here a stream with a large message gets no further credit until {@link
- * LargeMessageLimit} has room for it; other streams continue, because gRPC never limits the
- * connection as a whole.
+ * once it has started. Here a stream with a large message gets no further credit until its {@link
+ * Arrival} is admitted; other streams continue, because gRPC never limits the connection as a
+ * whole. But every stream begins with credit, so while memory is tight, a socket whose long
+ * messages all wait is not read.
  *
  * <p>Confined to the connection's event loop.
  */
@@ -29,29 +32,48 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   private final Channel channel;
   private final Http2LocalFlowController usual;
   private final Http2Connection.PropertyKey key;
-  private final LargeMessageLimit arrivals;
   private final Caller caller;
 
   /** Bytes of all streams that gRPC has not read yet. */
   private long unread;
 
   private boolean refused;
+  private boolean paused;
 
-  private PacedFlowController(
-      Channel channel, Http2Connection connection, LargeMessageLimit arrivals, Caller caller) {
+  private PacedFlowController(Channel channel, Http2Connection connection, Caller caller) {
     this.caller = caller;
     this.channel = channel;
     this.usual = connection.local().flowController();
     this.key = connection.newKey();
-    this.arrivals = arrivals;
   }
 
   /** Replaces the flow controller of a connection that gRPC serves. */
-  static void of(Channel channel, LargeMessageLimit arrivals, Caller caller) {
+  static void of(Channel channel, Caller caller) {
     Http2Connection connection = channel.pipeline().get(Http2ConnectionHandler.class).connection();
-    PacedFlowController window = new PacedFlowController(channel, connection, arrivals, caller);
+    PacedFlowController window = new PacedFlowController(channel, connection, caller);
     connection.addListener(window);
     connection.local().flowController(window);
+    channel.pipeline().addFirst(window.new ReadGate());
+    caller.memory().open();
+    channel.closeFuture().addListener(closed -> caller.memory().close());
+  }
+
+  /** HTTP/2 and TLS ask for more bytes by themselves when automatic reading is off. */
+  private final class ReadGate extends ChannelOutboundHandlerAdapter {
+    @Override
+    public void read(ChannelHandlerContext context) {
+      if (!paused) {
+        context.read();
+      }
+    }
+  }
+
+  private void pauseOrResume() {
+    boolean pause = caller.memory().isOnlyWaiting() && caller.memory().isTight();
+    if (pause != paused) {
+      paused = pause;
+      channel.config().setAutoRead(!pause);
+    }
   }
 
   @Override
@@ -64,7 +86,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     }
     InboundStream state = stream.getProperty(key);
     if (state == null) {
-      state = new InboundStream(channel, arrivals, held -> release(stream, held), System::nanoTime);
+      state = new InboundStream(caller.memory(), held -> release(stream, held));
       stream.setProperty(key, state);
     }
     state.received(data, padding);
@@ -99,10 +121,13 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     }
     InboundStream state = stream.getProperty(key);
     unread -= state == null ? 0 : bytes;
-    return (state == null || !state.taken(bytes)) && usual.consumeBytes(stream, bytes);
+    boolean withheld = state != null && state.taken(bytes);
+    pauseOrResume();
+    return !withheld && usual.consumeBytes(stream, bytes);
   }
 
   private void release(Http2Stream stream, int held) {
+    pauseOrResume();
     try {
       if (usual.consumeBytes(stream, held)) {
         channel.flush();
@@ -118,6 +143,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     if (state != null) {
       unread -= state.unread();
       state.close();
+      pauseOrResume();
     }
   }
 

@@ -10,16 +10,12 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.proto.v1.SessionReply;
 import io.tapdb.proto.v1.SessionRequest;
-import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Limits;
-import io.tapdb.replica.port.ReplySink;
-import io.tapdb.server.grpc.UnreadReplies.Room;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 
 /**
  * One {@code Session} stream: pipelined commands in, replies out in the order in which they
@@ -27,18 +23,16 @@ import java.util.function.Consumer;
  *
  * <p><b>Limits.</b> Requests are read one by one. Reading pauses while too many requests, or too
  * many bytes of them, are running, and while the client does not read its replies. The number of
- * concurrent requests starts low and adapts to the size of recent replies. If unread replies still
- * exceed the limit of the connection or of all connections together, further ones are replaced by a
- * (small) error.
+ * concurrent requests starts low and adapts to the size of recent replies. What the replies then
+ * take is bounded by the memory of the connection.
  */
 final class SessionStream implements StreamObserver<SessionRequest> {
   /** Concurrent requests on a stream before the size of its replies is known. */
   private static final int FIRST_REQUESTS = 16;
 
   private final GrpcContext context;
-  private final Connection connection;
+  private final CallConnections.Call stream;
   private final Limits limits;
-  private final UnreadReplies unread;
   private final ServerCallStreamObserver<SessionReply> out;
   private final ReplyQueue<SessionReply> replies;
   private final Map<Long, RequestCancellation> running = new ConcurrentHashMap<>();
@@ -48,27 +42,20 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   private volatile long replyBytes;
   private final AtomicBoolean asked = new AtomicBoolean(true);
   private volatile boolean clientDone;
-  private volatile Consumer<Connection> beforeReply = any -> {};
 
   SessionStream(
-      GrpcContext context, Connection connection, ServerCallStreamObserver<SessionReply> out) {
+      GrpcContext context,
+      CallConnections.Call stream,
+      ServerCallStreamObserver<SessionReply> out) {
     this.context = context;
     this.limits = context.limits();
-    this.unread = new UnreadReplies(out, limits.connectionBytes(), context.backlog());
-    this.connection = connection;
+    this.stream = stream;
     this.out = out;
     this.replies = new ReplyQueue<>(out);
     out.disableAutoRequest();
-    out.setOnReadyHandler(this::onReady);
+    out.setOnReadyHandler(this::takeIn);
     out.setOnCancelHandler(this::onCancel);
-    out.setOnCloseHandler(unread::end);
     out.request(1);
-  }
-
-  /** Sets what looks at the connection before each reply, which may be that to a login. */
-  SessionStream beforeReplies(Consumer<Connection> listener) {
-    beforeReply = listener;
-    return this;
   }
 
   @Override
@@ -84,9 +71,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
       case CANCEL -> cancel(request.getId());
       case ACTION_NOT_SET -> {
         begin(0);
-        reply(
-            new Call(request.getId(), 0, false, new RequestCancellation()),
-            Payloads.refusal(noAction()));
+        refuse(new Call(request.getId(), 0, false, new RequestCancellation()), noAction());
       }
     }
     takeIn();
@@ -111,7 +96,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
             id, request.getSerializedSize(), Payloads.isJson(request), new RequestCancellation());
     begin(call.bytes());
     running.put(id, call.interest());
-    context.convert(Payloads.jsonLength(request), () -> run(call, request));
+    context.start(stream.caller(), request, () -> run(call, request));
   }
 
   private void run(Call call, RunRequest request) {
@@ -124,26 +109,32 @@ final class SessionStream implements StreamObserver<SessionRequest> {
           .setOperation(
               context
                   .dispatcher()
-                  .dispatch(connection, request.getDatabase(), command, new Sink(call)));
+                  .dispatch(stream.connection(), request.getDatabase(), command, new Sink(call)));
     } catch (TapdbException refused) {
       running.remove(call.id(), call.interest());
-      reply(call, Payloads.refusal(refused));
+      refuse(call, refused);
     }
   }
 
-  private final class Sink implements ReplySink {
+  private final class Sink extends ChargedSink {
     private final Call call;
 
     Sink(Call call) {
+      super(context, stream, call.json());
       this.call = call;
     }
 
     @Override
-    public void reply(Doc reply) {
-      beforeReply.accept(connection);
+    void ended(Doc reply) {
+      // it may be the reply to a login
+      stream.caller().noteLogin(stream.connection());
       running.remove(call.id(), call.interest());
-      context.convert(
-          call.json() ? reply.length() : 0, () -> SessionStream.this.reply(call, reply));
+      learn(reply.length());
+    }
+
+    @Override
+    void send(Doc reply, long room) {
+      SessionStream.this.send(call, reply, room);
     }
 
     @Override
@@ -153,17 +144,13 @@ final class SessionStream implements StreamObserver<SessionRequest> {
     }
   }
 
-  private void reply(Call call, Doc reply) {
+  private void refuse(Call call, TapdbException refused) {
+    Doc reply = Payloads.refusal(refused);
     learn(reply.length());
-    Room room = unread.reserve(reply.length());
-    if (room == null) {
-      send(call, Payloads.refusal(notRead()), Room.NONE);
-    } else {
-      send(call, reply, room);
-    }
+    send(call, reply, 0);
   }
 
-  private void send(Call call, Doc reply, Room room) {
+  private void send(Call call, Doc reply, long room) {
     replies.send(
         SessionReply.newBuilder()
             .setId(call.id())
@@ -173,19 +160,13 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   }
 
   /** A request counts until here, so the queue cannot grow while its sender is descheduled. */
-  private void onSent(Call call, Room room) {
-    unread.sent(room);
+  private void onSent(Call call, long room) {
+    stream.caller().memory().releaseReply(room);
     inFlightBytes.addAndGet(-call.bytes());
     if (inFlight.decrementAndGet() == 0 && clientDone) {
       replies.complete();
     }
     takeIn();
-  }
-
-  private static TapdbException notRead() {
-    return new TapdbException(
-        ErrorCode.RESOURCE_EXHAUSTED,
-        "the result was dropped: too many bytes of replies wait to be read by this client");
   }
 
   /**
@@ -215,11 +196,6 @@ final class SessionStream implements StreamObserver<SessionRequest> {
     }
   }
 
-  private void onReady() {
-    unread.read();
-    takeIn();
-  }
-
   private void cancel(long id) {
     RequestCancellation interest = running.get(id);
     if (interest != null) {
@@ -228,7 +204,6 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   }
 
   private void onCancel() {
-    unread.end();
     running.values().forEach(RequestCancellation::cancel);
   }
 

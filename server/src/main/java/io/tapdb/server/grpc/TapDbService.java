@@ -12,7 +12,7 @@ import io.tapdb.proto.v1.SessionReply;
 import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
 import io.tapdb.replica.port.Connection;
-import io.tapdb.replica.port.ReplySink;
+import io.tapdb.server.port.ConnectionMemory;
 import java.util.function.Supplier;
 
 /** The service of {@code tapdb.proto}, backed by the node's dispatcher. */
@@ -30,18 +30,14 @@ final class TapDbService extends TapDbGrpc.TapDbImplBase {
     this.context = context;
   }
 
-  private Connection connection() {
-    return calls.get().connection();
-  }
-
   @Override
   public void run(RunRequest request, StreamObserver<RunReply> observer) {
     ServerCallStreamObserver<RunReply> out = (ServerCallStreamObserver<RunReply>) observer;
-    Connection connection = connection();
-    OneReply reply = new OneReply(out, Payloads.isJson(request));
+    CallConnections.Call call = calls.get();
+    OneReply reply = new OneReply(call, out, Payloads.isJson(request));
     // with a handler set, a reply after cancellation is dropped instead of throwing
     out.setOnCancelHandler(reply.interest::cancel);
-    context.convert(Payloads.jsonLength(request), () -> run(request, connection, reply));
+    context.start(call.caller(), request, () -> run(request, call.connection(), reply));
   }
 
   private void run(RunRequest request, Connection connection, OneReply reply) {
@@ -71,27 +67,31 @@ final class TapDbService extends TapDbGrpc.TapDbImplBase {
   }
 
   /** The server side of a unary call. */
-  private final class OneReply implements ReplySink {
+  private final class OneReply extends ChargedSink {
+    private final ConnectionMemory memory;
     private final ServerCallStreamObserver<RunReply> out;
     private final boolean json;
     private final RequestCancellation interest = new RequestCancellation();
 
-    OneReply(ServerCallStreamObserver<RunReply> out, boolean json) {
+    OneReply(CallConnections.Call call, ServerCallStreamObserver<RunReply> out, boolean json) {
+      super(context, call, json);
+      this.memory = call.caller().memory();
       this.out = out;
       this.json = json;
     }
 
     @Override
-    public void reply(Doc reply) {
+    void ended(Doc reply) {
       interest.clearOperation();
-      context.convert(json ? reply.length() : 0, () -> send(reply));
     }
 
-    private void send(Doc reply) {
+    @Override
+    void send(Doc reply, long room) {
       if (!out.isCancelled()) {
         out.onNext(Payloads.reply(reply, json));
         out.onCompleted();
       }
+      memory.releaseReply(room);
     }
 
     @Override
@@ -102,18 +102,18 @@ final class TapDbService extends TapDbGrpc.TapDbImplBase {
 
   @Override
   public StreamObserver<SessionRequest> session(StreamObserver<SessionReply> observer) {
-    CallConnections.Call call = calls.get();
     return new SessionStream(
-            context, call.connection(), (ServerCallStreamObserver<SessionReply>) observer)
-        .beforeReplies(call.caller()::noteLogin);
+        context, calls.get(), (ServerCallStreamObserver<SessionReply>) observer);
   }
 
   @Override
   public void stream(RunRequest request, StreamObserver<RunReply> observer) {
     ServerCallStreamObserver<RunReply> out = (ServerCallStreamObserver<RunReply>) observer;
-    CursorStream stream = new CursorStream(context, connection(), request, out);
-    context.convert(
-        Payloads.jsonLength(request),
+    CallConnections.Call call = calls.get();
+    CursorStream stream = new CursorStream(context, call, request, out);
+    context.start(
+        call.caller(),
+        request,
         () -> {
           try {
             stream.start(Payloads.command(request, context.limits()));

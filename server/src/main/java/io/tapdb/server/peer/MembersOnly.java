@@ -31,6 +31,9 @@ record MembersOnly(PeerContext context) implements ServerInterceptor {
     if (caller.isMember()
         || (isCommand && caller.user() != null)
         || !context.security().isLoginRequired()) {
+      if (caller.isMember() || !isCommand) {
+        caller.memory().belongsToMember();
+      }
       return next.startCall(call, headers);
     }
     context

@@ -32,6 +32,8 @@ public final class Caller {
 
   private final Channel channel;
   private final Admission admission;
+  private final ConnectionMemory memory;
+  private final Turns turns;
   private final String remote;
   private final String local;
   private volatile boolean encrypted;
@@ -40,7 +42,9 @@ public final class Caller {
   private volatile boolean member;
   private volatile Connection user;
 
-  private Caller(Channel channel, Admission admission) {
+  private Caller(Channel channel, Admission admission, ConnectionAccount account) {
+    this.memory = new ConnectionMemory(channel, account);
+    this.turns = new Turns(channel, account::nanos);
     this.channel = channel;
     this.admission = admission;
     this.remote = PortListener.address(channel.remoteAddress());
@@ -48,18 +52,31 @@ public final class Caller {
     this.limited = admission.requiresLogin();
   }
 
-  static void attach(Channel channel, Admission admission) {
-    channel.attr(KEY).set(new Caller(channel, admission));
+  static void attach(Channel channel, Admission admission, ConnectionAccount account) {
+    channel.attr(KEY).set(new Caller(channel, admission, account));
   }
 
   /** A caller at a socket that no port has accepted, to which no limits apply. */
   public static Caller unlimited(Channel channel) {
-    return new Caller(channel, new Admission(1, 0));
+    return chargedTo(ConnectionAccount.unlimited(), channel);
+  }
+
+  /** A caller at a socket that no port has accepted, to which only limits of memory apply. */
+  public static Caller chargedTo(ConnectionAccount account, Channel channel) {
+    return new Caller(channel, new Admission(1, 0), account);
   }
 
   /** The caller at a socket that the port has accepted. */
   public static Caller of(Channel channel) {
     return channel.attr(KEY).get();
+  }
+
+  public ConnectionMemory memory() {
+    return memory;
+  }
+
+  public Turns turns() {
+    return turns;
   }
 
   /** Its address and port. */

@@ -52,6 +52,7 @@ public final class PortListener implements AutoCloseable {
   private final LogThrottle failures = new LogThrottle(System::nanoTime);
   private volatile NodeLog log = event -> {};
   private Security security = Security.NONE;
+  private ConnectionAccount account = ConnectionAccount.unlimited();
   private ListeningSockets listening;
 
   /**
@@ -123,6 +124,11 @@ public final class PortListener implements AutoCloseable {
     log = to;
   }
 
+  /** Sets where the memory of connections is charged; to be called before it listens. */
+  public void chargeTo(ConnectionAccount connectionAccount) {
+    account = connectionAccount;
+  }
+
   /** Sets how the port is protected; to be called before it listens. */
   public void protect(Security by) {
     security = by;
@@ -155,7 +161,7 @@ public final class PortListener implements AutoCloseable {
                   @Override
                   protected void initChannel(Channel connection) {
                     if (count(connection)) {
-                      Caller.attach(connection, admission);
+                      Caller.attach(connection, admission, account);
                       router.route(connection);
                     } else {
                       var unused = connection.close();

@@ -20,6 +20,7 @@ import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.PeerNetwork;
 import io.tapdb.server.peer.ReplicationService;
+import io.tapdb.server.port.ConnectionAccount;
 import io.tapdb.server.port.FreeAddress;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.port.PortListener;
@@ -71,7 +72,6 @@ public final class NodeProcess implements AutoCloseable {
   private final NodeSecurity security;
   private final DataDirectory directory;
   private final NodeWorkers workers;
-  private final WorkerPool packers;
   private final PortListener port;
   private final GrpcFrontEnd grpc;
   private final WireFrontEnd wire;
@@ -106,7 +106,6 @@ public final class NodeProcess implements AutoCloseable {
     warnOfDirectory();
     Limits limits = Limits.ofHeap(Runtime.getRuntime().maxMemory());
     this.workers = new NodeWorkers(limits.workers(), limits.workerQueue(), this::fault);
-    this.packers = new WorkerPool(packers(limits), limits.workerQueue(), this::fault);
     OplogSettings oplog = OplogSettings.ofSize(oplogBytes(options));
     this.port = new PortListener(portSettings(OpenFiles.ofProcess(), limits, oplog));
     this.process = new RealProcess(options, addresses, arguments, log, port, security);
@@ -125,6 +124,7 @@ public final class NodeProcess implements AutoCloseable {
                 security.access()),
             ports(options, process));
     port.setConnectionListener(node.log());
+    port.chargeTo(new ConnectionAccount(node.memory(), node.log(), System::nanoTime));
     AtomicLong connectionIds = new AtomicLong();
     this.grpc = new GrpcFrontEnd(port, node.dispatcher(), limits, connectionIds, workers);
     this.wire =
@@ -133,7 +133,7 @@ public final class NodeProcess implements AutoCloseable {
             limits,
             connectionIds,
             node.log(),
-            packers,
+            workers,
             Compressors.load(directory.part("scratch"), log));
     this.replication = network.service(node.dispatcher(), node.streams(), connectionIds);
     grpc.serveMembers(replication);
@@ -168,16 +168,6 @@ public final class NodeProcess implements AutoCloseable {
     port.protect(
         new PortListener.Security(
             security.encryption(), security.isLoginRequired(), replication::logIn));
-  }
-
-  /**
-   * Number of threads that compress and decompress messages. A few are enough; each may hold a
-   * message of the largest size in both forms.
-   */
-  private static int packers(Limits limits) {
-    long fitting = Runtime.getRuntime().maxMemory() / 8 / (2L * limits.messageBytes());
-    int useful = Math.max(NETWORK_THREADS, Runtime.getRuntime().availableProcessors());
-    return Math.clamp(fitting, NETWORK_THREADS, useful);
   }
 
   private PortListener.Settings portSettings(OpenFiles files, Limits limits, OplogSettings oplog) {
@@ -388,7 +378,6 @@ public final class NodeProcess implements AutoCloseable {
     node.close();
     otherSets.close();
     network.close();
-    packers.stop();
     port.close();
     security.close();
     directory.close();

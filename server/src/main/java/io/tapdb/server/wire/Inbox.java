@@ -3,20 +3,25 @@ package io.tapdb.server.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.tapdb.server.port.Arrival;
+import io.tapdb.server.port.ConnectionMemory;
 
 /**
  * The received bytes of one connection: hands out complete messages and keeps the beginning of the
  * next. Uses no memory while it is empty.
  */
 final class Inbox {
-  /** Larger messages count towards {@link IncompleteMessageLimit}. */
-  private static final int SMALL_BYTES = 64 * 1024;
+  /** Room behind a long message for the beginning of the next one. */
+  private static final int SPARE_BYTES = 64 * 1024;
 
   private final int maxBytes;
-  private final IncompleteMessageLimit unfinished;
-  private final IncompleteMessageLimit.Receiver receiver;
+  private final ConnectionMemory memory;
+  private final Runnable onAdmitted;
   private ByteBuf received;
-  private boolean counted;
+  private long charged;
+
+  /** The memory of the next message, if that is long and its turn has come; else null. */
+  private Arrival arrival;
 
   /** Bytes of a refused message that are still to come. */
   private int skipped;
@@ -25,84 +30,72 @@ final class Inbox {
    * An empty inbox.
    *
    * @param maxBytes maximum length of a message
-   * @param unfinished the limit over all connections
-   * @param receiver called if this message has to be dropped
+   * @param onAdmitted called when a message that had to wait has got its memory
    */
-  Inbox(int maxBytes, IncompleteMessageLimit unfinished, IncompleteMessageLimit.Receiver receiver) {
+  Inbox(int maxBytes, ConnectionMemory memory, Runnable onAdmitted) {
     this.maxBytes = maxBytes;
-    this.unfinished = unfinished;
-    this.receiver = receiver;
+    this.memory = memory;
+    this.onAdmitted = onAdmitted;
   }
 
-  /**
-   * Adds received bytes.
-   *
-   * @throws MalformedMessage if there is no room for them
-   */
-  void add(ByteBuf part, ByteBufAllocator memory) throws MalformedMessage {
+  /** Adds received bytes. */
+  void add(ByteBuf part, ByteBufAllocator buffers) {
     if (skipped > 0) {
       int dropped = Math.min(skipped, part.readableBytes());
       part.skipBytes(dropped);
       skipped -= dropped;
     }
+    if (arrival != null) {
+      arrival.received(part.readableBytes());
+    }
     if (received == null) {
       received = part;
-    } else if (part.readableBytes() <= received.writableBytes()
-        && received.refCnt() == 1
-        && !received.isReadOnly()) {
-      received.writeBytes(part);
-      part.release();
-    } else {
-      grow(part, memory);
+      return;
     }
-    count();
+    try {
+      if (part.readableBytes() > received.writableBytes()
+          || received.refCnt() > 1
+          || received.isReadOnly()) {
+        grow(received.readableBytes() + part.readableBytes(), buffers);
+      }
+      received.writeBytes(part);
+    } finally {
+      part.release();
+    }
   }
 
-  /** Doubles the buffer, but at most to the length of the incoming message. */
-  private void grow(ByteBuf part, ByteBufAllocator memory) {
-    int needed = received.readableBytes() + part.readableBytes();
-    int expected =
-        received.readableBytes() < 4 ? needed : received.getIntLE(received.readerIndex());
-    int room = Math.max(needed, Math.clamp(expected, 0, 2 * needed));
-    ByteBuf larger = memory.ioBuffer(room);
-    larger.writeBytes(received).writeBytes(part);
-    part.release();
+  /** Makes room for all of an admitted message; otherwise doubles the buffer. */
+  private void grow(int needed, ByteBufAllocator buffers) {
+    int room = isAdmitted() ? Math.max(needed, nextLength() + SPARE_BYTES) : 2 * needed;
+    ByteBuf larger = buffers.ioBuffer(room).writeBytes(received);
     received.release();
     received = larger;
   }
 
-  private void count() throws MalformedMessage {
-    if (received.capacity() <= SMALL_BYTES) {
-      forget();
-      return;
-    }
-    counted = unfinished.recordProgress(receiver, received.capacity());
-    if (!counted) {
-      throw new MalformedMessage("part of a message for which there is no room");
-    }
+  private int nextLength() {
+    return received.getIntLE(received.readerIndex());
   }
 
-  private void forget() {
-    if (counted) {
-      unfinished.remove(receiver);
-      counted = false;
-    }
+  private boolean isAdmitted() {
+    return arrival != null && arrival.isAdmitted();
   }
 
-  /** Records whether the connection is being read. */
-  void isRead(boolean read) {
-    if (counted && read) {
-      unfinished.resume(receiver);
-    } else if (counted) {
-      unfinished.pause(receiver);
-    }
+  /** Whether a long message has its memory, and lacks bytes. */
+  boolean awaitsRest() {
+    return isAdmitted() && bytes() < nextLength();
   }
 
-  /**
-   * Whether the incomplete message has to be dropped, because it stalled and others need the room.
-   */
-  boolean isLate() {
-    return counted && !unfinished.has(receiver);
+  /** Whether a message has all its bytes, and lacks the memory to be parsed. */
+  boolean awaitsOnlyMemory() {
+    return arrival != null && !arrival.isAdmitted() && bytes() >= nextLength();
+  }
+
+  /** Charges the buffer that stays here, as far as the next message has not paid for it. */
+  void charge() {
+    long covered = isAdmitted() ? nextLength() : 0;
+    long now = received == null ? 0 : Math.max(0, received.capacity() - covered);
+    memory.countReceived(now - charged);
+    charged = now;
   }
 
   /**
@@ -113,11 +106,40 @@ final class Inbox {
     if (received == null || received.readableBytes() < 4) {
       return null;
     }
-    int length = received.getIntLE(received.readerIndex());
+    int length = nextLength();
     if (length < Header.BYTES || length > maxBytes) {
       throw new MalformedMessage("a message that says it has " + length + " bytes");
     }
-    return received.readableBytes() < length ? null : received.readSlice(length);
+    // a length alone gets no memory: it would cost a client nothing to hold up others
+    if (arrival == null && bytes() >= Math.min(length, Arrival.SHORT_BYTES)) {
+      askForMemory(length);
+    }
+    if (bytes() < length || (arrival != null && !arrival.isAdmitted())) {
+      return null;
+    }
+    return received.readSlice(length);
+  }
+
+  private void askForMemory(int length) {
+    int unpacked = MessageReader.unpackedBytes(received);
+    if (Math.max(length, unpacked) > Arrival.SHORT_BYTES) {
+      // unpacking copies the packed bytes; the copy that becomes the command is the operation's
+      long unpacking = unpacked == 0 ? 0 : (long) length + Math.min(unpacked, maxBytes);
+      arrival = memory.arriving(length + unpacking, onAdmitted);
+    }
+  }
+
+  /**
+   * Hands over the memory of the message that {@link #next} has just returned, to be ended when
+   * that is parsed; null if it is short.
+   */
+  Arrival takeArrival() {
+    Arrival taken = arrival;
+    arrival = null;
+    if (taken != null) {
+      taken.complete();
+    }
+    return taken;
   }
 
   /** The beginning of the next message, which stays; null if fewer bytes have arrived. */
@@ -144,11 +166,11 @@ final class Inbox {
     }
   }
 
-  /** Hands over the last message and its memory to the caller. */
-  void leave(ByteBufAllocator memory) {
+  /** Leaves the buffer of the last message to the caller, who has retained it. */
+  void leave(ByteBufAllocator buffers) {
     int rest = received.readableBytes();
-    if (rest <= SMALL_BYTES) {
-      ByteBuf next = rest == 0 ? null : memory.ioBuffer(rest).writeBytes(received);
+    if (rest <= SPARE_BYTES) {
+      ByteBuf next = rest == 0 ? null : buffers.ioBuffer(rest).writeBytes(received);
       clear();
       received = next;
     }
@@ -159,7 +181,9 @@ final class Inbox {
     if (received != null) {
       received.release();
       received = null;
-      forget();
+    }
+    if (arrival != null) {
+      takeArrival().end();
     }
   }
 }

@@ -18,11 +18,15 @@ final class MessageReader {
 
   /** Whether parsing the message in the buffer would block an event loop too long. */
   static boolean isLong(ByteBuf message) {
-    int sizeAt = message.readerIndex() + Header.BYTES + 4;
-    return message.readableBytes() > LONG_BYTES
-        || (Header.opCode(message) == Header.OP_COMPRESSED
-            && message.readableBytes() >= Header.BYTES + COMPRESSED_PREFIX
-            && message.getIntLE(sizeAt) > LONG_PACKED_BYTES);
+    return message.readableBytes() > LONG_BYTES || unpackedBytes(message) > LONG_PACKED_BYTES;
+  }
+
+  /** The size that a compressed message claims to have unpacked, by its beginning; else 0. */
+  static int unpackedBytes(ByteBuf message) {
+    boolean packed =
+        message.readableBytes() >= Header.BYTES + COMPRESSED_PREFIX
+            && Header.opCode(message) == Header.OP_COMPRESSED;
+    return packed ? Math.max(0, message.getIntLE(message.readerIndex() + Header.BYTES + 4)) : 0;
   }
 
   /**

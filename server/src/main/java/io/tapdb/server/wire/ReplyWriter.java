@@ -23,9 +23,18 @@ final class ReplyWriter {
 
   /** Whether encoding such a reply would block an event loop too long. */
   static boolean isLong(Request request, Doc reply) {
+    int most = isPacked(request) ? MessageReader.LONG_PACKED_BYTES : MessageReader.LONG_BYTES;
+    return reply.length() > most;
+  }
+
+  /** The memory for encoding a reply; compressing takes its plain and its packed form. */
+  static long memoryFor(Request request, Doc reply) {
+    return (isPacked(request) ? 2L : 1L) * reply.length();
+  }
+
+  private static boolean isPacked(Request request) {
     Compression compression = request.form().compression();
-    boolean packed = compression != null && compression != Compression.NOOP;
-    return reply.length() > (packed ? MessageReader.LONG_PACKED_BYTES : MessageReader.LONG_BYTES);
+    return compression != null && compression != Compression.NOOP;
   }
 
   /**
@@ -37,7 +46,7 @@ final class ReplyWriter {
   static ByteBuf write(
       ByteBufAllocator memory, Request request, int id, Doc reply, boolean moreToCome) {
     Request.Form form = request.form();
-    if (form.compression() != null && form.compression() != Compression.NOOP) {
+    if (isPacked(request)) {
       return compressed(memory, request, id, reply, moreToCome);
     }
     boolean checked = form.has(OpMsg.CHECKSUM_PRESENT);

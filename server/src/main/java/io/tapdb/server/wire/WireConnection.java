@@ -4,15 +4,18 @@ package io.tapdb.server.wire;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
+import io.tapdb.server.port.Arrival;
 import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.ConnectionMemory;
+import io.tapdb.server.port.DroppedReply;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One connection of the wire protocol: requests in, replies out in the same order.
@@ -32,12 +35,21 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   /** At this many buffered bytes the connection is no longer read. */
   private static final int WAITING_BYTES = 64 * 1024;
 
-  /** Larger replies count towards the limit of unread replies over all connections. */
-  private static final int LARGE_REPLY_BYTES = 64 * 1024;
+  /**
+   * A close shows only behind all that the client has sent. So this much is read ahead of a request
+   * that has run for {@link #SLOW_MILLIS}.
+   */
+  private static final int READ_AHEAD_BYTES = 8 << 20;
+
+  private static final long SLOW_MILLIS = 50;
+
+  /** Long replies are written in parts, which TLS encrypts one at a time. */
+  private static final int PART_BYTES = 256 * 1024;
 
   private final WireContext context;
   private final Connection connection;
   private final Caller caller;
+  private final ConnectionMemory memory;
   private final Inbox inbox;
   private ChannelHandlerContext channel;
   private Request running;
@@ -45,6 +57,8 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   private Request following;
   private int replies;
   private boolean draining;
+  private boolean awaitsTurn;
+  private boolean settlesLater;
   private boolean unflushed;
   private boolean closed;
 
@@ -52,20 +66,8 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     this.caller = caller;
     this.context = context;
     this.connection = connection;
-    this.inbox = new Inbox(context.limits().messageBytes(), context.unfinished(), this::giveWay);
-  }
-
-  /** Called when the rest of a message is overdue and others need its memory. */
-  private void giveWay() {
-    channel
-        .executor()
-        .execute(
-            () -> {
-              if (inbox.isLate()) {
-                refuse(
-                    new MalformedMessage("part of a message, and the rest did not come in time"));
-              }
-            });
+    this.memory = caller.memory();
+    this.inbox = new Inbox(context.limits().messageBytes(), memory, this::drain);
   }
 
   @Override
@@ -79,11 +81,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
       ((ByteBuf) part).release();
       return;
     }
-    try {
-      inbox.add((ByteBuf) part, from.alloc());
-    } catch (MalformedMessage tooMuch) {
-      refuse(tooMuch);
-    }
+    inbox.add((ByteBuf) part, from.alloc());
     drain();
   }
 
@@ -99,7 +97,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     }
     draining = true;
     try {
-      while (running == null && (closed || from().isWritable())) {
+      while (running == null && (closed || from().isWritable()) && mayStartNext()) {
         Request next = following == null ? read() : following;
         following = null;
         if (next == null) {
@@ -116,15 +114,34 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     settle();
   }
 
+  /** Whether there may be a next request, and it is this connection's turn. */
+  private boolean mayStartNext() {
+    if (awaitsTurn || (following == null && inbox.bytes() == 0)) {
+      return false;
+    }
+    awaitsTurn = !caller.turns().mayStart();
+    if (awaitsTurn) {
+      caller
+          .turns()
+          .inNextTurn(
+              () -> {
+                awaitsTurn = false;
+                guarded(this::drain);
+              });
+    }
+    return !awaitsTurn;
+  }
+
   private io.netty.channel.Channel from() {
     return channel.channel();
   }
 
   /** Flushes replies, and reads on if there is room. */
   private void settle() {
+    inbox.charge();
     if (closed) {
-      if (running == null) {
-        inbox.clear();
+      if (running == null && !awaitsTurn && !inbox.awaitsOnlyMemory()) {
+        discard();
       }
       return;
     }
@@ -132,11 +149,31 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
       unflushed = false;
       channel.flush();
     }
-    boolean wanted = inbox.bytes() <= WAITING_BYTES || (running == null && from().isWritable());
+    boolean wanted = inbox.bytes() <= WAITING_BYTES || inbox.awaitsRest() || readsAhead();
     if (from().config().isAutoRead() != wanted) {
       from().config().setAutoRead(wanted);
-      inbox.isRead(wanted);
     }
+  }
+
+  /** Whether to read on, although the inbox is full, to see whether the client is still there. */
+  private boolean readsAhead() {
+    if (operation == null || running.isUnacknowledged() || inbox.bytes() >= READ_AHEAD_BYTES) {
+      return false;
+    }
+    if (operation.runningNanos() > TimeUnit.MILLISECONDS.toNanos(SLOW_MILLIS)
+        && !memory.isTight()) {
+      return true;
+    }
+    if (!settlesLater) {
+      settlesLater = true;
+      Runnable again =
+          () -> {
+            settlesLater = false;
+            settle();
+          };
+      var unused = channel.executor().schedule(again, SLOW_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    return false;
   }
 
   /** The next request; after a disconnect only those that expect no reply. */
@@ -149,12 +186,16 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
       if (message == null) {
         return null;
       }
+      Arrival arrival = inbox.takeArrival();
       if (MessageReader.isLong(message)) {
         running = Request.UNREAD;
         message.retain();
         inbox.leave(channel.alloc());
-        readElsewhere(message);
+        readElsewhere(message, arrival);
         return null;
+      }
+      if (arrival != null) {
+        memory.soon(arrival::end);
       }
       Request request = MessageReader.read(message, context.limits().messageBytes());
       inbox.releaseMemory();
@@ -164,18 +205,16 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void readElsewhere(ByteBuf message) {
-    int bytes = message.readableBytes();
-    context.unfinished().keep(bytes);
+  private void readElsewhere(ByteBuf message, Arrival arrival) {
     elsewhere(
         () -> {
           try {
             Request request = MessageReader.read(message, context.limits().messageBytes());
-            onLoop(() -> wasRead(request, bytes));
+            onLoop(() -> wasRead(request, arrival));
           } catch (MalformedMessage malformed) {
+            arrival.end();
             onLoop(
                 () -> {
-                  context.unfinished().drop(bytes);
                   running = null;
                   refuse(malformed);
                 });
@@ -183,10 +222,10 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
             message.release();
           }
         },
-        () -> context.unfinished().drop(bytes));
+        arrival::end);
   }
 
-  private void wasRead(Request request, int bytes) {
+  private void wasRead(Request request, Arrival arrival) {
     running = null;
     try {
       if (!closed || request.isUnacknowledged()) {
@@ -194,7 +233,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
       }
     } finally {
       // from here on it counts as a running request
-      context.unfinished().drop(bytes);
+      arrival.end();
     }
     drain();
   }
@@ -220,7 +259,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   private void run(Request request) {
     running = request;
     if (request.refusal() != null) {
-      ended(request, request.refusal());
+      ended(request, request.refusal(), 0);
       return;
     }
     RunningOperation begun =
@@ -242,7 +281,23 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void reply(Doc reply) {
-      onLoop(() -> ended(request, reply));
+      take(reply, false);
+    }
+
+    @Override
+    public void replyInAnyCase(Doc reply) {
+      take(reply, true);
+    }
+
+    private void take(Doc reply, boolean inAnyCase) {
+      long bytes = request.isUnacknowledged() ? 0 : ReplyWriter.memoryFor(request, reply);
+      long room = memory.reserveReply(bytes, inAnyCase);
+      if (room == ConnectionMemory.NO_ROOM) {
+        Doc error = DroppedReply.replace(reply, context.dispatcher(), connection);
+        onLoop(() -> ended(request, error, 0));
+      } else {
+        onLoop(() -> ended(request, reply, room));
+      }
     }
 
     @Override
@@ -259,14 +314,24 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void ended(Request request, Doc reply) {
+  /** Runs a task that Netty did not call for; if it fails, only this connection is closed. */
+  private void guarded(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException broken) {
+      exceptionCaught(channel, broken);
+    }
+  }
+
+  private void ended(Request request, Doc reply, long room) {
     operation = null;
     caller.noteLogin(connection);
     try {
       if (closed || request.isUnacknowledged()) {
         running = null;
+        memory.releaseReply(room);
       } else {
-        answer(request, reply);
+        answer(request, reply, room);
       }
       drain();
     } catch (RuntimeException broken) {
@@ -274,81 +339,46 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void answer(Request request, Doc reply) {
+  private void answer(Request request, Doc reply, long room) {
     byte[] next = request.allowsExhaust() ? Exhaust.next(new Doc(request.command()), reply) : null;
     int id = ++replies;
     if (next != null) {
       following = request.followedBy(id, next);
     }
-    if (!ReplyWriter.isLong(request, reply)) {
-      send(request, id, ReplyWriter.write(channel.alloc(), request, id, reply, next != null));
+    if (ReplyWriter.isLong(request, reply)) {
+      elsewhere(
+          () -> {
+            ByteBuf bytes = ReplyWriter.write(channel.alloc(), request, id, reply, next != null);
+            onLoop(() -> sendInParts(bytes, room));
+          },
+          () -> memory.releaseReply(room));
       return;
     }
-    int room = reply.length();
-    if (!context.unread().reserve(room)) {
+    running = null;
+    unflushed = true;
+    ByteBuf bytes = ReplyWriter.write(channel.alloc(), request, id, reply, next != null);
+    var unused = channel.write(bytes, channel.voidPromise());
+    memory.releaseReply(room);
+  }
+
+  /** Writes each part when the kernel has taken the one before. */
+  private void sendInParts(ByteBuf bytes, long room) {
+    if (closed || !bytes.isReadable()) {
+      bytes.release();
+      memory.releaseReply(room);
       running = null;
-      drop(request, id);
+      guarded(this::drain);
       return;
     }
-    elsewhere(
-        () -> {
-          ByteBuf bytes = ReplyWriter.write(channel.alloc(), request, id, reply, next != null);
-          onLoop(() -> wasWritten(bytes, room));
-        },
-        () -> context.unread().release(room));
-  }
-
-  private void wasWritten(ByteBuf bytes, int room) {
-    running = null;
-    // it may be much smaller when compressed
-    int size = Math.min(room, bytes.readableBytes());
-    context.unread().release(room - size);
-    sendCounted(bytes, size);
-    drain();
-  }
-
-  private void send(Request request, int id, ByteBuf bytes) {
-    running = null;
-    if (closed) {
-      bytes.release();
-      return;
-    }
-    int size = bytes.readableBytes();
-    if (size <= LARGE_REPLY_BYTES) {
-      unflushed = true;
-      var unused = channel.write(bytes, channel.voidPromise());
-    } else if (context.unread().reserve(size)) {
-      sendCounted(bytes, size);
-    } else {
-      bytes.release();
-      drop(request, id);
-    }
-  }
-
-  /** Sends a reply that counts as unread until it is sent or the connection is closed. */
-  private void sendCounted(ByteBuf bytes, int size) {
-    unflushed = true;
-    channel.write(bytes).addListener(sent -> context.unread().release(size));
-  }
-
-  /** Sends an error in place of a reply that exceeds the limit. */
-  private void drop(Request request, int id) {
-    unflushed = true;
-    following = null;
-    ByteBuf error = ReplyWriter.write(channel.alloc(), request, id, notRead(), false);
-    var unused = channel.write(error, channel.voidPromise());
-  }
-
-  private static Doc notRead() {
-    ErrorCode code = ErrorCode.RESOURCE_EXHAUSTED;
-    return new DocWriter()
-        .put("ok", 0.0)
-        .put(
-            "errmsg",
-            "the result was dropped: too many bytes of replies wait to be read by clients")
-        .put("code", code.code())
-        .put("codeName", code.codeName())
-        .build();
+    channel
+        .writeAndFlush(bytes.readRetainedSlice(Math.min(PART_BYTES, bytes.readableBytes())))
+        .addListener(
+            sent -> {
+              if (!sent.isSuccess()) {
+                exceptionCaught(channel, sent.cause());
+              }
+              memory.soon(() -> sendInParts(bytes, room));
+            });
   }
 
   private void refuse(MalformedMessage malformed) {
@@ -374,8 +404,13 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   private void close() {
     closed = true;
     following = null;
-    inbox.clear();
+    discard();
     var unused = channel.close();
+  }
+
+  private void discard() {
+    inbox.clear();
+    memory.close();
   }
 
   @Override
@@ -384,6 +419,9 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     following = null;
     if (running != null && !running.isUnacknowledged() && operation != null) {
       operation.disconnected();
+    }
+    if (memory.isEvicted()) {
+      discard();
     }
     drain();
   }

@@ -6,7 +6,6 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
-import io.tapdb.server.port.ByteBudget;
 import io.tapdb.server.port.Caller;
 import io.tapdb.server.port.PortListener;
 import java.util.List;
@@ -23,8 +22,7 @@ public final class WireFrontEnd {
    * A front end.
    *
    * @param connectionIds source of connection ids
-   * @param packers threads for encoding and decoding that would block an event loop; requests do
-   *     not run there, so that replies do not wait for new requests
+   * @param packers threads for encoding and decoding that would block an event loop
    * @param compressors names to offer to clients, see {@link Compressors}
    */
   public WireFrontEnd(
@@ -34,15 +32,7 @@ public final class WireFrontEnd {
       NodeLog log,
       Executor packers,
       List<String> compressors) {
-    long waiting = Runtime.getRuntime().maxMemory() / 8;
-    this.context =
-        new WireContext(
-            dispatcher,
-            limits,
-            log,
-            new IncompleteMessageLimit(waiting),
-            new ByteBudget(waiting),
-            packers);
+    this.context = new WireContext(dispatcher, limits, log, packers);
     this.connectionIds = connectionIds;
     this.compressors = compressors;
   }
@@ -59,6 +49,7 @@ public final class WireFrontEnd {
     Connection connection = caller.newConnection(connectionIds.incrementAndGet());
     PortListener.name(channel, connection);
     connection.compressors(compressors);
+    caller.memory().open();
     channel.pipeline().addLast(new WireConnection(context, connection, caller));
   }
 }

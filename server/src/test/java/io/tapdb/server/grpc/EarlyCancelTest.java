@@ -10,10 +10,8 @@ import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.proto.v1.SessionReply;
 import io.tapdb.proto.v1.SessionRequest;
-import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.RunningOperation;
-import io.tapdb.server.port.ByteBudget;
 import io.tapdb.server.port.Caller;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,7 +27,6 @@ class EarlyCancelTest {
           .setJson("{\"delete\": \"c\", \"comment\": \"" + "no ".repeat(20_000) + "\"}")
           .build();
 
-  private final Connection connection = new Connection(1, "127.0.0.1:50000");
   private final Queue<Runnable> worker = new ArrayDeque<>();
   private final List<RunningOperation> begun = new ArrayList<>();
   private final GrpcContext context =
@@ -39,7 +36,6 @@ class EarlyCancelTest {
             return begun.getLast();
           },
           Limits.ofHeap(1 << 30),
-          new ByteBudget(1 << 20),
           worker::add);
 
   private void work() {
@@ -59,7 +55,7 @@ class EarlyCancelTest {
   @Test
   void aRequestOfASessionIsAnsweredButNotBegun() {
     FakeCall<SessionReply> call = new FakeCall<>();
-    SessionStream session = new SessionStream(context, connection, call);
+    SessionStream session = new SessionStream(context, newCall(), call);
     session.onNext(run(7));
     session.onNext(
         SessionRequest.newBuilder().setId(7).setCancel(Cancel.getDefaultInstance()).build());
@@ -77,7 +73,7 @@ class EarlyCancelTest {
   @Test
   void nothingStartsForACancelledSession() {
     FakeCall<SessionReply> call = new FakeCall<>();
-    new SessionStream(context, connection, call).onNext(run(1));
+    new SessionStream(context, newCall(), call).onNext(run(1));
     call.cancel();
     work();
     assertThat(begun).isEmpty();

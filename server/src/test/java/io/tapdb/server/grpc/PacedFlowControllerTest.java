@@ -13,10 +13,12 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.ConnectionMemory;
+import io.tapdb.server.port.SmallAccount;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class PacedFlowControllerTest {
@@ -38,7 +40,7 @@ class PacedFlowControllerTest {
             .frameListener(new Http2EventAdapter())
             .build();
     EmbeddedChannel channel = new EmbeddedChannel(server);
-    PacedFlowController.of(channel, new LargeMessageLimit(1000), Caller.unlimited(channel));
+    PacedFlowController.of(channel, Caller.unlimited(channel));
     channel.writeInbound(Http2CodecUtil.connectionPrefaceBuf());
     channel.writeInbound(frame(Http2FrameTypes.SETTINGS, 0, 0));
     for (int stream = 1; stream <= 3; stream += 2) {
@@ -60,9 +62,9 @@ class PacedFlowControllerTest {
   void aMessageThatCameBeforeItHadRoomLeavesNoTimer() {
     EmbeddedChannel channel = new EmbeddedChannel();
     channel.freezeTime();
-    LargeMessageLimit arrivals = new LargeMessageLimit(1000);
-    InboundStream first = new InboundStream(channel, arrivals, bytes -> {}, () -> 0);
-    InboundStream second = new InboundStream(channel, arrivals, bytes -> {}, () -> 0);
+    ConnectionMemory memory = new SmallAccount(100_000).callerAt(channel).memory();
+    InboundStream first = new InboundStream(memory, bytes -> {});
+    InboundStream second = new InboundStream(memory, bytes -> {});
     int length = 100_000;
     ByteBuf message = Unpooled.buffer().writeByte(0).writeInt(length).writeZero(length);
     first.received(message, 0);
@@ -77,30 +79,50 @@ class PacedFlowControllerTest {
     channel.finishAndReleaseAll();
   }
 
+  private static void letWaitersLook(EmbeddedChannel channel) {
+    channel.advanceTimeBy(1, TimeUnit.SECONDS);
+    channel.runPendingTasks();
+    channel.runPendingTasks();
+  }
+
+  @Test
+  void whatAWaitingStreamMaySendIsCharged() {
+    SmallAccount account = new SmallAccount(1 << 20);
+    ConnectionMemory memory = account.callerAt(new EmbeddedChannel()).memory();
+    ByteBuf begun = Unpooled.buffer().writeByte(0).writeInt(500_000).writeZero(100_000);
+    List<InboundStream> streams = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      streams.add(new InboundStream(memory, bytes -> {}));
+      streams.getLast().received(begun, 0);
+      streams.getLast().taken(begun.readableBytes());
+    }
+    assertThat(account.used()).isBetween(790_000L, 800_000L);
+    streams.forEach(InboundStream::close);
+    assertThat(account.used()).isZero();
+  }
+
   @Test
   void aClientThatHadToWaitIsNotStalled() {
     EmbeddedChannel channel = new EmbeddedChannel();
-    AtomicLong now = new AtomicLong();
-    LargeMessageLimit arrivals = new LargeMessageLimit(1000);
+    channel.freezeTime();
+    SmallAccount account = new SmallAccount(100_000);
+    ConnectionMemory memory = account.callerAt(channel).memory();
     int length = 100_000;
     ByteBuf begun = Unpooled.buffer().writeByte(0).writeInt(length).writeZero(1000);
     List<InboundStream> streams = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      InboundStream stream = new InboundStream(channel, arrivals, bytes -> {}, now::get);
+      InboundStream stream = new InboundStream(memory, bytes -> {});
       stream.received(begun, 0);
       assertThat(stream.taken(1000)).as("stream %d waits", i).isEqualTo(i > 0);
       streams.add(stream);
     }
-    now.addAndGet(TimeUnit.MINUTES.toNanos(1));
+    account.pass(Duration.ofMinutes(1));
     streams.get(0).close();
-    arrivals.dropStalled();
-    channel.runPendingTasks();
-    arrivals.dropStalled();
-    channel.runPendingTasks();
+    letWaitersLook(channel);
+    letWaitersLook(channel);
     assertThat(channel.isOpen()).as("the second may go on").isTrue();
-    now.addAndGet(TimeUnit.MINUTES.toNanos(1));
-    arrivals.dropStalled();
-    channel.runPendingTasks();
+    account.pass(Duration.ofMinutes(1));
+    letWaitersLook(channel);
     assertThat(channel.isOpen()).as("now it is the client that sends nothing").isFalse();
   }
 }

@@ -3,8 +3,10 @@ package io.tapdb.server.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.SessionReply;
 import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.replica.port.Connection;
@@ -12,13 +14,16 @@ import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.server.RawClient;
-import io.tapdb.server.port.ByteBudget;
+import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.SmallAccount;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The memory of a session's replies is bounded wherever they wait, and is always given back. */
+/** The memory of the replies of calls is bounded wherever they wait, and is always given back. */
 class UnreadRepliesTest {
   private static final Doc LARGE = new DocWriter().put("pad", "x".repeat(1 << 20)).build();
   private static final Doc SMALL = new DocWriter().put("ok", 1.0).build();
@@ -26,21 +31,23 @@ class UnreadRepliesTest {
   private static final int REQUESTS = 5000;
 
   private final Limits limits = Limits.ofHeap(256 << 20);
-  private final ByteBudget shared = new ByteBudget((long) FITTING * LARGE.length());
+  private final SmallAccount account = new SmallAccount((FITTING * 3L / 2 + 1) * LARGE.length());
+  private final EmbeddedChannel socket = new EmbeddedChannel();
+  private final CallConnections.Call client =
+      new CallConnections.Call(new Connection(1, "127.0.0.1:50000"), account.callerAt(socket));
   private final Queue<ReplySink> running = new ArrayDeque<>();
+  private final List<Doc> commands = new ArrayList<>();
+  private final GrpcContext context =
+      new GrpcContext(
+          (from, database, bytes, sink) -> {
+            commands.add(new Doc(bytes));
+            running.add(sink);
+            return new RunningOperation(1, from, bytes.length, FakeCall.AT_REST);
+          },
+          limits,
+          Runnable::run);
   private final FakeCall<SessionReply> call = new FakeCall<>();
-  private final SessionStream session =
-      new SessionStream(
-          new GrpcContext(
-              (from, database, bytes, sink) -> {
-                running.add(sink);
-                return new RunningOperation(1, from, bytes.length, FakeCall.AT_REST);
-              },
-              limits,
-              shared,
-              Runnable::run),
-          new Connection(1, "127.0.0.1:50000"),
-          call);
+  private final SessionStream session = new SessionStream(context, client, call);
   private int delivered;
 
   @BeforeEach
@@ -71,9 +78,9 @@ class UnreadRepliesTest {
   void repliesBehindADescheduledSenderCount() {
     call.duringNextSend(() -> answerAll(LARGE));
     running.remove().reply(LARGE);
-    assertThat(sent(LARGE)).isEqualTo(1 + FITTING);
+    assertThat(sent(LARGE)).isEqualTo(FITTING);
     assertThat(call.sent).hasSize(delivered);
-    assertThat(shared.bytes()).isZero();
+    assertThat(held()).isZero();
   }
 
   @Test
@@ -87,20 +94,41 @@ class UnreadRepliesTest {
   }
 
   @Test
-  void readingGivesTheRoomBack() {
-    call.stopReading();
-    answerAll(LARGE);
-    assertThat(sent(LARGE)).isEqualTo(FITTING);
-    assertThat(shared.reserve(1)).isFalse();
-    call.readAll();
-    assertThat(shared.bytes()).isZero();
+  void allKindsOfCallsShareTheRoomOfTheirSocket() {
+    running.clear();
+    TapDbService service = new TapDbService(context, () -> client);
+    FakeCall<RunReply> replies = new FakeCall<>();
+    for (int i = 0; i < 10; i++) {
+      service.run(RawClient.request("test", SMALL.toByteArray()), replies);
+      service.stream(RawClient.request("test", SMALL.toByteArray()), replies);
+    }
+    running.forEach(sink -> sink.reply(LARGE));
+    assertThat(replies.sent)
+        .hasSize(20)
+        .filteredOn(each -> each.getBson().size() == LARGE.length())
+        .hasSize(FITTING);
+    assertThat(held()).isZero();
+  }
+
+  @Test
+  void theCursorOfADroppedBatchIsKilled() {
+    client.caller().memory().reserveReply(Integer.MAX_VALUE, true);
+    DocWriter batch = new DocWriter().open("cursor").put("id", 7L).put("ns", "test.c").close();
+    running.remove().reply(batch.copyAll(LARGE).build());
+    assertThat(commands.getLast().firstName()).isEqualTo("killCursors");
+  }
+
+  /** What is still charged when the event loop has done its tasks. */
+  private long held() {
+    socket.runPendingTasks();
+    return account.used();
   }
 
   @Test
   void repliesToACancelledStreamKeepNoRoom() {
     call.cancel();
     answerAll(LARGE);
-    assertThat(shared.bytes()).isZero();
+    assertThat(held()).isZero();
   }
 
   @Test
@@ -108,16 +136,21 @@ class UnreadRepliesTest {
     call.stopReading();
     session.onCompleted();
     answerAll(LARGE);
-    assertThat(shared.bytes()).isZero();
+    assertThat(held()).isZero();
   }
 
   @Test
   void otherClientsCostNeitherAReaderItsRepliesNorAnybodyAnAcknowledgement() {
-    assertThat(shared.reserve((long) FITTING * LARGE.length())).isTrue();
+    Caller other = account.callerAt(new EmbeddedChannel());
+    other.memory().reserveReply((long) FITTING * LARGE.length(), true);
     running.remove().reply(LARGE);
     call.stopReading();
+    for (int i = 0; i < FITTING; i++) {
+      running.remove().replyInAnyCase(LARGE);
+    }
     answerAll(SMALL);
-    assertThat(sent(LARGE)).isOne();
-    assertThat(sent(SMALL)).isEqualTo(delivered - 1);
+
+    assertThat(sent(LARGE)).isEqualTo(1 + FITTING);
+    assertThat(sent(SMALL)).isEqualTo(delivered - 1 - FITTING);
   }
 }

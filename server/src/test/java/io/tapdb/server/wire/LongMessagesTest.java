@@ -4,6 +4,7 @@ package io.tapdb.server.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -13,8 +14,9 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ReplySink;
-import io.tapdb.server.port.ByteBudget;
 import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.SmallAccount;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +33,7 @@ class LongMessagesTest {
   private final Queue<Runnable> packers = new ArrayDeque<>();
   private final List<ReplySink> begun = new ArrayList<>();
   private final List<NodeLog.Event> events = new ArrayList<>();
-  private final IncompleteMessageLimit unfinished = new IncompleteMessageLimit(ROOM);
-  private final ByteBudget unread = new ByteBudget(ROOM);
+  private final SmallAccount account = new SmallAccount(ROOM);
   private final WireContext context =
       new WireContext(
           (from, database, bytes, sink) -> {
@@ -41,33 +42,24 @@ class LongMessagesTest {
           },
           Limits.ofHeap(1 << 30),
           events::add,
-          unfinished,
-          unread,
           packers::add);
   private final EmbeddedChannel one = connect(1);
   private final EmbeddedChannel two = connect(2);
 
   private EmbeddedChannel connect(int id) {
-    return new EmbeddedChannel(
-        new WireConnection(
-            context,
-            new Connection(id, "127.0.0.1:" + (50_000 + id)),
-            Caller.unlimited(new EmbeddedChannel())));
+    EmbeddedChannel channel = new EmbeddedChannel();
+    Caller caller = account.callerAt(channel);
+    caller.memory().open();
+    Connection connection = new Connection(id, "127.0.0.1:" + (50_000 + id));
+    channel.pipeline().addLast(new WireConnection(context, connection, caller));
+    return channel;
   }
 
   @AfterEach
   void nothingIsLeft() {
     one.finishAndReleaseAll();
     two.finishAndReleaseAll();
-    assertThat(unread.bytes()).isZero();
-    assertThat(hasRoom(ROOM)).isTrue();
-  }
-
-  private boolean hasRoom(int bytes) {
-    IncompleteMessageLimit.Receiver other = () -> {};
-    boolean fits = unfinished.recordProgress(other, bytes);
-    unfinished.remove(other);
-    return fits;
+    assertThat(account.used()).isZero();
   }
 
   private static void send(EmbeddedChannel to, Doc command) {
@@ -76,9 +68,12 @@ class LongMessagesTest {
   }
 
   private static Doc reply(EmbeddedChannel from) {
-    ByteBuf message = from.readOutbound();
-    byte[] bytes = new byte[message.readableBytes()];
-    message.readBytes(bytes).release();
+    from.runPendingTasks();
+    byte[] bytes = new byte[0];
+    for (ByteBuf part = from.readOutbound(); part != null; part = from.readOutbound()) {
+      bytes = WireClient.join(bytes, ByteBufUtil.getBytes(part));
+      part.release();
+    }
     return Doc.at(bytes, 21);
   }
 
@@ -86,11 +81,26 @@ class LongMessagesTest {
   void aLongRequestCountsUntilItIsBegun() {
     send(one, LONG);
     assertThat(begun).isEmpty();
-    assertThat(hasRoom(2_500_000)).isFalse();
-    assertThat(hasRoom(1_500_000)).isTrue();
+    assertThat(account.used()).isBetween(3_000_000L, 3_100_000L);
     packers.remove().run();
     assertThat(begun).hasSize(1);
-    assertThat(hasRoom(ROOM)).isTrue();
+    assertThat(account.used()).isZero();
+  }
+
+  @Test
+  void aCompressedRequestWaitsForTheRoomToBeUnpackedEvenIfItsClientHasLeft() throws IOException {
+    send(one, LONG);
+    byte[] plain = WireClient.message(1, Header.OP_MSG, WireClient.body(OpMsg.MORE_TO_COME, LONG));
+    two.writeInbound(Unpooled.wrappedBuffer(WireClient.packed(plain, Compression.ZLIB)));
+    var unused = two.pipeline().close();
+    two.runPendingTasks();
+    packers.remove().run();
+    assertThat(packers).isEmpty();
+
+    two.runPendingTasks();
+    packers.remove().run();
+    assertThat(begun).hasSize(2);
+    begun.forEach(sink -> sink.reply(Doc.EMPTY));
   }
 
   @Test
@@ -109,7 +119,7 @@ class LongMessagesTest {
     send(one, Doc.EMPTY);
     send(two, Doc.EMPTY);
     begun.get(0).reply(LONG);
-    assertThat(unread.bytes()).isEqualTo(LONG.length());
+    assertThat(account.used()).isEqualTo(LONG.length());
     begun.get(1).reply(LONG);
     assertThat(packers).as("there is no room for the other").hasSize(1);
     assertThat(reply(two).get("codeName").string()).isEqualTo("ResourceExhausted");
@@ -125,7 +135,7 @@ class LongMessagesTest {
     begun.getFirst().reply(LONG);
     var unused = one.close();
     packers.remove().run();
-    assertThat(unread.bytes()).isZero();
+    assertThat(account.used()).isZero();
   }
 
   @Test

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.grpc;
+
+import io.tapdb.document.WouldBlock;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.port.ReplySink;
+import io.tapdb.server.port.ConnectionMemory;
+import io.tapdb.server.port.DroppedReply;
+
+/** Takes the reply to a request of any call, and finds the memory and the thread to send it. */
+abstract class ChargedSink implements ReplySink {
+  /** Memory for writing JSON, in multiples of the BSON. */
+  private static final int JSON_FACTOR = 3;
+
+  private final GrpcContext context;
+  private final CallConnections.Call call;
+  private final boolean json;
+
+  ChargedSink(GrpcContext context, CallConnections.Call call, boolean json) {
+    this.context = context;
+    this.call = call;
+    this.json = json;
+  }
+
+  /** Called first, with the reply as the command has made it. */
+  void ended(Doc reply) {}
+
+  /**
+   * Sends the reply, or the error in its place.
+   *
+   * @param room to be given to {@link ConnectionMemory#releaseReply} when gRPC has taken it
+   */
+  abstract void send(Doc reply, long room);
+
+  @Override
+  public final void reply(Doc reply) {
+    take(reply, false);
+  }
+
+  @Override
+  public final void replyInAnyCase(Doc reply) {
+    take(reply, true);
+  }
+
+  private void take(Doc reply, boolean inAnyCase) {
+    ended(reply);
+    long bytes = (long) reply.length() * (json ? JSON_FACTOR : 1);
+    long room = call.caller().memory().reserveReply(bytes, inAnyCase);
+    if (room == ConnectionMemory.NO_ROOM) {
+      send(DroppedReply.replace(reply, context.dispatcher(), call.connection()), 0);
+    } else if (json && reply.length() > WouldBlock.SHORT_BYTES) {
+      context.workers().execute(() -> send(reply, room));
+    } else {
+      send(reply, room);
+    }
+  }
+}

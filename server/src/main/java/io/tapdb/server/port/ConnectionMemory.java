@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.port;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufHolder;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.tapdb.document.Reservation;
+import io.tapdb.document.TapdbException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * What one socket holds in its {@link ConnectionAccount}: replies from the end of their commands
+ * until the kernel has taken them, and bytes that have arrived and are no request yet. Replies are
+ * reserved on any thread; all else is confined to the socket's event loop.
+ */
+public final class ConnectionMemory {
+  /** What {@link #reserveReply} returns for a reply that must not be sent. */
+  public static final long NO_ROOM = -1;
+
+  /** Buffers are charged in whole steps, so that a short exchange touches no shared counter. */
+  static final int STEP_BYTES = 4096;
+
+  /** Shorter replies are never refused, and count only once they are written. */
+  private static final int SHORT_REPLY_BYTES = 32 * 1024;
+
+  /** The objects that belong to one pending write. */
+  private static final int WRITE_OVERHEAD_BYTES = 256;
+
+  /** A client that reads less than {@link #PROGRESS_BYTES} in this time has stalled. */
+  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final int PROGRESS_BYTES = 128 * 1024;
+
+  private final Channel channel;
+  private final ConnectionAccount account;
+  private final Reservation reservation;
+  private final AtomicLong reservedReplies = new AtomicLong();
+  private long written;
+  private volatile long writtenCharged;
+  private long sinceProgress;
+  private volatile long progressNanos;
+  private long received;
+  private int waitingArrivals;
+  private int admittedArrivals;
+  private volatile boolean ofMember;
+  private volatile boolean evicted;
+  private volatile boolean closed;
+
+  ConnectionMemory(Channel channel, ConnectionAccount account) {
+    this.channel = channel;
+    this.account = account;
+    this.reservation = account.open();
+  }
+
+  /**
+   * Begins to charge what the handlers added so far are given to write, until the write has
+   * completed. That includes its time in HTTP/2's flow control and in TLS. The front end that calls
+   * this has to {@link #close} it.
+   */
+  public void open() {
+    if (!ofMember) {
+      account.add(this);
+    }
+    channel.pipeline().addLast(writeMeter());
+  }
+
+  private ChannelHandler writeMeter() {
+    return new ChannelOutboundHandlerAdapter() {
+      @Override
+      public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        Object content = message instanceof ByteBufHolder frame ? frame.content() : message;
+        ChannelPromise watched = promise;
+        if (content instanceof ByteBuf buffer) {
+          long bytes = (long) buffer.capacity() + WRITE_OVERHEAD_BYTES;
+          countWritten(bytes);
+          watched = promise.unvoid().addListener(done -> countWritten(-bytes));
+        }
+        var unused = context.write(message, watched);
+      }
+    };
+  }
+
+  private void countWritten(long difference) {
+    written += difference;
+    long before = writtenCharged;
+    long after = inSteps(written);
+    if (before == 0 && after == 0) {
+      return;
+    }
+    sinceProgress += Math.max(0, -difference);
+    if (before == 0 || sinceProgress >= PROGRESS_BYTES) {
+      sinceProgress = 0;
+      progressNanos = account.nanos();
+    }
+    writtenCharged = after;
+    change(after - before);
+  }
+
+  /** Changes the number of received bytes that no {@link Arrival} covers. */
+  public void countReceived(long difference) {
+    long before = inSteps(received);
+    received += difference;
+    change(inSteps(received) - before);
+  }
+
+  private static long inSteps(long bytes) {
+    return bytes - bytes % STEP_BYTES;
+  }
+
+  private void change(long difference) {
+    if (difference > 0) {
+      overdraw(difference);
+    } else if (difference < 0) {
+      reservation.shrink(-difference);
+    }
+  }
+
+  void overdraw(long bytes) {
+    reservation.growAnyway(bytes);
+    account.limitOverdraft();
+  }
+
+  /**
+   * Takes the memory for encoding a reply and passing it to the event loop.
+   *
+   * @param inAnyCase whether no error may replace the reply
+   * @return what to pass to {@link #releaseReply}, or {@link #NO_ROOM}
+   */
+  public long reserveReply(long bytes, boolean inAnyCase) {
+    if (bytes <= SHORT_REPLY_BYTES) {
+      return 0;
+    }
+    long room = Math.min(bytes, account.maxMessageBytes());
+    if (inAnyCase || ofMember) {
+      reservedReplies.addAndGet(room);
+      overdraw(room);
+      return room;
+    }
+    // the next reply has to see this one as a backlog
+    synchronized (this) {
+      if (closed || evicted || !account.tryChargeReply(this, room)) {
+        return NO_ROOM;
+      }
+      reservedReplies.addAndGet(room);
+    }
+    return room;
+  }
+
+  /** Gives that memory back, after the event loop has metered what was written so far. */
+  public void releaseReply(long room) {
+    if (room > 0) {
+      soon(
+          () -> {
+            reservedReplies.addAndGet(-room);
+            reservation.shrink(room);
+          });
+    }
+  }
+
+  /**
+   * Asks for the memory of a long message.
+   *
+   * @param onAdmitted called on the event loop, unless the message is admitted at once
+   */
+  public Arrival arriving(long bytes, Runnable onAdmitted) {
+    Arrival message = new Arrival(account, this, bytes, onAdmitted);
+    message.begin();
+    return message;
+  }
+
+  /** Takes the memory for parsing a message that is here already; others wait meanwhile. */
+  public Arrival arrived(long bytes) {
+    Arrival message = new Arrival(account, this, bytes, () -> {});
+    message.beginComplete();
+    return message;
+  }
+
+  void countArrivals(int waiting, int admitted) {
+    waitingArrivals += waiting;
+    admittedArrivals += admitted;
+  }
+
+  /** Whether long messages wait for memory, and none may come. */
+  public boolean isOnlyWaiting() {
+    return waitingArrivals > 0 && admittedArrivals == 0;
+  }
+
+  /** Whether all connections together hold so much that none should take more than it must. */
+  public boolean isTight() {
+    return account.isTight();
+  }
+
+  /** Moves to the reserve. The socket then neither waits nor is closed for the sake of clients. */
+  public void belongsToMember() {
+    if (!ofMember) {
+      ofMember = true;
+      account.forget(this);
+      try {
+        reservation.moveTo(account.reserve(), "a member's connection");
+      } catch (TapdbException full) {
+        // it is counted with the clients then, and still refused nothing
+      }
+    }
+  }
+
+  boolean isOfMember() {
+    return ofMember;
+  }
+
+  boolean hasBacklog() {
+    return writtenCharged + reservedReplies.get() > SHORT_REPLY_BYTES;
+  }
+
+  boolean isStalled() {
+    return writtenCharged > 0 && account.nanos() - progressNanos > STALL_NANOS;
+  }
+
+  Reservation reservation() {
+    return reservation;
+  }
+
+  long bytes() {
+    return reservation.bytes();
+  }
+
+  String remote() {
+    return PortListener.address(channel.remoteAddress());
+  }
+
+  void evict() {
+    evicted = true;
+    PortListener.closeAtOnce(channel);
+  }
+
+  /** Whether the socket is closed, or about to be, because others need its memory. */
+  public boolean isEvicted() {
+    return evicted;
+  }
+
+  /** Runs a task on the event loop, after those that wait there. */
+  public void soon(Runnable task) {
+    try {
+      channel.eventLoop().execute(task);
+    } catch (RejectedExecutionException stopped) {
+      // the node shuts down
+    }
+  }
+
+  void later(long millis, Runnable task) {
+    var unused = channel.eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Gives back all that is left, when the socket is closed. */
+  public void close() {
+    closed = true;
+    reservation.close();
+    account.forget(this);
+  }
+}

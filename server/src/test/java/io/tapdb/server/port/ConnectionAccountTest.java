@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** How sockets share their memory. */
+class ConnectionAccountTest {
+  private static final int MEGABYTE = 1 << 20;
+  private static final int LIMIT = 96 * MEGABYTE;
+  private static final int LONG = 15 * MEGABYTE;
+
+  private final SmallAccount account = new SmallAccount(LIMIT);
+  private final List<Socket> sockets = new ArrayList<>();
+
+  private final class Socket {
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final Caller caller = account.callerAt(channel);
+    private final ConnectionMemory memory = caller.memory();
+
+    Socket() {
+      channel.freezeTime();
+      memory.open();
+      channel.closeFuture().addListener(closed -> memory.close());
+      sockets.add(this);
+    }
+
+    /** Whether a long reply gets room; the client does not read it. */
+    boolean hoard() {
+      boolean fits = memory.reserveReply(LONG, false) != ConnectionMemory.NO_ROOM;
+      if (fits) {
+        write(ConnectionMemory.STEP_BYTES);
+      }
+      return fits;
+    }
+
+    void write(int bytes) {
+      var unused = channel.write(Unpooled.wrappedBuffer(new byte[bytes]));
+    }
+
+    Arrival send(int megabytes) {
+      return memory.arriving((long) megabytes * MEGABYTE, () -> {});
+    }
+  }
+
+  private void pass(Duration time) {
+    account.pass(time);
+    sockets.forEach(each -> each.channel.advanceTimeBy(time.toNanos(), TimeUnit.NANOSECONDS));
+    for (int round = 0; round < 3; round++) {
+      sockets.forEach(each -> each.channel.runPendingTasks());
+    }
+  }
+
+  @AfterEach
+  void nothingIsLeft() {
+    sockets.forEach(each -> each.channel.finishAndReleaseAll());
+    assertThat(account.memory().node().used()).isZero();
+  }
+
+  @Test
+  void writesCountUntilTheyAreSent() {
+    Socket client = new Socket();
+    client.write(1000);
+    assertThat(account.used()).as("one short reply").isZero();
+    for (int i = 0; i < 100; i++) {
+      client.write(1000);
+    }
+    assertThat(account.used()).isGreaterThan(100_000);
+    client.channel.flush();
+    assertThat(account.used()).isZero();
+  }
+
+  @Test
+  void manyRepliesOfOneConnectionLeaveRoomForAReader() {
+    Socket hoarder = new Socket();
+    assertThat(IntStream.range(0, 1000).filter(any -> hoarder.hoard())).hasSize(4);
+    assertThat(new Socket().hoard()).isTrue();
+  }
+
+  @Test
+  void firstRepliesOfManyConnectionsAreBoundedAndGiveWayToAReader() {
+    assertThat(IntStream.range(0, 30).filter(any -> new Socket().hoard())).hasSize(6);
+    pass(Duration.ofSeconds(2));
+    assertThat(new Socket().hoard()).isTrue();
+    pass(Duration.ZERO);
+    assertThat(sockets).filteredOn(each -> !each.channel.isOpen()).hasSize(1);
+    assertThat(account.used()).isLessThanOrEqualTo(LIMIT);
+  }
+
+  @Test
+  void repliesToWritesAreNeverRefusedButTheirHoarderIsClosed() {
+    Socket reader = new Socket();
+    Socket hoarder = new Socket();
+    reader.hoard();
+    while (!hoarder.memory.isEvicted()) {
+      assertThat(account.used()).isLessThanOrEqualTo(LIMIT + ConnectionAccount.OVERDRAFT_BYTES);
+      assertThat(hoarder.memory.reserveReply(LONG, true)).isEqualTo(LONG);
+    }
+    pass(Duration.ZERO);
+    assertThat(hoarder.channel.isOpen()).isFalse();
+    assertThat(reader.channel.isOpen()).isTrue();
+  }
+
+  @Test
+  void membersUseTheReserveAndNeverWait() {
+    new Socket().send(40);
+    Socket member = new Socket();
+    member.memory.belongsToMember();
+    assertThat(member.send(40).isAdmitted()).isTrue();
+    assertThat(member.hoard()).isTrue();
+    assertThat(account.memory().reserve().used()).isGreaterThan(LONG);
+  }
+
+  @Test
+  void messagesThatDoNotFitWaitInOrder() {
+    Arrival first = new Socket().send(30);
+    Arrival second = new Socket().send(25);
+    Arrival third = new Socket().send(10);
+    assertThat(first.isAdmitted()).isTrue();
+    assertThat(second.isAdmitted()).isFalse();
+    assertThat(third.isAdmitted()).as("would fit, but another came before").isFalse();
+    assertThat(new Socket().send(1).isAdmitted()).as("too short to delay them").isTrue();
+
+    first.end();
+    pass(Duration.ZERO);
+    assertThat(second.isAdmitted()).isTrue();
+    assertThat(third.isAdmitted()).isTrue();
+  }
+
+  @Test
+  void aMessageLargerThanTheLimitIsAdmittedAlone() {
+    Arrival huge = new Socket().send(1000);
+    Arrival next = new Socket().send(10);
+    assertThat(huge.isAdmitted()).isTrue();
+    next.end();
+    huge.end();
+    pass(Duration.ZERO);
+    assertThat(next.isAdmitted()).as("it left while it waited").isFalse();
+    assertThat(account.used()).isZero();
+  }
+
+  @Test
+  void stalledMessagesAreDroppedIfOthersWait() {
+    Socket stalled = new Socket();
+    Socket busy = new Socket();
+    stalled.send(20);
+    Arrival coming = busy.send(20);
+    pass(Duration.ofMinutes(1));
+    assertThat(stalled.channel.isOpen()).as("nobody waits").isTrue();
+
+    coming.received(MEGABYTE);
+    new Socket().send(20);
+    pass(Duration.ofSeconds(1));
+    assertThat(stalled.channel.isOpen()).isFalse();
+    assertThat(busy.channel.isOpen()).isTrue();
+  }
+
+  @Test
+  void pipelinedRequestsTakeTurnsWithOtherSockets() {
+    Socket client = new Socket();
+    Turns turns = client.caller.turns();
+    List<Integer> done = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      int number = i;
+      Runnable request =
+          () -> {
+            account.pass(Duration.ofMillis(3));
+            done.add(number);
+          };
+      if (turns.mayStart()) {
+        request.run();
+      } else {
+        turns.inNextTurn(request);
+      }
+    }
+    assertThat(done).hasSizeLessThan(10);
+    pass(Duration.ZERO);
+    assertThat(done).hasSize(100).isSorted();
+  }
+}
