@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import io.tapdb.engine.store.Tables;
+import io.tapdb.engine.store.Footprint;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.document.Namespace;
+import java.util.List;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.Map;
@@ -37,8 +43,8 @@ public final class EngineMaintenance {
    * @throws IOException when the disk is full; nothing is lost, and the call can be retried
    */
   public boolean maintain(long nowMillis) throws IOException {
-    if (isShortOfRoom()) {
-      // deletes free space only once they are flushed
+    if (isShortOfRoom() || replicated.store().maintenance().isSlowedByRemovals()) {
+      // deletes free space, and stop costing time, only once they are flushed
       seal();
     }
     if (localJournal.isBehind()) {
@@ -131,6 +137,45 @@ public final class EngineMaintenance {
    */
   public boolean dropHistory() {
     return replicated.store().maintenance().dropHistory();
+  }
+
+  /** The means to give back the disk space of a collection; null if there is no such one. */
+  public CollectionCompaction compactionOf(Namespace namespace) {
+    DataSet set = namespace.isLocal() ? local : replicated;
+    try (ReadView view = set.readView()) {
+      CollectionEntry found = view.catalog().find(namespace);
+      if (found == null) {
+        return null;
+      }
+      List<Integer> onDisk =
+          found.tables().stream().filter(table -> !Tables.isInMemory(table)).toList();
+      return new CollectionCompaction(
+          set, set == local ? ports.localStore() : ports.stableStore(), onDisk);
+    }
+  }
+
+  /** What unflushed and past versions take of the heap. */
+  public Footprint versions() {
+    return replicated.store().versions();
+  }
+
+  /** What collections in memory and the keys of the memory engine take of the heap. */
+  public Footprint tablesOnHeap() {
+    return replicated.store().tablesOnHeap();
+  }
+
+  /** What the block caches, or the data of the memory engine, take outside the heap. */
+  public Footprint offHeap() {
+    return ports.stableStore().offHeap().plus(ports.localStore().offHeap());
+  }
+
+  public Footprint recordCache() {
+    return ports.cache().footprint();
+  }
+
+  /** Makes the record cache hold at most that much, or its full size if that is less. */
+  public void limitRecordCache(long bytes) {
+    ports.cache().limitTo(bytes);
   }
 
   /** Statistics of memory and files, by name. */

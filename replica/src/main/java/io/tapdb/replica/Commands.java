@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.command.admin.CompactCommand;
 import io.tapdb.replica.backup.BackupSource;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
@@ -278,6 +279,7 @@ public final class Commands {
     return List.of(
         new ValidateCommand(data),
         new ValidateAllCommand(data),
+        new CompactCommand(data, member, node.workers()),
         new CollStatsCommand(data, collectionLinks),
         new DbStatsCommand(data, node.process()),
         new CountExpiredCommand(data, node.clock()),

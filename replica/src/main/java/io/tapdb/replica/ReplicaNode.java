@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.data.StoreAccounts;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.DocWriter;
@@ -134,7 +135,13 @@ public final class ReplicaNode implements AutoCloseable {
     sessions.start();
     jobs.start();
     context.concerns().waiters().start();
-    repeat(STOPPED_SWEEP_MILLIS, this::endStopped);
+    StoreAccounts store = new StoreAccounts(memory(), data.heapBytes(), data.engine().maintenance());
+    repeat(
+        STOPPED_SWEEP_MILLIS,
+        () -> {
+          endStopped();
+          data.use(() -> store.update(data.engine().maintenance()));
+        });
     repeat(USERS_MILLIS, context.access().directory()::refresh);
     if (context.member().isInSet()) {
       repeat(DEFAULTS_MILLIS, () -> context.concerns().defaults().refresh());

@@ -87,6 +87,7 @@ public final class StoredDocuments {
       return;
     }
     try (EntryCursor records = view.snapshot().scan(entry.recordTable(), KeyRange.ALL, false)) {
+      records.whileSkipping(context.operation()::checkForInterrupt);
       while (records.next()) {
         context.operation().checkForInterrupt();
         action.accept(new Doc(records.value()));

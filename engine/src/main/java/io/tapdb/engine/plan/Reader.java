@@ -147,7 +147,9 @@ public class Reader implements AutoCloseable {
     if (table != collection.recordTable()) {
       checkIndex(table);
     }
-    return view.snapshot().scanAndCache(table, range, reverse);
+    EntryCursor cursor = view.snapshot().scanAndCache(table, range, reverse);
+    cursor.whileSkipping(() -> operation.checkForInterrupt());
+    return cursor;
   }
 
   /** Closes the snapshot; cursors have been closed or will not be used again. */

@@ -33,6 +33,7 @@ public final class CollectionDigest {
     int table = collection.isCapped() ? collection.recordTable() : collection.idIndex().table();
     long documents = 0;
     try (EntryCursor entries = readView.snapshot().scan(table, KeyRange.ALL, false)) {
+      entries.whileSkipping(operation::checkForInterrupt);
       while (entries.next()) {
         if (++documents % CHECK_EVERY == 0) {
           operation.checkForInterrupt();

@@ -102,6 +102,7 @@ public final class Validation {
   private void walk(Visitor visitor) {
     long seen = 0;
     try (EntryCursor cursor = view.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
+      cursor.whileSkipping(operation::checkForInterrupt);
       while (cursor.next()) {
         if (++seen % 128 == 0) {
           operation.checkForInterrupt();
@@ -189,6 +190,7 @@ public final class Validation {
     boolean point = Tables.kind(index.table()) == Tables.POINT;
     KeyChecksum sum = new KeyChecksum();
     try (EntryCursor keys = view.snapshot().scan(index.table(), KeyRange.ALL, false)) {
+      keys.whileSkipping(operation::checkForInterrupt);
       while (keys.next()) {
         byte[] key = keys.key();
         if (point) {

@@ -28,13 +28,17 @@ public final class CaffeineCache implements RecordCache {
 
   private static final int TABLE_SLOTS = 4093;
 
+  /** It shrinks by so much at a time, since readers that fill it may wait for an eviction. */
+  private static final long SHRINK_BYTES = 1 << 20;
+
   private final Cache<Key, Cached> cache;
-  private final long maxBytes;
+  private final long fullBytes;
   private final StatsCounter counter = new ConcurrentStatsCounter();
 
   /** Not 0 in the slot of each table that was ever filled; tables may share a slot. */
   private final AtomicIntegerArray filledTables = new AtomicIntegerArray(TABLE_SLOTS);
 
+  private volatile long maxBytes;
   private volatile boolean hasEvicted;
 
   /** Not synchronized, since lost updates only shift the sample. */
@@ -54,6 +58,7 @@ public final class CaffeineCache implements RecordCache {
 
   /** A cache of at most that many bytes on the heap. */
   public CaffeineCache(long maxBytes) {
+    this.fullBytes = maxBytes;
     this.maxBytes = maxBytes;
     this.cache =
         Caffeine.newBuilder()
@@ -103,6 +108,24 @@ public final class CaffeineCache implements RecordCache {
   @Override
   public long maxBytes() {
     return maxBytes;
+  }
+
+  @Override
+  public Footprint footprint() {
+    return new Footprint(heldBytes(), fullBytes);
+  }
+
+  @Override
+  public void limitTo(long bytes) {
+    long wanted = Math.min(bytes, fullBytes);
+    if (wanted > maxBytes) {
+      hasEvicted = false;
+    }
+    while (maxBytes != wanted) {
+      long next = Math.max(wanted, Math.min(maxBytes, heldBytes()) - SHRINK_BYTES);
+      cache.policy().eviction().orElseThrow().setMaximum(next);
+      maxBytes = next;
+    }
   }
 
   @Override

@@ -17,6 +17,12 @@ public interface EntryCursor extends AutoCloseable {
    */
   void seek(byte[] bound);
 
+  /**
+   * Has {@link #next} call back now and then while it steps over removed entries. If the callback
+   * throws, the cursor can only be closed.
+   */
+  default void whileSkipping(Runnable check) {}
+
   @Override
   default void close() {}
 }

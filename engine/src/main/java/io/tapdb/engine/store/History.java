@@ -33,6 +33,9 @@ final class History {
   private long millis;
   private long readUntilMillis = Long.MIN_VALUE;
 
+  /** Whether that time had not passed at the last trim. */
+  private boolean isRead;
+
   History(StoreSettings settings) {
     this.settings = settings;
     this.millis = settings.historyMillis();
@@ -46,6 +49,7 @@ final class History {
   /** Notes a snapshot read whose state will be needed again. */
   void noteSnapshotRead(long nowMillis) {
     readUntilMillis = nowMillis + millis;
+    isRead = true;
   }
 
   /** Keeps the state at that timestamp readable; it must be readable now. */
@@ -73,11 +77,12 @@ final class History {
    * @return the views to release, outside the lock, since that may delete files
    */
   List<View> trim(long nowMillis, long unflushedBytes) {
+    isRead = nowMillis <= readUntilMillis;
     List<View> dropped = new ArrayList<>();
     for (Past past : List.copyOf(oldestFirst)) {
       boolean old = nowMillis - past.retiredMillis() > millis;
       boolean fillsDisk = bytesOnDisk() > settings.historyBytes() * DISK_SHARE;
-      if (!old && !fillsDisk && (nowMillis <= readUntilMillis || !isTooMuch(unflushedBytes))) {
+      if (!old && !fillsDisk && (isRead || !isTooMuch(unflushedBytes))) {
         break;
       }
       if (!isHeld(past) || (old && fillsDisk)) {
@@ -92,12 +97,16 @@ final class History {
     return oldestFirst.stream().mapToLong(past -> past.layer().diskBytes()).sum();
   }
 
-  private boolean isTooMuch(long unflushedBytes) {
-    long bytes = unflushedBytes;
+  long heapBytes() {
+    long bytes = 0;
     for (Past past : oldestFirst) {
       bytes += past.layer().isOnHeap() ? past.layer().heapBytes() : 0;
     }
-    return bytes > settings.historyBytes();
+    return bytes;
+  }
+
+  private boolean isTooMuch(long unflushedBytes) {
+    return unflushedBytes + heapBytes() > settings.historyBytes();
   }
 
   /** After a trim: the oldest state on the heap if it has to be spilled, or null. */
@@ -136,6 +145,14 @@ final class History {
       }
     }
     return found;
+  }
+
+  /** Drops what no hold needs, unless clients read at {@code snapshot}; like {@link #trim}. */
+  List<View> dropUnused() {
+    List<Past> unused =
+        isRead ? List.of() : oldestFirst.stream().filter(past -> !isHeld(past)).toList();
+    oldestFirst.removeAll(unused);
+    return unused.stream().map(Past::view).toList();
   }
 
   /** Drops everything; returns the views to release, as {@link #trim} does. */

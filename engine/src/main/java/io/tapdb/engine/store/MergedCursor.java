@@ -9,11 +9,18 @@ import java.util.List;
  * that of the newest layer counts.
  */
 final class MergedCursor implements EntryCursor {
+  /** So many removed entries in a row are a long run. */
+  static final int LONG_RUN = 1024;
+
+  private static final Runnable NOTHING = () -> {};
+
   private final EntryCursor[] layers;
   private final byte[][] keys;
   private final boolean[] unread;
   private final boolean reverse;
   private final boolean keepRemoved;
+  private Runnable onLongRun = NOTHING;
+  private Runnable whileSkipping = NOTHING;
   private int current = -1;
   private byte[] value;
 
@@ -33,13 +40,33 @@ final class MergedCursor implements EntryCursor {
     Arrays.fill(unread, true);
   }
 
+  /** Has each {@link #LONG_RUN} that this merge itself leaves out reported. */
+  MergedCursor onLongRun(Runnable report) {
+    onLongRun = report;
+    return this;
+  }
+
+  @Override
+  public void whileSkipping(Runnable check) {
+    whileSkipping = check;
+    for (EntryCursor layer : layers) {
+      layer.whileSkipping(check);
+    }
+  }
+
   @Override
   public boolean next() {
-    do {
+    for (int skipped = 1; ; skipped++) {
       advance();
       value = current < 0 ? null : layers[current].value();
-    } while (current >= 0 && !keepRemoved && value == null);
-    return current >= 0;
+      if (current < 0 || keepRemoved || value != null) {
+        return current >= 0;
+      }
+      if (skipped % LONG_RUN == 0) {
+        onLongRun.run();
+        whileSkipping.run();
+      }
+    }
   }
 
   private void advance() {

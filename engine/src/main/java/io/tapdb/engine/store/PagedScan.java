@@ -30,6 +30,7 @@ final class PagedScan implements EntryCursor {
   private boolean building;
 
   private EntryCursor stored;
+  private Runnable whileSkipping = () -> {};
   private Place place = Place.ELSEWHERE;
   private long storedId;
   private byte[] value;
@@ -105,6 +106,7 @@ final class PagedScan implements EntryCursor {
   private boolean findStored() {
     if (stored == null) {
       stored = base.stored(table, new KeyRange(Tables.recordKey(next), high));
+      stored.whileSkipping(whileSkipping);
     } else if (place == Place.ELSEWHERE) {
       stored.seek(Tables.recordKey(next));
     }
@@ -142,6 +144,14 @@ final class PagedScan implements EntryCursor {
     // the cursor of the store may have gone past the bound already
     close();
     place = Place.ELSEWHERE;
+  }
+
+  @Override
+  public void whileSkipping(Runnable check) {
+    whileSkipping = check;
+    if (stored != null) {
+      stored.whileSkipping(check);
+    }
   }
 
   @Override

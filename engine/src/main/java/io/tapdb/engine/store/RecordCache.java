@@ -52,10 +52,18 @@ public interface RecordCache {
   /** Caches a value that was just read, if it is still current once the key is locked. */
   void fill(int table, byte[] key, Cached value, BooleanSupplier stillCurrent);
 
-  /** How many bytes it may hold. */
+  /** How many bytes it may hold at the moment. */
   default long maxBytes() {
     return Long.MAX_VALUE;
   }
+
+  /** What it holds, and the most that it may hold when nothing else needs the room. */
+  default Footprint footprint() {
+    return Footprint.NONE;
+  }
+
+  /** Lowers {@link #maxBytes} to that, or raises it, at most to where it began. One at a time. */
+  default void limitTo(long bytes) {}
 
   /** False if no value of the table has been filled, or is being filled. */
   default boolean mayHold(int table) {

@@ -161,7 +161,13 @@ public final class Snapshot implements AutoCloseable {
       return stored;
     }
     cursors.add(stored);
-    return new MergedCursor(cursors, reverse, false);
+    return new MergedCursor(cursors, reverse, false).onLongRun(this::noteLongRun);
+  }
+
+  private void noteLongRun() {
+    if (!isOutdated()) {
+      store.maintenance().noteLongRun();
+    }
   }
 
   /** The counts of a collection, which may be newer than this snapshot. */

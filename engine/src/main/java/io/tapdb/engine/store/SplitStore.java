@@ -123,6 +123,12 @@ final class SplitStore implements StableStore {
   }
 
   @Override
+  public Footprint onHeap() {
+    long bytes = memory.state().heapBytes().values().stream().mapToLong(Long::longValue).sum();
+    return disk.onHeap().plus(new Footprint(bytes, memory.maxBytes()));
+  }
+
+  @Override
   public Map<String, Long> statistics() {
     return disk.statistics();
   }

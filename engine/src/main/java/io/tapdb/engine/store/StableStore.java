@@ -105,6 +105,26 @@ public interface StableStore extends AutoCloseable {
   /** Approximate size of the tables in bytes, on disk or off the heap. */
   long sizeOf(List<Integer> tables);
 
+  /** About how many of these bytes belong to deleted entries. */
+  default long deletedBytes(List<Integer> tables) throws IOException {
+    return 0;
+  }
+
+  /** Begins to rewrite these tables without the entries that no snapshot sees any more. */
+  default Compaction compact(List<Integer> tables) {
+    return Compaction.NEEDLESS;
+  }
+
+  /** What its tables take of the heap. */
+  default Footprint onHeap() {
+    return Footprint.NONE;
+  }
+
+  /** What it takes outside the heap. */
+  default Footprint offHeap() {
+    return Footprint.NONE;
+  }
+
   /** Statistics of the store for {@code serverStatus}, by name. */
   java.util.Map<String, Long> statistics();
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
@@ -29,6 +30,9 @@ import java.util.List;
  * than its own. So a cached value is never too old or too new.
  */
 public final class StoreMaintenance {
+  /** Stepping over so many long runs of removed entries costs about as much as a small flush. */
+  private static final int RUNS_PER_FLUSH = 128;
+
   private final VersionStore store;
   private final StableStore stableStore;
   private final SpillStore spillStore;
@@ -37,6 +41,7 @@ public final class StoreMaintenance {
   private final Counters counters;
   private final long spillBytes;
   private final DroppedTables droppedTables = new DroppedTables();
+  private final AtomicInteger longRuns = new AtomicInteger();
   private volatile OpTime stable;
   private volatile boolean historyRequested;
 
@@ -68,6 +73,37 @@ public final class StoreMaintenance {
   public void advanceStable(OpTime opTime) {
     if (opTime.isAfter(stable)) {
       stable = opTime;
+    }
+  }
+
+  /** Whether that entry may be flushed. */
+  public boolean isStable(OpTime opTime) {
+    return !opTime.isAfter(stable);
+  }
+
+  /** Whether no layer up to that entry waits for its flush, or is still in it. */
+  public boolean hasFlushed(OpTime sealedUpTo) {
+    synchronized (store) {
+      return sealed.oldest() == null || sealed.oldest().last().isAfter(sealedUpTo);
+    }
+  }
+
+  /** Called when a scan has stepped over {@link MergedCursor#LONG_RUN} removed entries. */
+  void noteLongRun() {
+    longRuns.incrementAndGet();
+  }
+
+  /**
+   * Whether scans lose so much time to removed entries of the active memtable that it should be
+   * sealed and flushed: in the stable store they are jumped over.
+   */
+  public boolean isSlowedByRemovals() {
+    if (longRuns.get() < RUNS_PER_FLUSH) {
+      return false;
+    }
+    longRuns.set(0);
+    synchronized (store) {
+      return sealed.oldest() == null;
     }
   }
 
@@ -117,6 +153,15 @@ public final class StoreMaintenance {
     return !past.isEmpty();
   }
 
+  /** Drops the history that nobody has asked for, because it keeps deleted data on disk. */
+  public void dropUnusedHistory() {
+    List<View> past;
+    synchronized (store) {
+      past = historyRequested ? List.of() : history.dropUnused();
+    }
+    past.forEach(View::release);
+  }
+
   private boolean work(long nowMillis) throws IOException {
     SealedLayer oldest;
     History.Past crowding;
@@ -136,7 +181,12 @@ public final class StoreMaintenance {
       flush(oldest, nowMillis);
       return true;
     }
-    return droppedTables.empty(stableStore) || spillOne();
+    if (droppedTables.empty(stableStore)) {
+      // the view would keep their content until the next flush, which may never come
+      store.renewBase();
+      return true;
+    }
+    return spillOne();
   }
 
   private void trimHistory(long nowMillis) {
@@ -159,6 +209,7 @@ public final class StoreMaintenance {
     stableStore.flush(new FlushEntries(oldest, droppedTables.emptied()), oldest.last());
     droppedTables.flushed(oldest.dropped());
     counters.forget(oldest.dropped());
+    longRuns.set(0);
     long number = store.nextFlush();
     CachedBase.refresh(store.cache(), oldest, number);
     synchronized (store) {

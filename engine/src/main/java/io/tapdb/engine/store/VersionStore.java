@@ -183,13 +183,13 @@ public final class VersionStore implements AutoCloseable {
   /** Permanently empties tables of the stable store, before anything has been put or read. */
   public synchronized void clear(List<Integer> tables) throws IOException {
     stableStore.dropTables(tables);
-    replaceView(shareStableStore(stableStore.flushed()));
+    renewBase();
   }
 
   /** Permanently deletes the beginning of a table of the stable store; by maintenance only. */
   public synchronized void dropBefore(int table, byte[] key) throws IOException {
     stableStore.dropBefore(table, key);
-    replaceView(shareStableStore(stableStore.flushed()));
+    renewBase();
   }
 
   /** The counts of a collection after the newest published entry, or the one being published. */
@@ -335,6 +335,11 @@ public final class VersionStore implements AutoCloseable {
     replaceView(view.sharedBase());
   }
 
+  /** Replaces the view after something has been dropped from the stable store. */
+  synchronized void renewBase() {
+    replaceView(shareStableStore(stableStore.flushed()));
+  }
+
   private void replaceView(View.SharedBase sharedBase) {
     View before = view;
     view = new View(sealed.withActive(active), sharedBase, views);
@@ -352,6 +357,18 @@ public final class VersionStore implements AutoCloseable {
         sealed.spilled(),
         "flushes",
         flush);
+  }
+
+  /** What unflushed versions and the history take of the heap. */
+  public synchronized Footprint versions() {
+    return new Footprint(
+        unflushedBytes() + history.heapBytes(),
+        Math.max(settings.maxUnflushedBytes(), settings.historyBytes()));
+  }
+
+  /** What flushed tables take of the heap. */
+  public Footprint tablesOnHeap() {
+    return stableStore.onHeap();
   }
 
   /** Whether no snapshot is open; drops the history to find out. */

@@ -101,6 +101,7 @@ class AdmissionTest {
           "dbHash",
           "replicationReport",
           "clusterReplicationStatus",
+          "compact",
           "countExpired",
           "validate",
           "validateAll",

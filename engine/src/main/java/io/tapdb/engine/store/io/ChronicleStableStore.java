@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.io.FileTrees;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.EntriesFile;
@@ -251,6 +252,16 @@ public final class ChronicleStableStore implements StableStore {
       bytes += counted.keyBytes() + counted.valueBytes();
     }
     return bytes;
+  }
+
+  @Override
+  public Footprint onHeap() {
+    return new Footprint(keyBytes, limits.heapBytes());
+  }
+
+  @Override
+  public Footprint offHeap() {
+    return new Footprint(values.bytes(), limits.offHeapBytes());
   }
 
   @Override

@@ -2,23 +2,21 @@
 package io.tapdb.engine.store.io;
 
 import java.util.Properties;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
-import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 
 /**
- * The options with which the node's RocksDB stores are opened, and the objects to be closed with
- * them.
+ * The options with which the node's RocksDB stores are opened.
  *
  * <p>LZ4 blocks of 16 KiB are as fast to read as uncompressed ones and take half the disk space; a
  * Bloom filter makes lookups of missing keys, which every insert does, nearly free.
+ *
+ * <p>Indexes and filters are in the block cache, so a store's memory does not grow with its data.
+ * They are split into small blocks, which are evicted after those of data.
  */
 final class RocksOptions implements AutoCloseable {
   private static final int BLOCK_BYTES = 16 * 1024;
@@ -42,11 +40,19 @@ final class RocksOptions implements AutoCloseable {
   /** The number of open files of a store that is small or rarely read. */
   static final int FEW_OPEN_FILES = 128;
 
-  /**
-   * The memory for the index and filter of an open file is usually less. It is used in addition to
-   * the block cache and should not exceed it.
-   */
-  private static final long BYTES_PER_OPEN_FILE = 64 << 10;
+  /** What an open file takes outside the block cache; it is subtracted from the cache's size. */
+  private static final long READER_BYTES = 4 << 10;
+
+  /** Open files may take this fraction of the cache. */
+  private static final int READERS_SHARE = 16;
+
+  /** A shard of the cache has a lock of its own, and must have room for the largest document. */
+  private static final long MIN_SHARD_BYTES = 16L << 20;
+
+  private static final int MAX_SHARDS = 64;
+
+  /** Of each of RocksDB's two memtables, which take only drops and the writes of local data. */
+  private static final long WRITE_BUFFER_BYTES = 4L << 20;
 
   /**
    * The size from which the MANIFEST, to which every flush appends, is written from scratch. A
@@ -56,9 +62,8 @@ final class RocksOptions implements AutoCloseable {
 
   private static final int NEVER = Integer.MAX_VALUE;
 
-  private final Cache blockCache;
-  private final BloomFilter filter;
   private final Options options;
+  private final long maxBytes;
 
   RocksOptions(long blockCacheBytes) {
     this(blockCacheBytes, FEW_OPEN_FILES);
@@ -71,7 +76,7 @@ final class RocksOptions implements AutoCloseable {
    * limits the number of files.
    */
   static RocksOptions forStableStore(long blockCacheBytes, int openFiles) {
-    long affordable = Math.max(4 * FEW_OPEN_FILES, blockCacheBytes / BYTES_PER_OPEN_FILE);
+    long affordable = Math.max(4 * FEW_OPEN_FILES, blockCacheBytes / READERS_SHARE / READER_BYTES);
     RocksOptions settings =
         new RocksOptions(blockCacheBytes, (int) Math.min(openFiles, affordable));
     settings
@@ -85,20 +90,13 @@ final class RocksOptions implements AutoCloseable {
 
   private RocksOptions(long blockCacheBytes, int openFiles) {
     RocksDB.loadLibrary();
-    blockCache = new LRUCache(blockCacheBytes);
-    filter = new BloomFilter(BLOOM_BITS, false);
-    BlockBasedTableConfig table =
-        new BlockBasedTableConfig()
-            .setBlockSize(BLOCK_BYTES)
-            .setBlockCache(blockCache)
-            .setFilterPolicy(filter)
-            .setFormatVersion(6);
+    maxBytes = blockCacheBytes;
     options =
-        withLateRewriting()
+        parsed(Math.max(blockCacheBytes - openFiles * READER_BYTES, blockCacheBytes / 2))
             .setCreateIfMissing(true)
             .setAtomicFlush(true)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
-            .setTableFormatConfig(table)
+            .setWriteBufferSize(WRITE_BUFFER_BYTES)
             .setMaxBackgroundJobs(2)
             .setLevelCompactionDynamicLevelBytes(true)
             .setMaxOpenFiles(openFiles)
@@ -110,10 +108,11 @@ final class RocksOptions implements AutoCloseable {
             .setBytesPerSync(1 << 20);
   }
 
-  /** The Java API has no method for this setting. */
-  private static Options withLateRewriting() {
+  /** The Java API has no method for some of these settings. */
+  private static Options parsed(long cacheBytes) {
     Properties settings = new Properties();
     settings.setProperty("bottommost_file_compaction_delay", REWRITE_AFTER);
+    settings.setProperty("block_based_table_factory", tableSettings(cacheBytes));
     try (DBOptions database = new DBOptions();
         ColumnFamilyOptions family =
             ColumnFamilyOptions.getColumnFamilyOptionsFromProps(settings)) {
@@ -121,18 +120,36 @@ final class RocksOptions implements AutoCloseable {
     }
   }
 
+  private static String tableSettings(long cacheBytes) {
+    int shards = Math.clamp(cacheBytes / MIN_SHARD_BYTES, 1, MAX_SHARDS);
+    int shardBits = Integer.numberOfTrailingZeros(Integer.highestOneBit(shards));
+    return String.join(
+        ";",
+        "{format_version=6",
+        "block_size=" + BLOCK_BYTES,
+        "filter_policy=bloomfilter:" + BLOOM_BITS,
+        "block_cache={capacity=" + cacheBytes,
+        "num_shard_bits=" + shardBits,
+        "high_pri_pool_ratio=0.5}",
+        "cache_index_and_filter_blocks=true",
+        "index_type=kTwoLevelIndexSearch",
+        "partition_filters=true",
+        // files of earlier versions have one large filter, too costly to read again for a lookup
+        "metadata_cache_options={top_level_index_pinning=kAll",
+        "unpartitioned_pinning=kAll}}");
+  }
+
   Options options() {
     return options;
   }
 
-  Cache blockCache() {
-    return blockCache;
+  /** The memory for cached blocks and open files together. */
+  long maxBytes() {
+    return maxBytes;
   }
 
   @Override
   public void close() {
     options.close();
-    filter.close();
-    blockCache.close();
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import org.rocksdb.Status;
+import java.util.Map;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -25,6 +27,9 @@ final class RocksSnapshot implements StableSnapshot {
 
   private static final int FIRST_BYTES = 256;
 
+  /** An iterator stops after so many deleted entries, to jump or to be interrupted. */
+  private static final int MAX_SKIPPED = 500;
+
   /** For the few threads that must not wait. */
   private static final ThreadLocal<Buffers> BUFFERS = ThreadLocal.withInitial(Buffers::new);
 
@@ -36,10 +41,13 @@ final class RocksSnapshot implements StableSnapshot {
   private final RocksDB db;
   private final Snapshot snapshot;
   private final ReadOptions options;
+  private final DeadRanges dead;
 
-  RocksSnapshot(RocksDB db) {
+  /** Takes over the snapshot; the ranges are those of the same state. */
+  RocksSnapshot(RocksDB db, Snapshot snapshot, DeadRanges dead) {
     this.db = db;
-    this.snapshot = db.getSnapshot();
+    this.snapshot = snapshot;
+    this.dead = dead;
     this.options = new ReadOptions().setSnapshot(snapshot);
   }
 
@@ -124,11 +132,13 @@ final class RocksSnapshot implements StableSnapshot {
   private final class Walk implements EntryCursor {
     private final int table;
     private final boolean reverse;
+    private final KeyRange range;
     private final Slice low;
     private final Slice high;
     private final ReadOptions bounded;
     private final RocksIterator iterator;
     private boolean positioned;
+    private Runnable whileSkipping = () -> {};
 
     /** Copying through it is much faster than having the native code allocate arrays. */
     private byte[] buffer = new byte[FIRST_BYTES];
@@ -136,11 +146,13 @@ final class RocksSnapshot implements StableSnapshot {
     Walk(int table, KeyRange range, boolean reverse) {
       this.table = table;
       this.reverse = reverse;
+      this.range = range;
       this.low = new Slice(RocksKeys.low(table, range));
       this.high = new Slice(RocksKeys.high(table, range));
       this.bounded =
           new ReadOptions()
               .setSnapshot(snapshot)
+              .setMaxSkippableInternalKeys(MAX_SKIPPED)
               .setIterateLowerBound(low)
               .setIterateUpperBound(high);
       this.iterator = db.newIterator(bounded);
@@ -161,17 +173,67 @@ final class RocksSnapshot implements StableSnapshot {
       } else {
         iterator.next();
       }
-      if (iterator.isValid()) {
+      if (iterator.isValid() || skipDeleted()) {
         return true;
       }
+      // stepping an iterator beyond its end is undefined
+      positioned = true;
+      return false;
+    }
+
+    /** Goes on from where the iterator has stopped, if it has; false at the end of the range. */
+    private boolean skipDeleted() {
+      byte[] from = null;
+      while (hasStopped()) {
+        // an iterator that has stopped shows the key to go on from, which may have a value
+        byte[] at = iterator.key();
+        noteDead(from, at);
+        from = at;
+        whileSkipping.run();
+        Map.Entry<byte[], byte[]> known = dead.around(at);
+        if (reverse) {
+          iterator.seekForPrev(known == null ? at : known.getKey());
+        } else {
+          iterator.seek(known == null ? at : known.getValue());
+        }
+        if (iterator.isValid()) {
+          noteDead(from, iterator.key());
+          return true;
+        }
+      }
+      if (from != null && reverse) {
+        dead.add(RocksKeys.low(table, range), RocksKeys.after(from));
+      } else if (from != null) {
+        dead.add(from, RocksKeys.high(table, range));
+      }
+      return false;
+    }
+
+    /** Notes that there is no value from one key, unless it is null, until just before the other. */
+    private void noteDead(byte[] from, byte[] reached) {
+      if (from != null && reverse) {
+        dead.add(RocksKeys.after(reached), RocksKeys.after(from));
+      } else if (from != null) {
+        dead.add(from, reached);
+      }
+    }
+
+    /** Whether an iterator without an entry has met too many deleted ones, rather than its end. */
+    private boolean hasStopped() {
       try {
         iterator.status();
-        // stepping an iterator beyond its end is undefined
-        positioned = true;
         return false;
       } catch (RocksDBException failure) {
+        if (failure.getStatus() != null && failure.getStatus().getCode() == Status.Code.Incomplete) {
+          return true;
+        }
         throw new StoreDamagedException(failure);
       }
+    }
+
+    @Override
+    public void whileSkipping(Runnable check) {
+      whileSkipping = check;
     }
 
     @Override

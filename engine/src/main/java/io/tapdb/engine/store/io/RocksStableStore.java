@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import org.rocksdb.Snapshot;
+import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.Footprint;
+import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
@@ -55,12 +59,17 @@ public final class RocksStableStore implements StableStore {
   private final RocksDB db;
   private final boolean links;
   private final FlushThrottle pace;
+  private final Garbage garbage;
+  private final Compactor compactor;
 
   /** Locked while the state changes, and while its files are linked for a checkpoint. */
   private final Object shape = new Object();
 
   /** The greatest key of each table flushed since the start. */
   private final Map<Integer, byte[]> ends = new HashMap<>();
+
+  /** Those of the current state; null while it changes. */
+  private volatile DeadRanges dead = new DeadRanges();
 
   private volatile OpTime flushed;
   private long files;
@@ -74,6 +83,8 @@ public final class RocksStableStore implements StableStore {
     this.db = db;
     this.links = links;
     this.pace = new FlushThrottle(() -> property("rocksdb.num-files-at-level0"));
+    this.garbage = new Garbage(db);
+    this.compactor = new Compactor(db, garbage);
     byte[] stored = db.get(FLUSHED);
     this.flushed = stored == null ? OpTime.NULL : decode(stored);
   }
@@ -81,7 +92,7 @@ public final class RocksStableStore implements StableStore {
   /**
    * Opens or creates the store in that directory.
    *
-   * @param blockCacheBytes off-heap memory for cached blocks
+   * @param blockCacheBytes off-heap memory for cached blocks, indexes, filters and open files
    * @param openFiles how many files it may keep open
    */
   public static RocksStableStore open(Path directory, long blockCacheBytes, int openFiles)
@@ -150,7 +161,9 @@ public final class RocksStableStore implements StableStore {
       deleteLeftovers(directory);
       boolean links = mayLink && HardLinks.areSupportedIn(directory, FILE_PREFIX);
       RocksDB db = RocksDB.open(settings.options(), directory.toString());
-      return new RocksStableStore(directory, method, settings, db, links);
+      RocksStableStore store = new RocksStableStore(directory, method, settings, db, links);
+      store.compactor.start();
+      return store;
     } catch (IOException failure) {
       settings.close();
       throw failure;
@@ -187,21 +200,32 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public StableSnapshot snapshot() {
-    return new RocksSnapshot(db);
+    DeadRanges before = dead;
+    Snapshot snapshot = db.getSnapshot();
+    boolean sameState = before != null && before == dead;
+    return new RocksSnapshot(db, snapshot, sameState ? before : new DeadRanges());
   }
 
   @Override
   public void flush(Entries sorted, OpTime upTo) throws IOException {
-    if (method == Method.FILES) {
-      flushAsFiles(sorted, upTo);
-    } else {
-      flushAsBatch(sorted, upTo);
+    DeadRanges next = dead.copy();
+    dead = null;
+    try {
+      if (method == Method.FILES) {
+        flushAsFiles(next.cutBy(sorted), upTo);
+      } else {
+        flushAsBatch(next.cutBy(sorted), upTo);
+      }
+    } finally {
+      // whether the state has changed or not, what is left of the ranges holds for it
+      dead = next;
     }
   }
 
   @Override
   public void prepareClose() {
     pace.end();
+    compactor.end();
   }
 
   private void flushAsBatch(Entries sorted, OpTime upTo) throws IOException {
@@ -220,6 +244,7 @@ public final class RocksStableStore implements StableStore {
         db.write(synced, batch);
         flushed = upTo;
       }
+      compactor.noteFlushed(batch.getDataSize());
     } catch (RocksDBException failure) {
       throw RocksKeys.toIoException(failure);
     }
@@ -239,6 +264,7 @@ public final class RocksStableStore implements StableStore {
         ingest(written);
         flushed = upTo;
       }
+      compactor.noteFlushed(out.totalBytes());
     } catch (RocksDBException failure) {
       throw RocksKeys.toIoException(failure);
     } finally {
@@ -271,6 +297,9 @@ public final class RocksStableStore implements StableStore {
       return;
     }
     tables.forEach(ends::remove);
+    long bytes = sizeOf(tables);
+    DeadRanges next = dead.copy();
+    dead = null;
     try (WriteBatch batch = new WriteBatch();
         WriteOptions options = new WriteOptions().setDisableWAL(method == Method.FILES);
         FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
@@ -279,8 +308,11 @@ public final class RocksStableStore implements StableStore {
       }
       db.write(options, batch);
       db.flush(wait);
+      compactor.noteDropped(bytes);
     } catch (RocksDBException failure) {
       throw RocksKeys.toIoException(failure);
+    } finally {
+      dead = next;
     }
   }
 
@@ -288,12 +320,45 @@ public final class RocksStableStore implements StableStore {
   public void dropBefore(int table, byte[] key) throws IOException {
     byte[] begin = RocksKeys.first(table);
     byte[] end = RocksKeys.key(table, key);
+    DeadRanges next = dead.copy();
+    dead = null;
     try (WriteOptions options = new WriteOptions().setDisableWAL(method == Method.FILES);
         FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
       // whole files go at once, the rest with the next compaction
       db.deleteFilesInRanges(null, List.of(begin, end), false);
+      long bytes = sizeBetween(begin, end);
       db.deleteRange(options, begin, end);
       db.flush(wait);
+      compactor.noteDropped(bytes);
+    } catch (RocksDBException failure) {
+      throw RocksKeys.toIoException(failure);
+    } finally {
+      dead = next;
+    }
+  }
+
+  @Override
+  public Compaction compact(List<Integer> tables) {
+    return compactor.request(
+        tables.stream()
+            .map(table -> new KeyRange(RocksKeys.first(table), RocksKeys.first(table + 1)))
+            .toList());
+  }
+
+  /** What its thread does every few seconds. */
+  void reclaim() {
+    compactor.look();
+  }
+
+  @Override
+  public long deletedBytes(List<Integer> tables) throws IOException {
+    try {
+      double[] shares = garbage.deletedShares(tables);
+      long bytes = 0;
+      for (int i = 0; i < shares.length; i++) {
+        bytes += (long) (shares[i] * sizeFrom(tables.get(i), new byte[0]));
+      }
+      return bytes;
     } catch (RocksDBException failure) {
       throw RocksKeys.toIoException(failure);
     }
@@ -341,8 +406,12 @@ public final class RocksStableStore implements StableStore {
   }
 
   private long sizeFrom(int table, byte[] key) {
-    try (Slice low = new Slice(RocksKeys.key(table, key));
-        Slice high = new Slice(RocksKeys.first(table + 1))) {
+    return sizeBetween(RocksKeys.key(table, key), RocksKeys.first(table + 1));
+  }
+
+  private long sizeBetween(byte[] first, byte[] behind) {
+    try (Slice low = new Slice(first);
+        Slice high = new Slice(behind)) {
       return db.getApproximateSizes(
               List.of(new Range(low, high)), SizeApproximationFlag.INCLUDE_FILES)[0];
     }
@@ -362,9 +431,17 @@ public final class RocksStableStore implements StableStore {
   }
 
   @Override
+  public Footprint offHeap() {
+    return new Footprint(property("rocksdb.block-cache-usage"), settings.maxBytes());
+  }
+
+  @Override
   public Map<String, Long> statistics() {
     return Map.of(
-        "blockCacheBytes", settings.blockCache().getUsage(),
+        "blockCacheBytes", property("rocksdb.block-cache-usage"),
+        "blockCacheLimitBytes", property("rocksdb.block-cache-capacity"),
+        "blockCachePinnedBytes", property("rocksdb.block-cache-pinned-usage"),
+        "writeBufferBytes", property("rocksdb.size-all-mem-tables"),
         "filesAtLevel0", property("rocksdb.num-files-at-level0"),
         "pendingCompactionBytes", property("rocksdb.estimate-pending-compaction-bytes"),
         "tableReaderBytes", property("rocksdb.estimate-table-readers-mem"),
@@ -382,6 +459,7 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public void close() {
+    compactor.close();
     db.close();
     settings.close();
   }

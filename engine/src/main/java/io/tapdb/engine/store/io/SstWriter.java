@@ -23,6 +23,7 @@ final class SstWriter implements AutoCloseable {
   private final EnvOptions environment = new EnvOptions();
   private SstFileWriter writer;
   private long bytes;
+  private long earlierBytes;
 
   /**
    * Prepares to write.
@@ -39,6 +40,11 @@ final class SstWriter implements AutoCloseable {
   /** The size of the current file before compression. */
   long bytes() {
     return bytes;
+  }
+
+  /** The size of all files before compression. */
+  long totalBytes() {
+    return earlierBytes + bytes;
   }
 
   /** How many files were begun. */
@@ -70,6 +76,7 @@ final class SstWriter implements AutoCloseable {
       writer.finish();
       writer.close();
       writer = null;
+      earlierBytes += bytes;
       bytes = 0;
     }
   }

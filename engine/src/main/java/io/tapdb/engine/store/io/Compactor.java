@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store.io;
+
+import io.tapdb.engine.store.Compaction;
+import io.tapdb.engine.store.KeyRange;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * The thread that gives disk space back: on request, and by itself while little is written. RocksDB
+ * compacts only when new files arrive, so it would keep what is deleted on an idle node forever.
+ *
+ * <p>By itself it follows one key of a file with tombstones down through the levels, and then looks
+ * again. The file's whole range may span other tables, which would be rewritten for nothing.
+ */
+final class Compactor implements AutoCloseable {
+  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** A flush of this size means load, under which RocksDB's own compactions suffice. */
+  private static final long LOAD_BYTES = 4L << 20;
+
+  /** How many looks are left out after such a flush, or after a failure. */
+  private static final int LOOKS_OF_REST = 7;
+
+  /** Dropped tables are worth a compaction from this size on, or from a tenth of the store. */
+  private static final long DROPPED_BYTES = 16L << 20;
+
+  /** The most compactions of one look. */
+  private static final int MAX_STEPS = 1000;
+
+  private final RocksDB db;
+  private final Garbage garbage;
+  private final Thread thread;
+  private final AtomicInteger rest = new AtomicInteger();
+
+  /** What is dropped but still on disk; an earlier process may have left any amount. */
+  private final AtomicLong droppedBytes = new AtomicLong(DROPPED_BYTES);
+
+  private final Deque<Job> requests = new ArrayDeque<>();
+  private Job running;
+  private boolean ended;
+
+  /** What the last look that found nothing has seen, and the last write before the last look. */
+  private List<Long> settled = List.of();
+
+  private long lastWrite;
+
+  Compactor(RocksDB db, Garbage garbage) {
+    this.db = db;
+    this.garbage = garbage;
+    this.thread = Thread.ofPlatform().name("compactor").daemon().unstarted(this::run);
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  void noteFlushed(long bytes) {
+    if (bytes >= LOAD_BYTES) {
+      rest.set(LOOKS_OF_REST);
+    }
+  }
+
+  void noteDropped(long bytes) {
+    droppedBytes.addAndGet(bytes);
+  }
+
+  /** Rewrites these ranges of RocksDB's keys, after those that were requested before. */
+  synchronized Compaction request(List<KeyRange> ranges) {
+    Job job = new Job(ranges, true);
+    if (ended) {
+      job.cancel();
+      return job;
+    }
+    requests.add(job);
+    if (running != null && !running.requested) {
+      running.cancel();
+    }
+    notifyAll();
+    return job;
+  }
+
+  private void run() {
+    try {
+      while (awaitWork()) {
+        Job next = nextRequest();
+        if (next != null) {
+          next.run();
+        } else if (rest.getAndUpdate(looks -> Math.max(0, looks - 1)) == 0) {
+          look();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized boolean awaitWork() throws InterruptedException {
+    long until = System.nanoTime() + LOOK_NANOS;
+    long left = LOOK_NANOS;
+    while (!ended && requests.isEmpty() && left > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+      left = until - System.nanoTime();
+    }
+    return !ended;
+  }
+
+  private synchronized Job nextRequest() {
+    return requests.poll();
+  }
+
+  /** Compacts what is worth it, until there is load or a request. */
+  void look() {
+    try {
+      flushIdleDeletes();
+      for (int step = 0; step < MAX_STEPS; step++) {
+        byte[] key = nextKey();
+        if (key == null) {
+          return;
+        }
+        Job job = new Job(List.of(new KeyRange(key, key)), false);
+        job.run();
+        if (job.failure != null) {
+          rest.set(LOOKS_OF_REST);
+        }
+        if (rest.get() > 0) {
+          return;
+        }
+      }
+    } catch (RocksDBException failure) {
+      // the next flush meets the same disk, and reports it
+      rest.set(LOOKS_OF_REST);
+    }
+  }
+
+  /** Only the local store has any: it writes through RocksDB's memtable. */
+  private void flushIdleDeletes() throws RocksDBException {
+    long before = lastWrite;
+    lastWrite = db.getLatestSequenceNumber();
+    if (lastWrite == before && db.getLongProperty("rocksdb.num-deletes-active-mem-table") > 0) {
+      try (FlushOptions wait = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+        db.flush(wait);
+      }
+    }
+  }
+
+  private byte[] nextKey() throws RocksDBException {
+    long oldestRead =
+        db.getLongProperty("rocksdb.num-snapshots") == 0
+            ? Long.MAX_VALUE
+            : db.getLongProperty("rocksdb.oldest-snapshot-sequence");
+    long dropped = droppedBytes.get();
+    List<Long> state =
+        List.of(db.getLongProperty("rocksdb.current-super-version-number"), oldestRead, dropped);
+    if (state.equals(settled)) {
+      return null;
+    }
+    long total = db.getLongProperty("rocksdb.live-sst-files-size");
+    byte[] key = garbage.worthCompacting(oldestRead, dropped >= Math.min(DROPPED_BYTES, total / 10));
+    if (key == null) {
+      settled = state;
+      if (!garbage.hasDrops()) {
+        droppedBytes.addAndGet(-dropped);
+      }
+    }
+    return key;
+  }
+
+  /** Cancels all compactions, and begins no more. */
+  synchronized void end() {
+    ended = true;
+    requests.forEach(Job::cancel);
+    if (running != null) {
+      running.cancel();
+    }
+    notifyAll();
+  }
+
+  /** Returns only when the thread has left RocksDB, which is closed next. */
+  @Override
+  public void close() {
+    end();
+    boolean interrupted = false;
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private final class Job implements Compaction {
+    private final List<KeyRange> ranges;
+    private final boolean requested;
+    private volatile IOException failure;
+    private volatile boolean done;
+
+    /** Null unless it runs; guarded by the compactor. */
+    private CompactRangeOptions options;
+
+    Job(List<KeyRange> ranges, boolean requested) {
+      this.ranges = ranges;
+      this.requested = requested;
+    }
+
+    void run() {
+      try (CompactRangeOptions all = new CompactRangeOptions()) {
+        // the flag must be in place before RocksDB reads the options
+        all.setCanceled(false)
+            .setExclusiveManualCompaction(false)
+            .setAllowWriteStall(true)
+            .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
+        begin(all);
+        try {
+          for (int i = 0; i < ranges.size() && failure == null; i++) {
+            db.compactRange(null, ranges.get(i).low(), ranges.get(i).high(), all);
+          }
+        } finally {
+          leave();
+        }
+      } catch (RocksDBException refused) {
+        failure = failure == null ? RocksKeys.toIoException(refused) : failure;
+      }
+      done = true;
+    }
+
+    private void begin(CompactRangeOptions with) {
+      synchronized (Compactor.this) {
+        options = with;
+        running = this;
+        if (ended || (!requested && !requests.isEmpty())) {
+          cancel();
+        }
+      }
+    }
+
+    private void leave() {
+      synchronized (Compactor.this) {
+        options = null;
+        running = null;
+      }
+    }
+
+    @Override
+    public boolean isDone() throws IOException {
+      boolean over = done;
+      if (failure != null) {
+        throw failure;
+      }
+      return over;
+    }
+
+    @Override
+    public void cancel() {
+      synchronized (Compactor.this) {
+        if (!done) {
+          failure = new IOException("the compaction was cancelled");
+        }
+        if (options != null) {
+          options.setCanceled(true);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store.io;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.Range;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Slice;
+import org.rocksdb.TableProperties;
+
+/**
+ * Tells where compaction would free space, from the tombstones that the files of a store count. So
+ * nothing is forgotten at a restart, and a copy of the files knows the same. Thread-safe.
+ */
+final class Garbage {
+  /** A file is worth a compaction if that rewrites at most so many entries for each deleted one. */
+  private static final int REWRITTEN_PER_DELETED = 10;
+
+  /** Weighing a file looks at all others, so only those with most tombstones are weighed. */
+  private static final int MAX_WEIGHED = 256;
+
+  private record Counts(long entries, long deletions, long droppedRanges) {}
+
+  private record File(byte[] first, byte[] last, long sequence, Counts counts) {
+    boolean overlaps(byte[] low, byte[] high) {
+      return Arrays.compareUnsigned(first, high) <= 0 && Arrays.compareUnsigned(low, last) <= 0;
+    }
+  }
+
+  private final RocksDB db;
+
+  /** By file name. RocksDB's list of files has these numbers for only some of them. */
+  private Map<String, Counts> counted = new HashMap<>();
+
+  Garbage(RocksDB db) {
+    this.db = db;
+  }
+
+  /**
+   * The first key of a file that is worth a compaction, or null.
+   *
+   * @param oldestRead the sequence number of the oldest snapshot; what later tombstones delete is
+   *     still needed
+   * @param drops whether any file that drops a range is worth it
+   */
+  byte[] worthCompacting(long oldestRead, boolean drops) throws RocksDBException {
+    List<File> all = files();
+    List<File> ripe = all.stream().filter(file -> file.sequence() <= oldestRead).toList();
+    for (File file : ripe) {
+      if (drops && file.counts().droppedRanges() > 0) {
+        return file.first();
+      }
+    }
+    return ripe.stream()
+        .filter(file -> file.counts().deletions() > file.counts().droppedRanges())
+        .sorted(Comparator.comparingLong((File file) -> -file.counts().deletions()))
+        .limit(MAX_WEIGHED)
+        .filter(
+            file ->
+                sum(ripe, file.first(), file.last()).deletions() * REWRITTEN_PER_DELETED
+                    >= sum(all, file.first(), file.last()).entries())
+        .map(File::first)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether any file drops a range. */
+  boolean hasDrops() throws RocksDBException {
+    return files().stream().anyMatch(file -> file.counts().droppedRanges() > 0);
+  }
+
+  /** About which part of each of these tables is deleted, from 0 to 1. */
+  double[] deletedShares(List<Integer> tables) throws RocksDBException {
+    List<File> all = files();
+    return tables.stream()
+        .map(table -> sum(all, RocksKeys.first(table), RocksKeys.first(table + 1)))
+        // a tombstone and the value that it deletes
+        .mapToDouble(sum -> Math.min(1, 2.0 * sum.deletions() / Math.max(1, sum.entries())))
+        .toArray();
+  }
+
+  private static Counts sum(List<File> files, byte[] low, byte[] high) {
+    long entries = 0;
+    long deletions = 0;
+    for (File file : files) {
+      if (file.overlaps(low, high)) {
+        entries += file.counts().entries();
+        deletions += file.counts().deletions();
+      }
+    }
+    return new Counts(entries, deletions, 0);
+  }
+
+  private synchronized List<File> files() throws RocksDBException {
+    List<LiveFileMetaData> live = db.getLiveFilesMetaData();
+    Map<String, Counts> present = new HashMap<>();
+    List<File> files = new ArrayList<>();
+    for (LiveFileMetaData file : live) {
+      String name = name(file.fileName());
+      if (!counted.containsKey(name)) {
+        count(file.smallestKey(), file.largestKey());
+      }
+      // null if it has been compacted meanwhile
+      Counts counts = counted.get(name);
+      if (counts != null) {
+        present.put(name, counts);
+        files.add(new File(file.smallestKey(), file.largestKey(), file.largestSeqno(), counts));
+      }
+    }
+    counted = present;
+    return files;
+  }
+
+  private void count(byte[] first, byte[] last) throws RocksDBException {
+    try (Slice low = new Slice(first);
+        Slice high = new Slice(RocksKeys.after(last))) {
+      Map<String, TableProperties> found =
+          db.getPropertiesOfTablesInRange(List.of(new Range(low, high)));
+      found.forEach(
+          (path, of) ->
+              counted.put(
+                  name(path),
+                  new Counts(of.getNumEntries(), of.getNumDeletions(), of.getNumRangeDeletions())));
+    }
+  }
+
+  private static String name(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.engine.store.Compaction;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.StableSnapshot;
+import io.tapdb.engine.store.Tables;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.testkit.Eventually;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Random;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What deleted entries cost in RocksDB: the steps of scans, and disk space. */
+class DeletedEntriesTest {
+  private static final int TABLE = Tables.id(20, Tables.RECORDS);
+  private static final int OTHER = Tables.id(21, Tables.RECORDS);
+  private static final int ROWS = 4000;
+  private static final long ALMOST_NOTHING = 10_000;
+
+  @TempDir Path directory;
+  private final Random random = new Random(1);
+  private RocksStableStore store;
+  private long flushes;
+  private int stops;
+
+  @BeforeEach
+  void open() throws IOException {
+    store = RocksStableStore.open(directory.resolve("base"), 8 << 20);
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private void write(int table, long from, long to, boolean present) throws IOException {
+    FlushRows rows = new FlushRows();
+    for (long id = from; id < to; id++) {
+      byte[] value = new byte[50];
+      random.nextBytes(value);
+      rows.put(table, Tables.recordKey(id), present ? value : null);
+    }
+    store.flush(rows, new OpTime(++flushes, 1));
+  }
+
+  private List<Long> ids(StableSnapshot state, KeyRange range, boolean reverse) {
+    List<Long> found = new ArrayList<>();
+    stops = 0;
+    try (EntryCursor cursor = state.scan(TABLE, range, reverse)) {
+      cursor.whileSkipping(() -> stops++);
+      while (cursor.next()) {
+        found.add(Tables.recordId(cursor.key()));
+      }
+    }
+    return found;
+  }
+
+  private List<Long> ids(boolean reverse) {
+    try (StableSnapshot now = store.snapshot()) {
+      return ids(now, KeyRange.ALL, reverse);
+    }
+  }
+
+  private long fileBytes() {
+    return store.statistics().get("totalFileBytes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void onlyTheFirstScanStepsOverThemAlsoAcrossFlushes(boolean reverse) throws IOException {
+    write(TABLE, 0, ROWS, true);
+    try (StableSnapshot history = store.snapshot()) {
+      write(TABLE, 0, ROWS, false);
+      assertThat(ids(reverse)).isEmpty();
+      assertThat(stops).isGreaterThan(5);
+
+      write(TABLE, ROWS, ROWS + 1, true);
+
+      assertThat(ids(reverse)).containsExactly((long) ROWS);
+      assertThat(stops).isLessThanOrEqualTo(2);
+      assertThat(ids(history, KeyRange.ALL, reverse)).hasSize(ROWS);
+    }
+  }
+
+  @Test
+  void scansMissNothingWhateverIsDeletedAndWrittenAgain() throws IOException {
+    List<StableSnapshot> states = new ArrayList<>();
+    List<NavigableSet<Long>> models = new ArrayList<>();
+    NavigableSet<Long> model = new TreeSet<>();
+    for (int round = 0; round < 24; round++) {
+      boolean present = round % 3 != 1;
+      long from = random.nextInt(ROWS);
+      long to = from + 1 + random.nextInt(round % 3 == 2 ? 3 : ROWS / (present ? 4 : 1));
+      write(TABLE, from, to, present);
+      for (long id = from; id < to; id++) {
+        var unused = present ? model.add(id) : model.remove(id);
+      }
+      states.add(store.snapshot());
+      models.add(new TreeSet<>(model));
+      for (int scan = 0; scan < 8; scan++) {
+        int at = scan < 6 ? round : random.nextInt(states.size());
+        long low = random.nextInt(ROWS);
+        long high = low + 1 + random.nextInt(ROWS);
+        NavigableSet<Long> inside = models.get(at).subSet(low, true, high, false);
+        KeyRange range = new KeyRange(Tables.recordKey(low), Tables.recordKey(high));
+        boolean reverse = random.nextBoolean();
+        assertThat(ids(states.get(at), range, reverse))
+            .isEqualTo(List.copyOf(reverse ? inside.descendingSet() : inside));
+      }
+    }
+    states.forEach(StableSnapshot::close);
+  }
+
+  @Test
+  void theirSpaceComesBackWhenNoSnapshotNeedsThemEvenAfterARestart() throws IOException {
+    write(TABLE, 0, ROWS, true);
+    write(OTHER, 0, ROWS, true);
+    long full = fileBytes();
+    try (StableSnapshot history = store.snapshot()) {
+      write(TABLE, 0, ROWS, false);
+      store.reclaim();
+      assertThat(fileBytes()).isGreaterThan(full);
+      assertThat(ids(history, KeyRange.ALL, false)).hasSize(ROWS);
+    }
+    close();
+    open();
+
+    store.reclaim();
+    assertThat(fileBytes()).isLessThan(full / 2 + ALMOST_NOTHING);
+
+    store.dropTables(List.of(OTHER));
+    store.reclaim();
+    assertThat(fileBytes()).isLessThan(ALMOST_NOTHING);
+  }
+
+  @Test
+  void aFewAreCompactedOnlyOnRequest() throws IOException {
+    write(TABLE, 0, ROWS, true);
+    write(TABLE, 0, ROWS / 20, false);
+    long before = fileBytes();
+    store.reclaim();
+    assertThat(fileBytes()).isEqualTo(before);
+    assertThat(store.deletedBytes(List.of(TABLE))).isBetween(before / 25, before / 8);
+
+    Compaction compaction = store.compact(List.of(TABLE));
+
+    Eventually.until("the compaction is done", () -> isDone(compaction));
+    assertThat(fileBytes()).isLessThan(before - before / 25);
+    assertThat(ids(false)).hasSize(ROWS - ROWS / 20);
+  }
+
+  @Test
+  void nothingIsCompactedWhileTheStoreCloses() {
+    store.prepareClose();
+    assertThatThrownBy(store.compact(List.of(TABLE))::isDone).hasMessageContaining("cancelled");
+  }
+
+  @Test
+  void indexesAndFiltersAreInTheCache() throws IOException {
+    write(TABLE, 0, 10 * ROWS, true);
+    assertThat(ids(false)).hasSize(10 * ROWS);
+    // the filter alone has 50,000 bytes
+    assertThat(store.statistics().get("tableReaderBytes")).isLessThan(15_000);
+    assertThat(store.statistics().get("blockCachePinnedBytes")).isLessThan(15_000);
+  }
+
+  private static boolean isDone(Compaction compaction) {
+    try {
+      return compaction.isDone();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.MemoryAccount;
+import io.tapdb.document.Reservation;
+import io.tapdb.replica.TestNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class StoreAccountsTest {
+  private static final long HEAP = 64 << 20;
+
+  private final TestNode node = TestNode.with().heapBytes(HEAP).start();
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private long used(String account) {
+    node.threads().advance(100);
+    return node.node().memory().node().children().stream()
+        .filter(each -> each.name().equals(account))
+        .mapToLong(MemoryAccount::used)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private long cacheLimit() {
+    node.threads().advance(100);
+    return node.engine().maintenance().cacheStatistics().get("maxBytes");
+  }
+
+  @Test
+  void theAccountsFollowTheStore() {
+    node.ok("{create: 'm', storage: 'memory'}");
+    node.fill("m", 1, 20, "");
+    node.fill("c", 1, 20, "");
+    assertThat(used("versions")).isPositive();
+    node.engine().maintenance().seal();
+    node.threads().advance(1000);
+    assertThat(node.find("{find: 'c'}")).hasSize(20);
+    assertThat(used("collectionsInMemory")).isPositive();
+    assertThat(used("recordCache")).isPositive();
+    assertThat(used("blockCache")).isZero();
+  }
+
+  @Test
+  void theRecordCacheYieldsToClientsAndGrowsAgain() {
+    long full = cacheLimit();
+    try (Reservation client = node.node().memory().operations().open()) {
+      client.growAnyway(HEAP / 4 * 3 - full / 2);
+      assertThat(cacheLimit()).isBetween(full / 4, full / 2);
+      client.growAnyway(HEAP);
+      assertThat(cacheLimit()).isEqualTo(HEAP / 64);
+    }
+    assertThat(cacheLimit()).isEqualTo(full);
+  }
+}
