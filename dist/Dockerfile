@@ -18,4 +18,4 @@ VOLUME /data
 EXPOSE 27017
 HEALTHCHECK --start-period=60s CMD /opt/tapdb-*/service/ping 127.0.0.1 27017
 ENTRYPOINT ["tapdb"]
-CMD ["start", "--dbpath", "/data", "--bind_ip", "0.0.0.0", "--auth"]
+CMD ["start", "--dbpath", "/data", "--bind_ip", "0.0.0.0", "--auth", "--memoryMB", "75%"]

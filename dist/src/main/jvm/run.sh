@@ -9,6 +9,8 @@
 
 # shellcheck source=dist/src/main/jvm/locale.sh
 source "${BASH_SOURCE[0]%/*}/locale.sh"
+# shellcheck source=dist/src/main/jvm/memory.sh
+source "${BASH_SOURCE[0]%/*}/memory.sh"
 
 say() { printf 'tapdb: %s\n' "$*" >&2; }
 
@@ -251,6 +253,10 @@ run_command() {
       prepare
       class_path "$current"
       node_flags
+      with_wanted_memory "$@" || {
+        say "--memoryMB must be at least $least_memory; see tapdb start --help"
+        exit 2
+      }
       with_natives "$current"
       with_archive node
       # the signal that rotates the log would end a JVM that has not yet installed its handler

@@ -7,6 +7,7 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.config.AuditOptions;
 import io.tapdb.server.config.ConfigFile;
 import io.tapdb.server.config.EmptyFlags;
+import io.tapdb.server.config.MemoryPlan;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.Rotation;
 import io.tapdb.server.log.ServerLog;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -93,11 +95,19 @@ final class StartCommand implements Callable<Integer> {
   private Double oplogMinRetentionHours;
 
   @Option(
+      names = "--memoryMB",
+      paramLabel = "N",
+      description =
+          "memory of the whole process, or N%% of the machine's; heap and caches follow from it"
+              + " (default: little enough for three nodes on this machine)")
+  private String memory;
+
+  @Option(
       names = "--cacheSizeMB",
       paramLabel = "N",
       description =
-          "off-heap memory: for the block cache (default: 1/24 of the machine's), or for"
-              + " all data of the memory engine (default: 1/8)")
+          "off-heap memory for the block cache, or for all data of the memory engine (default:"
+              + " follows from --memoryMB, or else 1/24 and 1/8 of the machine's)")
   private Long cacheSize;
 
   @Option(
@@ -268,11 +278,21 @@ final class StartCommand implements Callable<Integer> {
         bindAddress(file.get("bind_ip")),
         number("--oplogSize", oplogSize, file.get("oplogSize"), 0, 1L << 30),
         retentionHours(file.get("oplogMinRetentionHours")),
-        number("--cacheSizeMB", cacheSize, file.get("cacheSizeMB"), 0, 1L << 20),
+        cacheMegabytes(file),
         engine,
         logFile == null ? null : Path.of(logFile),
         set,
         SecurityFlags.options(spec, file));
+  }
+
+  private long cacheMegabytes(Map<String, String> file) {
+    MemoryPlan plan = MemoryPlan.ofProcess();
+    Optional<String> objection = plan.objection(choose(memory, file.get("memoryMB"), null));
+    if (objection.isPresent()) {
+      throw new ParameterException(spec.commandLine(), objection.get());
+    }
+    long given = number("--cacheSizeMB", cacheSize, file.get("cacheSizeMB"), 0, 1L << 20);
+    return given > 0 ? given : plan.cacheMegabytes();
   }
 
   private Rotation rotation(String fromFile) {

@@ -51,8 +51,8 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /** Starts a process by its full command line, with additional environment variables. */
-  static ChildProcess start(List<String> command, Map<String, String> variables, String ready)
-      throws IOException {
+  public static ChildProcess start(
+      List<String> command, Map<String, String> variables, String ready) throws IOException {
     long begun = System.nanoTime();
     String last = "";
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

@@ -24,6 +24,7 @@ final class ConfigKeys {
           Map.entry("storage.rocksdb.cacheSizeMB", "cacheSizeMB"),
           Map.entry("storage.memory.sizeMB", "cacheSizeMB"),
           Map.entry("storage.syncPeriodSecs", PARAMETER + "syncdelay"),
+          Map.entry("processManagement.memoryMB", "memoryMB"),
           Map.entry("net.port", "port"),
           Map.entry(BIND_IP, "bind_ip"),
           Map.entry("replication.replSetName", "replSet"),

@@ -43,6 +43,7 @@ final class PlainSettings {
           Map.entry("logRotate", "systemLog.logRotate"),
           Map.entry("quiet", "systemLog.quiet"),
           Map.entry("slowms", "operationProfiling.slowOpThresholdMs"),
+          Map.entry("memoryMB", "processManagement.memoryMB"),
           Map.entry("fork", "processManagement.fork"),
           Map.entry("pidfilepath", "processManagement.pidFilePath"));
 

@@ -93,6 +93,21 @@ public final class ClusterCommand implements Runnable {
     }
   }
 
+  /** Options that are passed on to the members. */
+  static final class MemberOptions {
+    @Option(
+        names = "--setParameter",
+        paramLabel = "K=V",
+        description = "sets a parameter of all members; can be repeated")
+    private Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Option(
+        names = "--memoryMB",
+        paramLabel = "N",
+        description = "memory of each data-bearing member, or N%% of the machine's")
+    private String memory = "";
+  }
+
   /** Refuses invalid combinations of options. */
   private void check(Layout layout) {
     if (layout.arbiter() && layout.members() < 2) {
@@ -129,11 +144,7 @@ public final class ClusterCommand implements Runnable {
               description =
                   "turns access control on: creates a key for the members and the user root, whose password is in DIR/password")
           boolean auth,
-      @Option(
-              names = "--setParameter",
-              paramLabel = "K=V",
-              description = "sets a parameter of all members; can be repeated")
-          Map<String, String> parameters)
+      @Mixin MemberOptions each)
       throws InterruptedException {
     String launcher = System.getProperty("tapdb.launcher");
     if (launcher == null) {
@@ -143,11 +154,12 @@ public final class ClusterCommand implements Runnable {
       throw new ParameterException(spec.commandLine(), "--spares must be from 0 to " + MAX_MEMBERS);
     }
     try {
-      Map<String, String> given = parameters == null ? Map.of() : parameters;
+      Map<String, String> given = each.parameters;
       LocalCluster set =
           new LocalCluster(
               place.directory(),
-              layout(place, new Layout(asked(members), arbiter, 0, given, auth, spares)),
+              layout(
+                  place, new Layout(asked(members), arbiter, 0, given, auth, spares, each.memory)),
               List.of(launcher, "start"));
       boolean wasRunning = set.isRunning();
       LocalMember primary = set.start();
@@ -155,6 +167,9 @@ public final class ClusterCommand implements Runnable {
       if (wasRunning && !given.isEmpty()) {
         System.out.println(
             "Members that were running get the parameters at their next start; the command setParameter changes them at once.");
+      }
+      if (wasRunning && !each.memory.isEmpty()) {
+        System.out.println("Members that were running get --memoryMB at their next start.");
       }
       return 0;
     } catch (ClusterFailure | IOException failed) {
@@ -185,7 +200,8 @@ public final class ClusterCommand implements Runnable {
               place.basePort == null ? DEFAULT_PORT : place.basePort,
               asked.parameters(),
               asked.auth(),
-              asked.spares());
+              asked.spares(),
+              asked.memory());
       check(fresh);
       return fresh;
     }
@@ -215,7 +231,8 @@ public final class ClusterCommand implements Runnable {
         there.basePort(),
         parameters,
         there.auth() || asked.auth(),
-        there.spares());
+        there.spares(),
+        asked.memory().isEmpty() ? there.memory() : asked.memory());
   }
 
   private static String spares(Layout layout) {

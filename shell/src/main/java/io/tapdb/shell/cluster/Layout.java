@@ -23,6 +23,7 @@ import org.bson.json.JsonParseException;
  * @param parameters server parameters of all members, by name
  * @param auth whether access control is on
  * @param spares number of spare members, which come after the others
+ * @param memory the value of {@code --memoryMB} for data-bearing members; empty for none
  */
 public record Layout(
     int members,
@@ -30,7 +31,8 @@ public record Layout(
     int basePort,
     Map<String, String> parameters,
     boolean auth,
-    int spares) {
+    int spares,
+    String memory) {
   /** Name of every set created here. */
   public static final String SET = "rs0";
 
@@ -38,6 +40,17 @@ public record Layout(
   static final String ADDRESS = "127.0.0.1";
 
   private static final String FILE = "cluster.json";
+
+  /** A layout whose members have the default memory. */
+  public Layout(
+      int members,
+      boolean arbiter,
+      int basePort,
+      Map<String, String> parameters,
+      boolean auth,
+      int spares) {
+    this(members, arbiter, basePort, parameters, auth, spares, "");
+  }
 
   /** A layout without spares. */
   public Layout(
@@ -115,7 +128,8 @@ public record Layout(
               kept.getInteger("basePort"),
               parameters,
               kept.getBoolean("auth", false),
-              kept.getInteger("spares", 0)));
+              kept.getInteger("spares", 0),
+              kept.get("memoryMB", "")));
     } catch (JsonParseException | NullPointerException | ClassCastException damaged) {
       throw new ClusterFailure(
           "the file " + file + " is damaged; give another --dir, or delete the directory");
@@ -140,6 +154,9 @@ public record Layout(
     }
     if (spares > 0) {
       kept.append("spares", spares);
+    }
+    if (!memory.isEmpty()) {
+      kept.append("memoryMB", memory);
     }
     createPrivate(directory);
     Files.writeString(directory.resolve(FILE), kept.toJson() + "\n");

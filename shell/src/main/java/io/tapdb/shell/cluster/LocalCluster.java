@@ -111,6 +111,8 @@ public final class LocalCluster {
     if (layout.isArbiter(number)) {
       options.addAll(List.of("--cacheSizeMB", "64", "--oplogSize", "64"));
       javaOptions = "-Xmx256m";
+    } else if (!layout.memory().isEmpty()) {
+      options.addAll(List.of("--memoryMB", layout.memory()));
     } else if (layout.nodes() > MEMBERS_OF_FULL_SIZE) {
       long share = machineMegabytes() / layout.nodes();
       options.addAll(List.of("--cacheSizeMB", Long.toString(Math.max(64, share / 8))));

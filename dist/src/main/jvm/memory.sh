@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash disable=SC2154 # its caller sets variables
+#
+# To be sourced, after flags.sh: divides --memoryMB among the parts of a node. The JVM needs the sizes of heap and
+# direct memory before it starts, so the launcher looks for the option; the node checks that it found the right value.
+
+readonly least_memory=768
+
+# Sets wanted_memory to the value of --memoryMB among these arguments or else in the configuration file that they
+# name, or to nothing.
+find_wanted_memory() {
+  local argument before='' config='' line LC_ALL=C
+  local key=$'^([^#]*[[:space:]{,."\'])?memoryMB["\']?[[:space:]]*[:=][[:space:]]*["\']?([0-9]+%?)'
+  wanted_memory=
+  for argument; do
+    case $before=$argument in
+      --memoryMB=*) wanted_memory=$argument ;;
+      --config=*) config=$argument ;;
+    esac
+    case $argument in
+      --memoryMB=*) wanted_memory=${argument#*=} ;;
+      --config=*) config=${argument#*=} ;;
+    esac
+    before=${argument/=/ }
+  done
+  # a pipe can be read only once, and is left to the node
+  [[ -z $wanted_memory && -f $config && -r $config ]] || return 0
+  while IFS= read -r line || [[ -n $line ]]; do
+    [[ ${line#$'\xef\xbb\xbf'} =~ $key ]] && wanted_memory=${BASH_REMATCH[2]}
+  done <"$config"
+  return 0
+}
+
+# Sets heap to the MiB of the last -Xmx in the user's flags, if there is one.
+take_users_heap() {
+  local last='.*-Xmx([0-9]+)([kKmMgGtT]?)'
+  [[ ${TAPDB_JAVA_OPTS:-} =~ $last ]] || return 0
+  heap=$((10#${BASH_REMATCH[1]}))
+  case ${BASH_REMATCH[2]} in
+    '') heap=$((heap >> 20)) ;;
+    [kK]) heap=$((heap >> 10)) ;;
+    [gG]) heap=$((heap << 10)) ;;
+    [tT]) heap=$((heap << 20)) ;;
+  esac
+}
+
+# Divides so many MiB into heap, direct, cache and runtime.
+divide_memory() {
+  # classes, compiled code, stacks and RocksDB's own buffers; the collector's tables and malloc's waste grow with the rest
+  runtime=$((192 + $1 / 16))
+  local replication=128 connections
+  local rest=$(($1 - runtime - replication))
+  # a large heap only makes collections longer, and beyond 31 GiB its references take twice the space
+  heap=$((rest * 7 / 10))
+  ((heap > 512 + rest / 3)) && heap=$((512 + rest / 3))
+  ((heap > 31744)) && heap=31744
+  take_users_heap
+  # the limit of the account of connections: see MemoryShares
+  connections=$(((heap * 3 + 15) / 16))
+  ((connections < 80)) && connections=80
+  direct=$((connections + replication))
+  cache=$(($1 - runtime - heap - direct))
+  # only a heap of the user's can leave so little
+  ((cache < 32)) && cache=32
+  return 0
+}
+
+# Adds to the flags of a node those that follow from --memoryMB among these arguments. Fails if that is too small; the
+# node refuses other bad values.
+with_wanted_memory() {
+  local wanted_memory total heap direct cache runtime
+  find_wanted_memory "$@"
+  [[ $wanted_memory =~ ^(0|[1-9][0-9]{0,7})(%?)$ ]] || return 0
+  total=${BASH_REMATCH[1]}
+  if [[ -n ${BASH_REMATCH[2]} ]]; then
+    # the same percentage has to serve on any machine
+    total=$((memory * total / 100))
+    ((total < least_memory)) && total=$least_memory
+  fi
+  ((total >= least_memory)) || return 1
+  divide_memory "$total"
+  flags+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=${direct}m")
+  flags+=("-Dtapdb.memory.wanted=$wanted_memory" "-Dtapdb.memory.totalMB=$total" "-Dtapdb.memory.cacheMB=$cache")
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.config;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What the launcher has made of {@code --memoryMB}. Its {@code memory.sh} divides the number,
+ * because the JVM needs its part before it starts.
+ *
+ * @param wanted the value as the launcher found it; null if it found none
+ * @param totalMegabytes memory of the whole process, or 0
+ * @param cacheMegabytes the part for the block cache or the memory engine's data, or 0
+ */
+public record MemoryPlan(String wanted, long totalMegabytes, long cacheMegabytes) {
+  private static final Pattern VALUE = Pattern.compile("[1-9][0-9]{0,7}|([1-9][0-9]?|100)%");
+
+  public static MemoryPlan ofProcess() {
+    return new MemoryPlan(
+        System.getProperty("tapdb.memory.wanted"),
+        Long.getLong("tapdb.memory.totalMB", 0),
+        Long.getLong("tapdb.memory.cacheMB", 0));
+  }
+
+  /**
+   * Why a node must not start with this plan.
+   *
+   * @param parsed the value of the option as the node has read it; null if there is none
+   */
+  public Optional<String> objection(String parsed) {
+    if (parsed != null && !VALUE.matcher(parsed).matches()) {
+      return Optional.of(
+          "--memoryMB takes a number, or a percentage from 1% to 100%, not '" + parsed + "'");
+    }
+    if (Objects.equals(parsed, wanted)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "--memoryMB is "
+            + Objects.requireNonNullElse(parsed, "not set")
+            + ", but the launcher read "
+            + Objects.requireNonNullElse(wanted, "none")
+            + "; give it on the command line of tapdb start, or with its key on one line of a"
+            + " configuration file that is not a pipe");
+  }
+}
