@@ -107,7 +107,7 @@ public final class DispatcherAssembly {
             node.levels(),
             new QueryOptions(node.limits(), node.parameters(), node.concerns().reads()),
             new Acknowledgement(node.member(), node.concerns(), node.data().waiters())));
-    steps.add(new RunStep(node.data()));
+    steps.add(new RunStep(node.data(), node.process(), node.failPoints()));
     return steps;
   }
 }

@@ -20,6 +20,7 @@ import io.tapdb.replica.link.job.Jobs;
 import io.tapdb.replica.link.report.LinkServices;
 import io.tapdb.replica.link.run.Links;
 import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.node.Backstop;
 import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.node.MemoryRefill;
 import io.tapdb.replica.node.NodeContext;
@@ -34,6 +35,7 @@ import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.Dispatcher;
+import io.tapdb.replica.port.Heap;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
@@ -326,6 +328,11 @@ public final class ReplicaNode implements AutoCloseable {
   /** The memory accounts, which the front ends share with the node. */
   public NodeMemory memory() {
     return context.operations().memory();
+  }
+
+  /** A backstop for this node, which the caller has to tell about collections of that heap. */
+  public Backstop backstop(Heap heap) {
+    return new Backstop(context, heap);
   }
 
   /** The number of requests that have run into a bug. */

@@ -2,6 +2,7 @@
 package io.tapdb.replica;
 
 import io.tapdb.replica.command.CommandTable;
+import io.tapdb.replica.command.admin.MemoryStatus;
 import io.tapdb.replica.command.admin.MetricsStatus;
 import io.tapdb.replica.command.admin.QueueStatus;
 import io.tapdb.replica.command.admin.RequestStatus;
@@ -36,6 +37,7 @@ final class StatusSections {
     MetricsStatus metrics =
         new MetricsStatus(commands, node.counters(), node.cursors(), waiters, member);
     QueueStatus queues = new QueueStatus(node.operations(), node.requestHooks().flow(), waiters);
+    MemoryStatus memory = new MemoryStatus(node.operations(), node.counters(), node.process());
     SetStatus set = new SetStatus(member, facts);
     List<Section> sections = new ArrayList<>();
     sections.add(
@@ -57,6 +59,7 @@ final class StatusSections {
             true,
             into -> into.put("activeSessionsCount", (long) node.sessions().size())));
     sections.add(new Section("mem", true, into -> into.copyAll(node.process().memory())));
+    sections.add(new Section("memory", true, memory::write));
     sections.add(new Section("metrics", true, metrics::write));
     sections.add(new Section("network", true, requests::network));
     sections.add(new Section("opcounters", true, requests::opcounters));

@@ -175,6 +175,7 @@ final class StartCommand implements Callable<Integer> {
       NodeProcess process =
           NodeProcess.start(options, spec.commandLine().getParseResult().originalArgs(), log);
       end.setNode(process);
+      process.watchHeap();
       serveMetrics(process, file.options(), log);
       if (log.isToFile()) {
         System.out.println(log.lastLine(NodeProcess.READY));

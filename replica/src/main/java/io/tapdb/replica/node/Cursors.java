@@ -10,6 +10,8 @@ import io.tapdb.replica.port.NodeClock;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +28,10 @@ public final class Cursors {
   private final AtomicInteger places = new AtomicInteger();
   private final AtomicLong heldBytes = new AtomicLong();
   private final LongAdder timedOut = new LongAdder();
+
+  /** The last ids that {@link #killForMemory} was called with. */
+  private final BlockingQueue<Long> killedForMemory = new ArrayBlockingQueue<>(1024);
+
   private final RandomGenerator random;
   private final NodeClock clock;
   private final int limit;
@@ -131,7 +137,12 @@ public final class Cursors {
     };
   }
 
-  private static TapdbException notFound(long id) {
+  private TapdbException notFound(long id) {
+    if (killedForMemory.contains(id)) {
+      return new TapdbException(
+          ErrorCode.EXCEEDED_MEMORY_LIMIT,
+          "cursor id " + id + " was closed because the heap of the node was nearly full");
+    }
     return new TapdbException(ErrorCode.CURSOR_NOT_FOUND, "cursor id " + id + " not found");
   }
 
@@ -181,6 +192,14 @@ public final class Cursors {
       found.cursor().close();
     }
     return true;
+  }
+
+  /** Like {@link #kill}, but its client learns that the heap was full. */
+  boolean killForMemory(long id) {
+    while (!killedForMemory.offer(id)) {
+      killedForMemory.poll();
+    }
+    return kill(id);
   }
 
   /** Kills the cursors of those sessions. */

@@ -27,6 +27,12 @@ public final class OpCounters {
   /** Retried statements that had already been executed. */
   public final LongAdder retriedStatements = new LongAdder();
 
+  /** What the {@link Backstop} has done. */
+  public final LongAdder heapShortages = new LongAdder();
+
+  public final LongAdder operationsEndedForMemory = new LongAdder();
+  public final LongAdder cursorsEndedForMemory = new LongAdder();
+
   public final LongAdder ttlDeleted = new LongAdder();
   public final LongAdder ttlPasses = new LongAdder();
 }

@@ -2,6 +2,7 @@
 package io.tapdb.replica.parameter;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -9,6 +10,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +26,7 @@ public final class FailPoints {
   public static final String DROP_CONNECTIONS = "dropConnections";
   public static final String THROTTLE_APPLY = "throttleOplogApplication";
   public static final String FAIL_TASK = "failReplicationTask";
+  public static final String LEAK_MEMORY = "leakMemory";
   private static final String HOSTS = "hosts";
   private static final String OUTGOING_ONLY = "outgoingOnly";
   private static final String OPS_PER_SECOND = "opsPerSecond";
@@ -51,7 +54,9 @@ public final class FailPoints {
           THROTTLE_APPLY,
           Set.of(OPS_PER_SECOND),
           FAIL_TASK,
-          Set.of("task"));
+          Set.of("task"),
+          LEAK_MEMORY,
+          Set.of("failCommands"));
 
   private final Map<String, Armed> armed = new ConcurrentHashMap<>();
   private final RandomGenerator random;
@@ -152,7 +157,7 @@ public final class FailPoints {
     if (name.equals(FAIL_TASK) && !data.get("task").isNumber()) {
       throw bad("the fail point '" + name + "' needs a number 'task'");
     }
-    if (name.equals(FAIL_COMMAND) && !data.get("failCommands").isArray()) {
+    if (fields.contains("failCommands") && !data.get("failCommands").isArray()) {
       throw bad("the fail point '" + name + "' needs an array 'failCommands'");
     }
     Value block = data.get("blockConnection");
@@ -253,6 +258,21 @@ public final class FailPoints {
     if (point != null && Numbers.toLong(point.data.get("task")) == task && point.fires(random)) {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED, "Hit the fail point '" + FAIL_TASK + "'");
+    }
+  }
+
+  /**
+   * If its fail point is on for a command of these names, allocates without charging until the
+   * operation is interrupted. Like real work, it keeps only a part of what it allocates.
+   */
+  public void leakMemory(Set<String> names, Operation operation) {
+    Armed point = armed.isEmpty() ? null : armed.get(LEAK_MEMORY);
+    if (point != null && isAmong(names, point.data.get("failCommands")) && point.fires(random)) {
+      Map<Integer, byte[]> kept = new HashMap<>();
+      for (int block = 0; ; block++) {
+        operation.checkForInterrupt();
+        kept.put(block / 8, new byte[16 << 10]);
+      }
     }
   }
 

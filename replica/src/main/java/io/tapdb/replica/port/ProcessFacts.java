@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Facts about the process of a node, for commands that report them. */
 public interface ProcessFacts {
@@ -54,6 +55,16 @@ public interface ProcessFacts {
 
   /** Memory of the process, as {@code serverStatus} shows it under {@code mem}. */
   Doc memory();
+
+  /** Heap, direct and resident memory, as {@code serverStatus} shows them under {@code memory}. */
+  default Doc memoryUse() {
+    return Doc.EMPTY;
+  }
+
+  /** Begins to count the bytes that the calling thread allocates; any thread may read the count. */
+  default LongSupplier countAllocations() {
+    return () -> 0;
+  }
 
   /** Connections, as {@code serverStatus} shows them. */
   Doc connections();

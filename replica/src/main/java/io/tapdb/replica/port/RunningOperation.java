@@ -45,6 +45,7 @@ public final class RunningOperation implements Operation {
   private volatile String message = "";
   private volatile Identity identity;
   private volatile SessionId session;
+  private volatile LongSupplier allocations;
 
   public RunningOperation(
       long id, Connection connection, String database, Doc command, NodeClock clock) {
@@ -287,6 +288,17 @@ public final class RunningOperation implements Operation {
     return documentsExamined;
   }
 
+  /** Sets what counts the allocations of the thread that runs it; null when that is done. */
+  public void allocations(LongSupplier count) {
+    allocations = count;
+  }
+
+  /** What the thread that runs it has allocated for it, garbage included; 0 while it waits. */
+  public long allocatedBytes() {
+    LongSupplier count = allocations;
+    return count == null ? 0 : count.getAsLong();
+  }
+
   /** A summary of its query plan; empty if there is none. */
   public String planSummary() {
     return plan.toString();
@@ -305,7 +317,12 @@ public final class RunningOperation implements Operation {
   public void checkForInterrupt() {
     ErrorCode reason = stopped;
     if (reason != null) {
-      throw new TapdbException(reason, "operation was interrupted");
+      throw new TapdbException(
+          reason,
+          reason == ErrorCode.EXCEEDED_MEMORY_LIMIT
+              ? "operation was interrupted because the heap of the node was nearly full; ask for"
+                  + " less at a time, or start the node with a larger --memoryMB"
+              : "operation was interrupted");
     }
     if (deadlineNanos != Long.MAX_VALUE && clock.nanos() - deadlineNanos > 0) {
       throw new TapdbException(ErrorCode.MAX_TIME_MS_EXPIRED, "operation exceeded time limit");

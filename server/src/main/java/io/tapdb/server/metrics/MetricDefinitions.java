@@ -21,12 +21,52 @@ final class MetricDefinitions {
     mirroredReads(all);
     replication(all);
     stores(all);
+    memory(all);
     all.add(
         MetricDefinition.gauge(
             "tapdb.access.exposed",
             "accessControl.exposed",
             "1 if other machines can use this node without a login"));
     return all;
+  }
+
+  private static void memory(List<MetricDefinition> into) {
+    for (String part :
+        List.of(
+            "resident",
+            "heap",
+            "direct",
+            "accounts.clients",
+            "accounts.clients.connections",
+            "accounts.clients.operations",
+            "accounts.clients.cursors",
+            "accounts.clients.transactions",
+            "accounts.reserve",
+            "accounts.catalog")) {
+      String path = "memory." + part;
+      String name = part.substring(part.lastIndexOf('.') + 1);
+      into.add(
+          MetricDefinition.gauge("tapdb.memory.used.bytes", path + ".usedBytes", "memory in use")
+              .with("part", name));
+      into.add(
+          MetricDefinition.gauge("tapdb.memory.limit.bytes", path + ".limitBytes", "its limit")
+              .with("part", name));
+    }
+    String backstop = "memory.backstop.";
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.backstop.refusing",
+            backstop + "refusing",
+            "1 while requests are refused because the heap is nearly full"));
+    into.add(
+        MetricDefinition.counter(
+            "tapdb.backstop.shortages", backstop + "shortages", "times that this began"));
+    for (String kind : List.of("operations", "cursors")) {
+      into.add(
+          MetricDefinition.counter(
+                  "tapdb.backstop.ended", backstop + "ended." + kind, "ended to free the heap")
+              .with("type", kind));
+    }
   }
 
   private static void transactions(List<MetricDefinition> into) {

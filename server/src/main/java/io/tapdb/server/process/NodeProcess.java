@@ -261,6 +261,15 @@ public final class NodeProcess implements AutoCloseable {
     System.err.println("tapdb: WARNING: " + exposure);
   }
 
+  /** Starts the backstop; only for a node that has the JVM to itself. */
+  public void watchHeap() {
+    Thread.ofPlatform()
+        .daemon()
+        .name("backstop")
+        .uncaughtExceptionHandler((thread, cause) -> fault(cause))
+        .start(() -> new JvmHeap().watch(node::backstop));
+  }
+
   /** The addresses it listens on. */
   public ListenAddresses addresses() {
     return addresses;

@@ -15,11 +15,10 @@ import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.port.PortListener;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** The process that a node runs in. */
 final class RealProcess implements ProcessFacts {
@@ -171,29 +170,17 @@ final class RealProcess implements ProcessFacts {
 
   @Override
   public Doc memory() {
-    Runtime runtime = Runtime.getRuntime();
-    return new DocWriter()
-        .put("bits", 64)
-        .put("resident", (int) (residentBytes() >> 20))
-        .put("heapUsed", (int) ((runtime.totalMemory() - runtime.freeMemory()) >> 20))
-        .put("heapMax", (int) (runtime.maxMemory() >> 20))
-        .put("supported", true)
-        .build();
+    return ProcessMemory.summary();
   }
 
-  /** Resident memory of the process, 0 if the operating system does not report it. */
-  private static long residentBytes() {
-    Path status = Path.of("/proc/self/status");
-    try {
-      for (String line : Files.readAllLines(status)) {
-        if (line.startsWith("VmRSS:")) {
-          return Long.parseLong(line.replaceAll("\\D", "")) << 10;
-        }
-      }
-    } catch (IOException notThisSystem) {
-      return 0;
-    }
-    return 0;
+  @Override
+  public Doc memoryUse() {
+    return ProcessMemory.use();
+  }
+
+  @Override
+  public LongSupplier countAllocations() {
+    return ProcessMemory.countAllocations();
   }
 
   @Override

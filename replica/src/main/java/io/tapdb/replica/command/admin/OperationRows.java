@@ -161,6 +161,8 @@ public final class OperationRows {
         transactions.write(session, row);
       }
     }
+    row.put("heldBytes", operation.memory().bytes());
+    row.put("allocatedBytes", operation.allocatedBytes());
     row.put("waitingForFlowControl", operation.flow().isWaiting());
     operation.flow().write(row.open("flowControlStats"));
     row.close();
@@ -224,7 +226,7 @@ public final class OperationRows {
     if (cursor.session() != null) {
       row.put("lsid", cursor.session().lsid());
     }
-    cursor(cursor, row);
+    cursor(cursor, row.put("heldBytes", cursor.heldBytes()));
     return row.build();
   }
 

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.process;
+
+import com.sun.management.GarbageCollectionNotificationInfo;
+import com.sun.management.HotSpotDiagnosticMXBean;
+import io.tapdb.replica.node.Backstop;
+import io.tapdb.replica.port.Heap;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.management.Notification;
+import javax.management.NotificationEmitter;
+import javax.management.openmbean.CompositeData;
+
+/** The heap of this JVM, whose collections it reports to a backstop. Belongs to one thread. */
+final class JvmHeap implements Heap {
+  private static final String FULL = "end of major GC";
+
+  /** Other notifications are of pauses that free nothing. */
+  private static final List<String> COLLECTIONS =
+      List.of(FULL, "end of minor GC", "end of GC cycle");
+
+  private final List<GarbageCollectorMXBean> collectors =
+      ManagementFactory.getGarbageCollectorMXBeans();
+  private final List<MemoryPoolMXBean> pools =
+      ManagementFactory.getMemoryPoolMXBeans().stream()
+          .filter(pool -> pool.getType() == MemoryType.HEAP)
+          .toList();
+  private final BlockingQueue<Notification> notifications = new LinkedBlockingQueue<>();
+
+  /** The count of each collector after the last {@link #collect}, which outdates earlier ones. */
+  private final Map<String, Long> outdated = new HashMap<>();
+
+  /** Runs a backstop on the calling thread, until that is interrupted. */
+  void watch(Function<Heap, Backstop> backstopOf) {
+    if (!mayCollect()) {
+      return;
+    }
+    Backstop backstop = backstopOf.apply(this);
+    for (GarbageCollectorMXBean each : collectors) {
+      if (each instanceof NotificationEmitter emitter) {
+        emitter.addNotificationListener((sent, unused) -> notifications.add(sent), null, null);
+      }
+    }
+    try {
+      while (true) {
+        Notification next =
+            backstop.wantsSamples()
+                ? notifications.poll(Backstop.SAMPLE_MILLIS, TimeUnit.MILLISECONDS)
+                : notifications.take();
+        if (next != null && next.getUserData() instanceof CompositeData data) {
+          report(GarbageCollectionNotificationInfo.from(data), backstop);
+        }
+        backstop.sample();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Without {@link #collect}, the backstop would take garbage for live data. */
+  private static boolean mayCollect() {
+    HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    return vm != null && !Boolean.parseBoolean(vm.getVMOption("DisableExplicitGC").getValue());
+  }
+
+  private void report(GarbageCollectionNotificationInfo done, Backstop backstop) {
+    if (COLLECTIONS.contains(done.getGcAction())
+        && done.getGcInfo().getId() > outdated.getOrDefault(done.getGcName(), 0L)) {
+      Map<String, MemoryUsage> after = done.getGcInfo().getMemoryUsageAfterGc();
+      long used = pools.stream().mapToLong(pool -> after.get(pool.getName()).getUsed()).sum();
+      backstop.collected(used, done.getGcAction().equals(FULL));
+    }
+  }
+
+  @Override
+  public long maxBytes() {
+    return Runtime.getRuntime().maxMemory();
+  }
+
+  @Override
+  public long maxOldBytes() {
+    return pools.stream().mapToLong(pool -> pool.getUsage().getMax()).max().orElse(maxBytes());
+  }
+
+  @Override
+  public long usedBytes() {
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+
+  @Override
+  public long collect() {
+    System.gc();
+    long left = usedBytes();
+    collectors.forEach(each -> outdated.put(each.getName(), each.getCollectionCount()));
+    return left;
+  }
+}

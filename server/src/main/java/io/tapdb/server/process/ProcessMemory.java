@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.process;
+
+import com.sun.management.ThreadMXBean;
+import io.netty.util.internal.PlatformDependent;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.server.config.MemoryPlan;
+import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/** Measures the memory that this process uses. */
+final class ProcessMemory {
+  private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+  private ProcessMemory() {}
+
+  /** The section {@code mem} of {@code serverStatus}, in MiB. */
+  static Doc summary() {
+    Runtime runtime = Runtime.getRuntime();
+    return new DocWriter()
+        .put("bits", 64)
+        .put("resident", (int) (residentBytes("VmRSS") >> 20))
+        .put("heapUsed", (int) ((runtime.totalMemory() - runtime.freeMemory()) >> 20))
+        .put("heapMax", (int) (runtime.maxMemory() >> 20))
+        .put("supported", true)
+        .build();
+  }
+
+  /** The fields of the section {@code memory} that describe the whole process. */
+  static Doc use() {
+    Runtime runtime = Runtime.getRuntime();
+    long planned = MemoryPlan.ofProcess().totalMegabytes() << 20;
+    return new DocWriter()
+        .open("resident")
+        .put("usedBytes", residentBytes("RssAnon", "RssShmem"))
+        .put("limitBytes", planned > 0 ? planned : MachineMemory.totalBytes())
+        .close()
+        .open("heap")
+        .put("usedBytes", runtime.totalMemory() - runtime.freeMemory())
+        .put("limitBytes", runtime.maxMemory())
+        .close()
+        .open("direct")
+        .put("usedBytes", directBytes())
+        .put("limitBytes", PlatformDependent.maxDirectMemory())
+        .close()
+        .build();
+  }
+
+  /** Netty allocates its buffers past the JDK, which counts all others. */
+  private static long directBytes() {
+    return Math.max(0, PlatformDependent.usedDirectMemory())
+        + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+            .filter(pool -> pool.getName().equals("direct"))
+            .mapToLong(BufferPoolMXBean::getMemoryUsed)
+            .sum();
+  }
+
+  /** The sum of these figures of Linux; 0 on other systems. */
+  private static long residentBytes(String... figures) {
+    try {
+      return Files.readAllLines(Path.of("/proc/self/status")).stream()
+          .filter(line -> List.of(figures).contains(line.split(":", 2)[0]))
+          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
+          .sum();
+    } catch (IOException notThisSystem) {
+      return 0;
+    }
+  }
+
+  /** Begins to count the bytes that the calling thread allocates. */
+  static LongSupplier countAllocations() {
+    long thread = Thread.currentThread().threadId();
+    long before = THREADS.getCurrentThreadAllocatedBytes();
+    return () -> Math.max(0, THREADS.getThreadAllocatedBytes(thread) - before);
+  }
+}
