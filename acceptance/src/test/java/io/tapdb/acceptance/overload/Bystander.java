@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.overload;
+
+import io.tapdb.acceptance.overload.NodeCpu.Times;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.testkit.Delays;
+import io.tapdb.testkit.Eventually;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/** A client that keeps making small writes and looking at the node, and accepts no refusal. */
+final class Bystander implements AutoCloseable {
+  /** It waits for neither disk nor secondaries, whose time is not the node's CPU time. */
+  private static final Doc WRITE =
+      Json.parse(
+          """
+          {update: 'bystander', updates: [{q: {_id: 1}, u: {$inc: {n: 1}}, upsert: true}],
+           writeConcern: {w: 1, j: false}, $db: 'aside'}""");
+
+  private static final List<Doc> LOOKS =
+      List.of(
+          Json.parse("{currentOp: 1, $db: 'admin'}"),
+          Json.parse("{serverStatus: 1, $db: 'admin'}"));
+
+  private static final int WRITES_PER_LOOK = 10;
+  private static final Duration PACE = Duration.ofMillis(20);
+
+  private final WireLine line;
+  private final Supplier<Times> cpu;
+  private final AtomicLong writes = new AtomicLong();
+  private final AtomicReference<Times> longestWait = new AtomicReference<>(Times.NONE);
+  private volatile String trouble;
+
+  /**
+   * @param cpu measures how long writes wait
+   */
+  Bystander(int port, Supplier<Times> cpu) throws IOException {
+    this.cpu = cpu;
+    line = new WireLine(port);
+    Thread.ofPlatform().daemon().name("bystander").start(this::work);
+  }
+
+  private void work() {
+    try {
+      while (trouble == null) {
+        Times before = cpu.get();
+        run(WRITE);
+        longestWait.accumulateAndGet(cpu.get().since(before), Times::max);
+        long count = writes.incrementAndGet();
+        if (count % WRITES_PER_LOOK == 0) {
+          run(LOOKS.get((int) (count / WRITES_PER_LOOK % LOOKS.size())));
+        }
+        Delays.inject(PACE);
+      }
+    } catch (IOException | RuntimeException ended) {
+      trouble = ended.toString();
+    }
+  }
+
+  private void run(Doc command) throws IOException {
+    Answer answer = Answer.of(line.run(command));
+    if (answer.code() != 0) {
+      trouble = answer + " to " + command.firstName();
+    }
+  }
+
+  /** Waits until that many further writes are answered; throws if any request has failed. */
+  void awaitWrites(int more) {
+    long enough = writes.get() + more;
+    Eventually.until("the bystander's writes", () -> trouble != null || writes.get() >= enough);
+    if (trouble != null) {
+      throw new AssertionError("the bystander has got " + trouble);
+    }
+  }
+
+  /** The most CPU time that the node has used during one write. */
+  Times longestWait() {
+    return longestWait.get();
+  }
+
+  void forgetWaits() {
+    longestWait.set(Times.NONE);
+  }
+
+  @Override
+  public void close() {
+    line.close();
+  }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.overload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.acceptance.overload.Manner.Reading;
+import io.tapdb.acceptance.overload.NodeCpu.Times;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.perf.set.SetShape;
+import io.tapdb.perf.set.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Under each {@link Overload} the node lives, the client gets its answer or a refusal that names a
+ * limit, and a bystander's writes go on. The soak forms also limit how long those wait, in CPU time
+ * of the node's own threads, and print that beside the time of the garbage collector.
+ */
+class KnownOverloadsTest {
+  private static final SetShape DEFAULT_HEAP = SetShape.of(1);
+  private static final SetShape SMALL_HEAP = DEFAULT_HEAP.withHeap(512);
+  private static final int MAX_WAIT_MILLIS = 250;
+
+  /**
+   * A bystander that is itself kept from running measures too much. A wait that the node causes is
+   * there in every attempt.
+   */
+  private static final int ATTEMPTS = 3;
+
+  /** A result, or the codes of limits; any other would mean that the load is not what it was. */
+  private static final Set<Integer> ACCEPTED = Set.of(0, 50, 146, 241, 402, 10334, 40099);
+
+  @TempDir private Path directory;
+
+  private TestCluster set;
+  private Operator node;
+  private Supplier<Times> cpu = () -> Times.NONE;
+
+  @AfterEach
+  void stop() {
+    set.close();
+  }
+
+  @TestFactory
+  @Tag("full")
+  Stream<DynamicTest> whatEndedANodeIsServedOrRefused() throws IOException {
+    start(SMALL_HEAP);
+    return each(Overload.DEADLY.stream(), this::serve);
+  }
+
+  @TestFactory
+  @Tag("soak")
+  Stream<DynamicTest> nothingMakesOthersWaitWithASmallHeap() throws IOException {
+    return measured(SMALL_HEAP);
+  }
+
+  @TestFactory
+  @Tag("soak")
+  Stream<DynamicTest> nothingMakesOthersWaitWithTheDefaultHeap() throws IOException {
+    return measured(DEFAULT_HEAP);
+  }
+
+  private void start(SetShape shape) throws IOException {
+    set = TestCluster.start(directory, shape);
+    node = new Operator(set, 0);
+  }
+
+  private Stream<DynamicTest> measured(SetShape shape) throws IOException {
+    start(NodeCpu.withSteadyThreads(shape));
+    cpu = new NodeCpu(set.process(0).pid())::now;
+    return each(
+        Stream.concat(Overload.DEADLY.stream(), Overload.SLOW.stream()), this::serveMeasuring);
+  }
+
+  /** {@code -Doverload=PATTERN} chooses by name. */
+  private static Stream<DynamicTest> each(Stream<Overload> all, ThrowingConsumer<Overload> test) {
+    String wanted = ".*(" + System.getProperty("overload", "") + ").*";
+    return DynamicTest.stream(
+        all.filter(each -> each.name().matches(wanted)).map(each -> Named.of(each.name(), each)),
+        test);
+  }
+
+  private void serveMeasuring(Overload overload) throws IOException {
+    long wait = Long.MAX_VALUE;
+    for (int attempt = 0; attempt < ATTEMPTS && wait > MAX_WAIT_MILLIS; attempt++) {
+      Times before = cpu.get();
+      Times longest = serve(overload);
+      System.out.printf(
+          "%s: longest wait %s, in all %s%n", overload, longest, cpu.get().since(before));
+      wait = longest.working();
+    }
+    assertThat(wait).as("CPU time during one small write").isLessThanOrEqualTo(MAX_WAIT_MILLIS);
+  }
+
+  /** Returns the bystander's longest wait. */
+  private Times serve(Overload overload) throws IOException {
+    List<Visit> visits = new ArrayList<>();
+    try (Bystander bystander = new Bystander(node.port(), cpu)) {
+      node.run("{dropDatabase: 1, $db: 'test'}");
+      node.prepare(overload.preparation());
+      bystander.awaitWrites(1);
+      bystander.forgetWaits();
+      try {
+        for (Overload.Client each : overload.clients()) {
+          visits.add(Visit.begin(node.port(), each.manner(), each.recipe().commands(), Doc.EMPTY));
+        }
+        visits.forEach(visit -> assertThat(visit.awaitEnd(Visit.TIMEOUT)).as("answered").isTrue());
+        if (overload.clients().getFirst().manner().reading() == Reading.NEVER) {
+          awaitNoMoreQueries(bystander);
+        }
+        bystander.awaitWrites(2);
+      } finally {
+        visits.forEach(Visit::close);
+      }
+      node.awaitIdle();
+      node.clearUp();
+      node.checkUnharmed();
+      assertThat(visits.stream().flatMap(visit -> visit.answers().stream()))
+          .allMatch(answer -> ACCEPTED.contains(answer.code()));
+      return bystander.longestWait();
+    } catch (RuntimeException | AssertionError failure) {
+      throw new AssertionError(failure + "\n" + node.condition(), failure);
+    }
+  }
+
+  /** A client that does not read cannot tell when the node has done all that it will do. */
+  private void awaitNoMoreQueries(Bystander bystander) {
+    long before;
+    long after = queries();
+    do {
+      before = after;
+      bystander.awaitWrites(20);
+      after = queries();
+    } while (after != before);
+  }
+
+  private long queries() {
+    return Numbers.toLong(node.run("{serverStatus: 1}").get("opcounters").doc().get("query"));
+  }
+}

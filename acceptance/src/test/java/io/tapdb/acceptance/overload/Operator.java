@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.overload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.perf.set.TestCluster;
+import io.tapdb.testkit.Eventually;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks at one member and intervenes, each time on a new connection. */
+record Operator(TestCluster set, int member) {
+  /** What the requests of the bystander and of the operator may hold. */
+  private static final long NEAR_ZERO_BYTES = 1 << 20;
+
+  int port() {
+    return set.process(member).port();
+  }
+
+  /** Runs a command that must succeed, on {@code admin} unless it has a {@code $db}. */
+  Doc run(String json) {
+    Doc command = Json.parse(json);
+    return run(
+        command.has("$db") ? command : new DocWriter().copyAll(command).put("$db", "admin").build());
+  }
+
+  private Doc run(Doc command) {
+    try (WireLine line = new WireLine(port())) {
+      Doc reply = line.run(command);
+      Answer answer = Answer.of(reply);
+      assertThat(answer.code()).as("%s to %s", answer, command).isZero();
+      return reply;
+    } catch (IOException failed) {
+      throw new UncheckedIOException("member " + member + " does not answer " + command, failed);
+    }
+  }
+
+  /** Runs commands that must succeed. */
+  void prepare(Recipe recipe) {
+    try (Visit visit = Visit.begin(port(), Manner.PLAIN, recipe.commands(), Doc.EMPTY)) {
+      assertThat(visit.awaitEnd(Visit.TIMEOUT)).as("the preparation ends").isTrue();
+      assertThat(visit.answers()).allMatch(answer -> answer.code() == 0);
+    }
+  }
+
+  /** The running operations whose command shows that text. */
+  List<Doc> operations(String text) {
+    return run("{currentOp: 1}").get("inprog").doc().documents().stream()
+        .filter(each -> each.has("opid") && each.toString().contains(text))
+        .toList();
+  }
+
+  void kill(Doc operation) {
+    run("{killOp: 1, op: " + operation.get("opid") + "}");
+  }
+
+  void awaitEnd(List<Doc> operations) {
+    List<Long> ids = operations.stream().map(each -> Numbers.toLong(each.get("opid"))).toList();
+    Eventually.passes(
+        () ->
+            assertThat(operations(Visit.MARK))
+                .as("operations that should have ended")
+                .noneMatch(each -> ids.contains(Numbers.toLong(each.get("opid")))));
+  }
+
+  /** Waits until the operations of closed visits have ended. */
+  void awaitIdle() {
+    Eventually.passes(
+        () -> assertThat(operations(Visit.MARK)).as("operations without a client").isEmpty());
+  }
+
+  /** Ends what outlives a connection, and waits until the node holds nothing for clients. */
+  void clearUp() {
+    Eventually.passes(
+        () -> {
+          endSessionsAndCursors();
+          Doc memory = run("{serverStatus: 1}").get("memory").doc();
+          assertThat(Numbers.toLong(memory.get("clients").doc().get("usedBytes")))
+              .as("bytes held for clients that are gone: %s", memory)
+              .isLessThan(NEAR_ZERO_BYTES);
+        });
+  }
+
+  void endSessionsAndCursors() {
+    run("{killAllSessions: []}");
+    Doc idle =
+        run(
+            """
+            {aggregate: 1, cursor: {batchSize: 10000}, $readPreference: {mode: 'nearest'}, pipeline: [
+              {$currentOp: {idleCursors: true}}, {$match: {type: 'idleCursor'}},
+              {$group: {_id: '$ns', ids: {$push: '$cursor.cursorId'}}}]}""");
+    for (Doc each : idle.get("cursor").doc().get("firstBatch").doc().documents()) {
+      String[] names = each.get("_id").string().split("\\.", 2);
+      Value ids = each.get("ids");
+      run(
+          new DocWriter()
+              .put("killCursors", names[1])
+              .put("cursors", ids)
+              .put("$db", names[0])
+              .build());
+    }
+  }
+
+  /** Throws if the process has ended, met a bug or logged an error. */
+  void checkUnharmed() {
+    assertThat(set.isAlive(member)).as("member %d lives", member).isTrue();
+    Value internal = run("{serverStatus: 1}").get("asserts").doc().get("internal");
+    assertThat(Numbers.toLong(internal)).as("bugs that member %d has met", member).isZero();
+    assertThat(loggedErrors()).as("errors in the log of member %d", member).isEmpty();
+  }
+
+  /** For the report of a failure. */
+  String condition() {
+    return "member " + member + (set.isAlive(member) ? " lives " : " has ended ") + loggedErrors();
+  }
+
+  /** The beginnings of the first errors in the log. */
+  private String loggedErrors() {
+    try (Stream<String> lines = Files.lines(set.log(member))) {
+      return lines
+          .filter(line -> line.contains("\"s\":\"E\"") || line.contains("\"s\":\"F\""))
+          .limit(3)
+          .map(line -> line.substring(0, Math.min(line.length(), 3000)))
+          .collect(Collectors.joining("\n"));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+}

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.overload;
+
+import io.tapdb.acceptance.overload.Manner.Protocol;
+import io.tapdb.acceptance.overload.Manner.Reading;
+import java.util.List;
+
+/**
+ * A load that once ended or stalled a node.
+ *
+ * @param preparation commands that must succeed first
+ * @param clients they begin together
+ */
+record Overload(String name, Recipe preparation, List<Client> clients) {
+  /** What one client sends, and how. */
+  record Client(Manner manner, Recipe recipe) {}
+
+  private static final String KEYS = "{a: [<list 600|#>], s: '<text 100000|x>'}";
+  private static final String ONE_LARGE_DOCUMENT =
+      "{insert: 'one', documents: [{s: '<text 15000000|x>'}]}";
+  private static final String LARGE_DOCUMENTS =
+      "{insert: 'c', documents: [<list 150|{s: '<text 100000|x>'}>]}";
+  private static final String THOUSAND =
+      "{insert: 'c', documents: [<list 1000|{a: #}>]}, " + indexes(1, "a: 1");
+  private static final String NUMBERED = "{insert: 'c', documents: [<list 40000|{n: #}>]}";
+  private static final String WIDE = "{insert: 'c', documents: [{<list 50000|f#: #>}]}";
+  private static final String QUEUE_ROUNDS =
+      """
+      <list 300|{insert: 'c', documents: [{n: #}]},
+        {findAndModify: 'c', query: {}, sort: {_id: 1}, remove: true}, {find: 'c', limit: 1}>""";
+
+  /** The loads that ended a node with a heap of 512 MB, or took gigabytes beside it. */
+  static final List<Overload> DEADLY =
+      List.of(
+          of("keys of 20 indexes", indexes(20, "a: 1, s: 1, f#: 1"), insert(KEYS)),
+          of("keys of 4 indexes, twice", indexes(4, "a: 1, s: 1, f#: 1"), insert(KEYS, KEYS)),
+          of(
+              "a million keys in each of 12 indexes, by an update",
+              indexes(12, "a: 1, f#: 1") + ", " + insert("{}"),
+              "{update: 'c', updates: [{q: {}, u: [{$set: {a: {$range: [0, 1000000]}}}]}]}"),
+          of("unread replies of Run", ONE_LARGE_DOCUMENT, unread(Protocol.RUN, 1, 150, "one")),
+          of("unread replies of Stream", LARGE_DOCUMENTS, unread(Protocol.STREAM, 1, 1000, "c")),
+          of(
+              "open cursors with a large $in",
+              THOUSAND,
+              new Client(
+                  new Manner(Protocol.WIRE, Reading.FIRST_BATCH, 1, 60),
+                  new Recipe("{find: 'c', filter: {a: {$in: [<list 100000|#>]}}, batchSize: 1}"))),
+          of(
+              "8 large $or at once",
+              THOUSAND,
+              new Client(
+                  new Manner(Protocol.WIRE, Reading.AT_ONCE, 8, 1),
+                  new Recipe(counted("c", "{$match: {$or: [<list 100000|{a: #}>]}}")))),
+          of(
+              "views that branch",
+              """
+              {insert: 'v0', documents: [{}]},
+              <list 19|{create: 'v#+', viewOn: 'v#', pipeline: [{$unionWith: 'v#'}]}>""",
+              counted("v19", "{$match: {}}")));
+
+  /** The loads that made others wait or cost too much, and costlier forms of the deadly ones. */
+  static final List<Overload> SLOW =
+      List.of(
+          of(
+              "a million keys in each of 12 indexes",
+              indexes(12, "a: 1, f#: 1"),
+              insert("{a: [<list 1000000|#>]}")),
+          of(
+              "unread replies on 12 connections",
+              ONE_LARGE_DOCUMENT + ", " + LARGE_DOCUMENTS,
+              unread(Protocol.RUN, 6, 150, "one"),
+              unread(Protocol.STREAM, 6, 1000, "c")),
+          of(
+              "a costly update of a contended document",
+              insert("{_id: 1, n: 0, a: [<list 8000|#>]}"),
+              plain(
+                  """
+                  {update: 'c', updates: [{q: {_id: 1},
+                    u: [{$set: {b: {$filter: {input: '$a', cond: {$in: ['$$this', '$a']}}}}}]}]}"""),
+              plain("<list 3000|{update: 'c', updates: [{q: {_id: 1}, u: {$inc: {n: 1}}}]}>")),
+          of(
+              "10,000 collections",
+              "<list 10000|{create: 'c#', writeConcern: {w: 1, j: false}}>",
+              "{listCollections: 1}, {dropDatabase: 1}"),
+          of(
+              "30 documents under 63 indexes",
+              indexes(63, "a: 1, f#: 1"),
+              insert("<list 30|{a: [<list 1000|#>]}>")),
+          of(
+              "$unwind beside another array",
+              insert("{a: [<list 100000|#>], b: [<list 100000|#>]}"),
+              counted("c", "{$unwind: '$a'}, {$match: {$expr: {$isArray: '$b'}}}")),
+          of("$top in a sliding window", NUMBERED, window("$top: {sortBy: {n: 1}, output: '$n'}")),
+          of("$minN in a sliding window", NUMBERED, window("$minN: {input: '$n', n: 3}")),
+          of(
+              "$median of all so far",
+              NUMBERED,
+              window("$median: {input: '$n', method: 'approximate'}", "'unbounded'")),
+          of(
+              "$convert of a million digits",
+              insert("{s: '<text 1000000|7>'}"),
+              pipeline("c", "{$project: {x: {$convert: {input: '$s', to: 'decimal'}}}}")),
+          of(
+              "a polygon with 10,000 holes",
+              insert("{g: [1, 1]}"),
+              find(
+                  """
+                  g: {$geoWithin: {$geometry: {type: 'Polygon', coordinates: [
+                    [[-1, 0], [80, 0], [80, 80], [-1, 80], [-1, 0]],
+                    <list 10000|[[#e-3, 1], [#.5e-3, 1], [#.5e-3, 1.001], [#e-3, 1]]>]}}}""")),
+          of("$all of 100,000", insert("{a: [<list 100000|#>]}"), find("a: {$all: [<list 100000|#>]}")),
+          of("a wide filter", WIDE, find("<list 50000|f#: #>")),
+          of("a wide $addFields", WIDE, pipeline("c", "{$addFields: {<list 50000|g#: '$f#'>}}")),
+          of("a wide schema", WIDE, find("$jsonSchema: {properties: {<list 50000|f#: {minimum: 0}>}}")),
+          of(
+              "a wide filter on a wildcard index",
+              insert("{<list 5000|f#: #>}") + ", " + indexes(1, "'$**': 1"),
+              find("<list 5000|f#: #>")),
+          of(
+              "a queue after many deletes",
+              "<list 2|" + NUMBERED + ", {delete: 'c', deletes: [{q: {}, limit: 0}]}>",
+              QUEUE_ROUNDS),
+          of(
+              "$graphLookup along a chain of 50,000",
+              insert("<list 50000|{_id: #, next: #+}>"),
+              counted(
+                  "c",
+                  """
+                  {$limit: 1}, {$graphLookup: {from: 'c', startWith: 0, connectFromField: 'next',
+                    connectToField: '_id', as: 'all'}}""")),
+          of(
+              "200 MB deleted and dropped",
+              insert("{s: '<text 100000|x>'}")
+                  + """
+                  , <list 2|{aggregate: 'c', cursor: {}, pipeline: [{$set: {_id: {$range: [0, 1000]}}},
+                    {$unwind: '$_id'}, {$out: 'd#'}]}>, {fsync: 1, $db: 'admin'}""",
+              """
+              {delete: 'd0', deletes: [{q: {}, limit: 0}]}, {drop: 'd1'}, {fsync: 1, $db: 'admin'},
+              {compact: 'd0'}"""));
+
+  private static Overload of(String name, String preparation, String commands) {
+    return of(name, preparation, plain(commands));
+  }
+
+  private static Overload of(String name, String preparation, Client... clients) {
+    return new Overload(name, new Recipe(preparation), List.of(clients));
+  }
+
+  private static Client plain(String commands) {
+    return new Client(Manner.PLAIN, new Recipe(commands));
+  }
+
+  private static Client unread(Protocol protocol, int connections, int calls, String collection) {
+    return new Client(
+        new Manner(protocol, Reading.NEVER, connections, calls),
+        new Recipe("{find: '" + collection + "'}"));
+  }
+
+  private static String indexes(int count, String key) {
+    return "{createIndexes: 'c', indexes: [<list " + count + "|{key: {" + key + "}, name: 'i#'}>]}";
+  }
+
+  /** One command for each argument. */
+  private static String insert(String... documents) {
+    return "{insert: 'c', documents: [" + String.join("]}, {insert: 'c', documents: [", documents) + "]}";
+  }
+
+  private static String find(String conditions) {
+    return "{find: 'c', filter: {" + conditions + "}, maxTimeMS: 10000}";
+  }
+
+  private static String pipeline(String collection, String stages) {
+    return "{aggregate: '" + collection + "', pipeline: [" + stages + "], cursor: {}, maxTimeMS: 10000}";
+  }
+
+  private static String counted(String collection, String stages) {
+    return pipeline(collection, stages + ", {$group: {_id: 1, n: {$sum: 1}}}");
+  }
+
+  private static String window(String function) {
+    return window(function, "-10000");
+  }
+
+  private static String window(String function, String start) {
+    return pipeline(
+        "c",
+        "{$setWindowFields: {sortBy: {n: 1}, output: {x: {"
+            + function
+            + ", window: {documents: ["
+            + start
+            + ", 0]}}}}}");
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}
