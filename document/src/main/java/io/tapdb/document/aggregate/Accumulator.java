@@ -22,12 +22,12 @@ interface Accumulator {
      */
     long add(Doc row, Variables variables);
 
-    /** The result; called once, after the last row. */
     /** Removes a row that has been added; only percentiles can. */
     default void remove(Doc row, Variables variables) {
       throw new IllegalStateException("this accumulator cannot remove a row");
     }
 
+    /** The result; called once, after the last row. */
     Value result();
   }
 }
