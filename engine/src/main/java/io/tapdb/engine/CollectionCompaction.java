@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
-import java.io.IOException;
 import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.oplog.OpTime;
+import java.io.IOException;
 import java.util.List;
 
 /**

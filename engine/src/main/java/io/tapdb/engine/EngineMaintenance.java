@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
-import io.tapdb.engine.store.Tables;
-import io.tapdb.engine.store.Footprint;
-import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.document.Namespace;
-import java.util.List;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.store.Footprint;
+import io.tapdb.engine.store.Tables;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
-import io.tapdb.replica.command.admin.CompactCommand;
 import io.tapdb.replica.backup.BackupSource;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Command;
@@ -12,6 +11,7 @@ import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.command.admin.BackupCommand;
 import io.tapdb.replica.command.admin.BuildInfoCommand;
+import io.tapdb.replica.command.admin.CompactCommand;
 import io.tapdb.replica.command.admin.ConfigureFailPointCommand;
 import io.tapdb.replica.command.admin.ConnPoolStatsCommand;
 import io.tapdb.replica.command.admin.CurrentOpCommand;

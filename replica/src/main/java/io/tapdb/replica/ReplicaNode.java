@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
-import io.tapdb.replica.data.StoreAccounts;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.DocWriter;
@@ -13,6 +12,7 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.clone.CloneCommands;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.data.StoreAccounts;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.feed.Feeds;
@@ -137,7 +137,8 @@ public final class ReplicaNode implements AutoCloseable {
     sessions.start();
     jobs.start();
     context.concerns().waiters().start();
-    StoreAccounts store = new StoreAccounts(memory(), data.heapBytes(), data.engine().maintenance());
+    StoreAccounts store =
+        new StoreAccounts(memory(), data.heapBytes(), data.engine().maintenance());
     repeat(
         STOPPED_SWEEP_MILLIS,
         () -> {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Frees the memory of a {@link VersionStore}: flushes sealed layers that are stable, spills those

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
-import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.io.FileTrees;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;

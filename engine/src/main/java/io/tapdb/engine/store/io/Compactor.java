@@ -166,7 +166,8 @@ final class Compactor implements AutoCloseable {
       return null;
     }
     long total = db.getLongProperty("rocksdb.live-sst-files-size");
-    byte[] key = garbage.worthCompacting(oldestRead, dropped >= Math.min(DROPPED_BYTES, total / 10));
+    byte[] key =
+        garbage.worthCompacting(oldestRead, dropped >= Math.min(DROPPED_BYTES, total / 10));
     if (key == null) {
       settled = state;
       if (!garbage.hasDrops()) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
-import org.rocksdb.Status;
-import java.util.Map;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -12,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.KeyMayExist;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -19,6 +18,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
+import org.rocksdb.Status;
 
 /** One state of a RocksDB store. */
 final class RocksSnapshot implements StableSnapshot {
@@ -209,7 +209,9 @@ final class RocksSnapshot implements StableSnapshot {
       return false;
     }
 
-    /** Notes that there is no value from one key, unless it is null, until just before the other. */
+    /**
+     * Notes that there is no value from one key, unless it is null, until just before the other.
+     */
     private void noteDead(byte[] from, byte[] reached) {
       if (from != null && reverse) {
         dead.add(RocksKeys.after(reached), RocksKeys.after(from));
@@ -224,7 +226,8 @@ final class RocksSnapshot implements StableSnapshot {
         iterator.status();
         return false;
       } catch (RocksDBException failure) {
-        if (failure.getStatus() != null && failure.getStatus().getCode() == Status.Code.Incomplete) {
+        if (failure.getStatus() != null
+            && failure.getStatus().getCode() == Status.Code.Incomplete) {
           return true;
         }
         throw new StoreDamagedException(failure);

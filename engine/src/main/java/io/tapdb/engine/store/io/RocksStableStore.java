@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
-import org.rocksdb.Snapshot;
-import io.tapdb.engine.store.KeyRange;
-import io.tapdb.engine.store.Footprint;
-import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.engine.store.Compaction;
+import io.tapdb.engine.store.Footprint;
+import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
@@ -26,6 +25,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
