@@ -4,7 +4,6 @@ package io.tapdb.engine;
 import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.oplog.OpTime;
-import java.io.IOException;
 import java.util.List;
 
 /**
@@ -54,7 +53,7 @@ public final class CollectionCompaction {
   }
 
   /** About how much of that is deleted. */
-  public long deletedBytes() throws IOException {
+  public long deletedBytes() {
     return disk.deletedBytes(tables);
   }
 

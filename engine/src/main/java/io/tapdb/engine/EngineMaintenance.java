@@ -164,9 +164,13 @@ public final class EngineMaintenance {
     return replicated.store().tablesOnHeap();
   }
 
-  /** What the block caches, or the data of the memory engine, take outside the heap. */
+  /** What RocksDB, or the data of the memory engine, take outside the heap. */
   public Footprint offHeap() {
-    return ports.stableStore().offHeap().plus(ports.localStore().offHeap());
+    return ports
+        .stableStore()
+        .offHeap()
+        .plus(ports.localStore().offHeap())
+        .plus(ports.spillStore().offHeap());
   }
 
   public Footprint recordCache() {

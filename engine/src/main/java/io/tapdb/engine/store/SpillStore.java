@@ -51,6 +51,11 @@ public interface SpillStore extends AutoCloseable {
    */
   default void useReserve(boolean allowed) {}
 
+  /** What it takes outside the heap. */
+  default Footprint offHeap() {
+    return Footprint.NONE;
+  }
+
   @Override
   void close();
 }

@@ -106,7 +106,7 @@ public interface StableStore extends AutoCloseable {
   long sizeOf(List<Integer> tables);
 
   /** About how many of these bytes belong to deleted entries. */
-  default long deletedBytes(List<Integer> tables) throws IOException {
+  default long deletedBytes(List<Integer> tables) {
     return 0;
   }
 

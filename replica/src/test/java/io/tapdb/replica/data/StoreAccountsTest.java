@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Reservation;
+import io.tapdb.replica.Pending;
 import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,8 +40,9 @@ class StoreAccountsTest {
     node.fill("m", 1, 20, "");
     node.fill("c", 1, 20, "");
     assertThat(used("versions")).isPositive();
-    node.engine().maintenance().seal();
-    node.threads().advance(1000);
+    Pending flush = node.begin("admin", "{fsync: 1}");
+    node.threads().advance(100);
+    assertThat(flush.isDone()).isTrue();
     assertThat(node.find("{find: 'c'}")).hasSize(20);
     assertThat(used("collectionsInMemory")).isPositive();
     assertThat(used("recordCache")).isPositive();

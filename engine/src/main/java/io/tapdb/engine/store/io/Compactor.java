@@ -5,6 +5,7 @@ import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.KeyRange;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,9 +35,6 @@ final class Compactor implements AutoCloseable {
 
   /** Dropped tables are worth a compaction from this size on, or from a tenth of the store. */
   private static final long DROPPED_BYTES = 16L << 20;
-
-  /** The most compactions of one look. */
-  private static final int MAX_STEPS = 1000;
 
   private final RocksDB db;
   private final Garbage garbage;
@@ -102,6 +100,9 @@ final class Compactor implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      // no request may wait for a thread that has died
+      end();
     }
   }
 
@@ -119,15 +120,11 @@ final class Compactor implements AutoCloseable {
     return requests.poll();
   }
 
-  /** Compacts what is worth it, until there is load or a request. */
+  /** Compacts what is worth it, until there is load, or a request or the end cancels its job. */
   void look() {
     try {
       flushIdleDeletes();
-      for (int step = 0; step < MAX_STEPS; step++) {
-        byte[] key = nextKey();
-        if (key == null) {
-          return;
-        }
+      for (byte[] key = nextKey(null); key != null; key = nextKey(key)) {
         Job job = new Job(List.of(new KeyRange(key, key)), false);
         job.run();
         if (job.failure != null) {
@@ -154,7 +151,8 @@ final class Compactor implements AutoCloseable {
     }
   }
 
-  private byte[] nextKey() throws RocksDBException {
+  /** Null if nothing is worth it. A key that did not help is not followed again in this state. */
+  private byte[] nextKey(byte[] followed) throws RocksDBException {
     long oldestRead =
         db.getLongProperty("rocksdb.num-snapshots") == 0
             ? Long.MAX_VALUE
@@ -168,13 +166,14 @@ final class Compactor implements AutoCloseable {
     long total = db.getLongProperty("rocksdb.live-sst-files-size");
     byte[] key =
         garbage.worthCompacting(oldestRead, dropped >= Math.min(DROPPED_BYTES, total / 10));
-    if (key == null) {
-      settled = state;
-      if (!garbage.hasDrops()) {
-        droppedBytes.addAndGet(-dropped);
-      }
+    if (key != null && !Arrays.equals(key, followed)) {
+      return key;
     }
-    return key;
+    settled = state;
+    if (!garbage.hasDrops()) {
+      droppedBytes.addAndGet(-dropped);
+    }
+    return null;
   }
 
   /** Cancels all compactions, and begins no more. */
@@ -191,6 +190,10 @@ final class Compactor implements AutoCloseable {
   @Override
   public void close() {
     end();
+    if (thread.isAlive()) {
+      // it may wait behind a compaction or a flush of RocksDB's own
+      db.cancelAllBackgroundWork(false);
+    }
     boolean interrupted = false;
     while (thread.isAlive()) {
       try {

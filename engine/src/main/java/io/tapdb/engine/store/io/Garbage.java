@@ -8,10 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.Range;
+import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Slice;
+import org.rocksdb.SstFileReader;
 import org.rocksdb.TableProperties;
 
 /**
@@ -34,12 +34,14 @@ final class Garbage {
   }
 
   private final RocksDB db;
+  private final Options options;
 
   /** By file name. RocksDB's list of files has these numbers for only some of them. */
   private Map<String, Counts> counted = new HashMap<>();
 
-  Garbage(RocksDB db) {
+  Garbage(RocksDB db, Options options) {
     this.db = db;
+    this.options = options;
   }
 
   /**
@@ -49,7 +51,7 @@ final class Garbage {
    *     still needed
    * @param drops whether any file that drops a range is worth it
    */
-  byte[] worthCompacting(long oldestRead, boolean drops) throws RocksDBException {
+  byte[] worthCompacting(long oldestRead, boolean drops) {
     List<File> all = files();
     List<File> ripe = all.stream().filter(file -> file.sequence() <= oldestRead).toList();
     for (File file : ripe) {
@@ -71,12 +73,12 @@ final class Garbage {
   }
 
   /** Whether any file drops a range. */
-  boolean hasDrops() throws RocksDBException {
+  boolean hasDrops() {
     return files().stream().anyMatch(file -> file.counts().droppedRanges() > 0);
   }
 
   /** About which part of each of these tables is deleted, from 0 to 1. */
-  double[] deletedShares(List<Integer> tables) throws RocksDBException {
+  double[] deletedShares(List<Integer> tables) {
     List<File> all = files();
     return tables.stream()
         .map(table -> sum(all, RocksKeys.first(table), RocksKeys.first(table + 1)))
@@ -97,19 +99,13 @@ final class Garbage {
     return new Counts(entries, deletions, 0);
   }
 
-  private synchronized List<File> files() throws RocksDBException {
-    List<LiveFileMetaData> live = db.getLiveFilesMetaData();
+  private synchronized List<File> files() {
     Map<String, Counts> present = new HashMap<>();
     List<File> files = new ArrayList<>();
-    for (LiveFileMetaData file : live) {
-      String name = name(file.fileName());
-      if (!counted.containsKey(name)) {
-        count(file.smallestKey(), file.largestKey());
-      }
-      // null if it has been compacted meanwhile
-      Counts counts = counted.get(name);
+    for (LiveFileMetaData file : db.getLiveFilesMetaData()) {
+      Counts counts = counted.computeIfAbsent(file.fileName(), name -> count(file.path() + name));
       if (counts != null) {
-        present.put(name, counts);
+        present.put(file.fileName(), counts);
         files.add(new File(file.smallestKey(), file.largestKey(), file.largestSeqno(), counts));
       }
     }
@@ -117,20 +113,15 @@ final class Garbage {
     return files;
   }
 
-  private void count(byte[] first, byte[] last) throws RocksDBException {
-    try (Slice low = new Slice(first);
-        Slice high = new Slice(RocksKeys.after(last))) {
-      Map<String, TableProperties> found =
-          db.getPropertiesOfTablesInRange(List.of(new Range(low, high)));
-      found.forEach(
-          (path, of) ->
-              counted.put(
-                  name(path),
-                  new Counts(of.getNumEntries(), of.getNumDeletions(), of.getNumRangeDeletions())));
+  /** Null if the file has been compacted meanwhile, or is damaged, which reads report. */
+  private Counts count(String path) {
+    // RocksDB.getPropertiesOfTablesInRange returns an object of the wrong class
+    try (SstFileReader reader = new SstFileReader(options)) {
+      reader.open(path);
+      TableProperties of = reader.getTableProperties();
+      return new Counts(of.getNumEntries(), of.getNumDeletions(), of.getNumRangeDeletions());
+    } catch (RocksDBException unreadable) {
+      return null;
     }
-  }
-
-  private static String name(String path) {
-    return path.substring(path.lastIndexOf('/') + 1);
   }
 }

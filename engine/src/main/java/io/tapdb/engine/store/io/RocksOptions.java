@@ -90,7 +90,7 @@ final class RocksOptions implements AutoCloseable {
 
   private RocksOptions(long blockCacheBytes, int openFiles) {
     RocksDB.loadLibrary();
-    maxBytes = blockCacheBytes;
+    maxBytes = blockCacheBytes + 2 * WRITE_BUFFER_BYTES;
     options =
         parsed(Math.max(blockCacheBytes - openFiles * READER_BYTES, blockCacheBytes / 2))
             .setCreateIfMissing(true)
@@ -143,7 +143,7 @@ final class RocksOptions implements AutoCloseable {
     return options;
   }
 
-  /** The memory for cached blocks and open files together. */
+  /** The memory for cached blocks, open files and memtables together. */
   long maxBytes() {
     return maxBytes;
   }

@@ -166,19 +166,18 @@ final class RocksSnapshot implements StableSnapshot {
 
     @Override
     public boolean next() {
-      if (positioned) {
-        positioned = false;
-      } else if (reverse) {
-        iterator.prev();
-      } else {
-        iterator.next();
+      if (!positioned) {
+        if (reverse) {
+          iterator.prev();
+        } else {
+          iterator.next();
+        }
       }
-      if (iterator.isValid() || skipDeleted()) {
-        return true;
-      }
-      // stepping an iterator beyond its end is undefined
+      // stepping an iterator without an entry is undefined: at its end, or after an interruption
       positioned = true;
-      return false;
+      boolean found = iterator.isValid() || skipDeleted();
+      positioned = !found;
+      return found;
     }
 
     /** Goes on from where the iterator has stopped, if it has; false at the end of the range. */

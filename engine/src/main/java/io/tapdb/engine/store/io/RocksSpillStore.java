@@ -3,6 +3,7 @@ package io.tapdb.engine.store.io;
 
 import io.tapdb.engine.io.FileTrees;
 import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.oplog.DiskFullException;
@@ -43,7 +44,7 @@ public final class RocksSpillStore implements SpillStore {
   private final Path directory;
   private final long minFreeBytes;
   private RocksOptions settings;
-  private RocksDB db;
+  private volatile RocksDB db;
   private boolean links;
   private int layers;
   private boolean usesReserve;
@@ -101,6 +102,16 @@ public final class RocksSpillStore implements SpillStore {
   @Override
   public synchronized void useReserve(boolean allowed) {
     usesReserve = allowed;
+  }
+
+  @Override
+  public Footprint offHeap() {
+    try {
+      long bytes = db == null ? 0 : db.getLongProperty("rocksdb.block-cache-usage");
+      return new Footprint(bytes, BLOCK_CACHE_BYTES);
+    } catch (RocksDBException failure) {
+      throw new IllegalStateException(failure);
+    }
   }
 
   private String file(int layer, int number) {

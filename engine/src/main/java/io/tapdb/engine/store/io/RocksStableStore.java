@@ -83,7 +83,7 @@ public final class RocksStableStore implements StableStore {
     this.db = db;
     this.links = links;
     this.pace = new FlushThrottle(() -> property("rocksdb.num-files-at-level0"));
-    this.garbage = new Garbage(db);
+    this.garbage = new Garbage(db, settings.options());
     this.compactor = new Compactor(db, garbage);
     byte[] stored = db.get(FLUSHED);
     this.flushed = stored == null ? OpTime.NULL : decode(stored);
@@ -351,17 +351,13 @@ public final class RocksStableStore implements StableStore {
   }
 
   @Override
-  public long deletedBytes(List<Integer> tables) throws IOException {
-    try {
-      double[] shares = garbage.deletedShares(tables);
-      long bytes = 0;
-      for (int i = 0; i < shares.length; i++) {
-        bytes += (long) (shares[i] * sizeFrom(tables.get(i), new byte[0]));
-      }
-      return bytes;
-    } catch (RocksDBException failure) {
-      throw RocksKeys.toIoException(failure);
+  public long deletedBytes(List<Integer> tables) {
+    double[] shares = garbage.deletedShares(tables);
+    long bytes = 0;
+    for (int i = 0; i < shares.length; i++) {
+      bytes += (long) (shares[i] * sizeFrom(tables.get(i), new byte[0]));
     }
+    return bytes;
   }
 
   @Override
@@ -432,7 +428,9 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public Footprint offHeap() {
-    return new Footprint(property("rocksdb.block-cache-usage"), settings.maxBytes());
+    return new Footprint(
+        property("rocksdb.block-cache-usage") + property("rocksdb.size-all-mem-tables"),
+        settings.maxBytes());
   }
 
   @Override

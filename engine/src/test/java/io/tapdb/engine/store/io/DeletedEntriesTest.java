@@ -127,6 +127,30 @@ class DeletedEntriesTest {
     states.forEach(StableSnapshot::close);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSeekAmongThemFindsTheNextValueEvenIfItIsInterrupted(boolean reverse) throws IOException {
+    write(TABLE, 0, ROWS, true);
+    try (StableSnapshot history = store.snapshot()) {
+      write(TABLE, 1, ROWS - 1, false);
+      try (StableSnapshot now = store.snapshot();
+          EntryCursor cursor = now.scan(TABLE, KeyRange.ALL, reverse)) {
+        assertThat(cursor.next()).isTrue();
+        cursor.seek(Tables.recordKey(ROWS / 2));
+        cursor.whileSkipping(
+            () -> {
+              throw new IllegalArgumentException("killed");
+            });
+        assertThatThrownBy(cursor::next).hasMessage("killed");
+        cursor.whileSkipping(() -> {});
+        assertThat(cursor.next()).isTrue();
+        assertThat(Tables.recordId(cursor.key())).isEqualTo(reverse ? 0 : ROWS - 1);
+        assertThat(cursor.next()).isFalse();
+      }
+      assertThat(ids(history, KeyRange.ALL, reverse)).hasSize(ROWS);
+    }
+  }
+
   @Test
   void theirSpaceComesBackWhenNoSnapshotNeedsThemEvenAfterARestart() throws IOException {
     write(TABLE, 0, ROWS, true);

@@ -154,7 +154,7 @@ public final class CompactCommand extends Command {
       }
     }
 
-    private void awaitFlush() throws IOException {
+    private void awaitFlush() {
       // a full disk prevents the flush, and is the best reason to go on
       boolean futile =
           data.maintenance().problem() != null
