@@ -12,7 +12,6 @@ import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Validates the rings of GeoJSON polygons, and makes polygons of them. */
 final class Rings {
@@ -44,7 +43,7 @@ final class Rings {
 
   /** Tells S2 how the loops are nested; to find out, it would compare each with all others. */
   private static S2Polygon withHoles(S2Loop shell, List<S2Loop> holes) {
-    Map<S2Loop, List<S2Loop>> children = new IdentityHashMap<>();
+    IdentityHashMap<S2Loop, List<S2Loop>> children = new IdentityHashMap<>();
     children.put(null, List.of(shell));
     children.put(shell, holes.stream().sorted().toList());
     holes.forEach(hole -> children.put(hole, List.of()));
