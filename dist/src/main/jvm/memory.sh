@@ -54,6 +54,8 @@ divide_memory() {
   heap=$((rest * 7 / 10))
   ((heap > 512 + rest / 3)) && heap=$((512 + rest / 3))
   ((heap > 31744)) && heap=31744
+  # the serial collector of such machines stops the node for as long as it takes to move all that is live
+  ((processors < 4 && heap > 4096)) && heap=4096
   take_users_heap
   # the limit of the account of connections: see MemoryShares
   connections=$(((heap * 3 + 15) / 16))

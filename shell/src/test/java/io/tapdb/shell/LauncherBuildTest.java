@@ -81,7 +81,7 @@ class LauncherBuildTest {
             .replaceAll(" (/usr/|/opt/|/Library/)", " /none$1");
     program(root.resolve("tapdb"), script);
     Path flags = Files.createDirectories(root.resolve("dist/src/main/jvm"));
-    for (String file : List.of("flags.sh", "run.sh", "locale.sh", "modules.flags")) {
+    for (String file : List.of("flags.sh", "run.sh", "locale.sh", "memory.sh", "modules.flags")) {
       Files.copy(PROJECT.resolve("dist/src/main/jvm").resolve(file), flags.resolve(file));
     }
     Files.writeString(root.resolve("pom.xml"), "<version>1.0</version>\n");

@@ -24,7 +24,7 @@ class MemoryPlanTest {
 
   private static String run(String script, String... arguments) throws Exception {
     String file = System.getProperty("tapdb.root") + "/dist/src/main/jvm/memory.sh";
-    String prelude = "set -euo pipefail; TAPDB_JAVA_OPTS=; source \"$0\"; ";
+    String prelude = "set -euo pipefail; unset TAPDB_JAVA_OPTS; processors=8; source \"$0\"; ";
     List<String> command = new ArrayList<>(List.of("bash", "-c", prelude + script, file));
     command.addAll(List.of(arguments));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -43,6 +43,11 @@ class MemoryPlanTest {
     assertThat(parts.getFirst()).isBetween(256L, 31_744L);
     long connections = MemoryShares.ofHeap(parts.getFirst() << 20).connections();
     assertThat(parts.get(1) << 20).isGreaterThanOrEqualTo(connections + (128 << 20));
+  }
+
+  @Test
+  void theSerialCollectorGetsNoHugeHeap() throws Exception {
+    assertThat(run("processors=2; divide_memory 48000; echo $heap")).isEqualTo("4096");
   }
 
   @Test

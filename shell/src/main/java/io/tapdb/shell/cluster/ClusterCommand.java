@@ -32,6 +32,7 @@ public final class ClusterCommand implements Runnable {
   private static final int MAX_MEMBERS = 7;
   private static final int DEFAULT_PORT = 27017;
   private static final int HIGHEST_PORT = 65_535;
+  private static final int MIN_MEMORY_MEGABYTES = 768;
 
   @Spec private CommandSpec spec;
 
@@ -106,6 +107,13 @@ public final class ClusterCommand implements Runnable {
         paramLabel = "N",
         description = "memory of each data-bearing member, or N%% of the machine's")
     private String memory = "";
+
+    /** The value is kept, so one that a member refuses would prevent its later starts too. */
+    private boolean hasValidMemory() {
+      return memory.matches("[1-9][0-9]{0,7}")
+          ? Integer.parseInt(memory) >= MIN_MEMORY_MEGABYTES
+          : memory.isEmpty() || memory.matches("([1-9][0-9]?|100)%");
+    }
   }
 
   /** Refuses invalid combinations of options. */
@@ -152,6 +160,11 @@ public final class ClusterCommand implements Runnable {
     }
     if (spares < 0 || spares > MAX_MEMBERS) {
       throw new ParameterException(spec.commandLine(), "--spares must be from 0 to " + MAX_MEMBERS);
+    }
+    if (!each.hasValidMemory()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--memoryMB takes a number from " + MIN_MEMORY_MEGABYTES + " on, or a percentage");
     }
     try {
       Map<String, String> given = each.parameters;

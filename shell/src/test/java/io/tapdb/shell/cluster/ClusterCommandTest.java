@@ -39,6 +39,8 @@ class ClusterCommandTest {
     assertThat(cluster("start", "--members", "1", "--arbiter").err()).contains("--arbiter needs");
     assertThat(cluster("start", "--base-port", "65534").err()).contains("--base-port");
     assertThat(cluster("start", "--base-port", "0").code()).isEqualTo(2);
+    assertThat(cluster("start", "--memoryMB", "767").err()).contains("a number from 768 on");
+    assertThat(cluster("start", "--memoryMB", "2g").code()).isEqualTo(2);
     assertThat(ToolRun.of("cluster").err()).contains("start, status or stop");
     assertThat(directory).isEmptyDirectory();
   }
