@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.admin.MemoryStatus;
 import io.tapdb.replica.command.admin.MetricsStatus;
@@ -40,13 +41,7 @@ final class StatusSections {
     MemoryStatus memory = new MemoryStatus(node.operations(), node.counters(), node.process());
     SetStatus set = new SetStatus(member, facts);
     List<Section> sections = new ArrayList<>();
-    sections.add(
-        new Section(
-            "accessControl",
-            true,
-            into ->
-                into.put("enforced", node.access().isEnforced())
-                    .put("exposed", node.exposure().isPresent() ? 1 : 0)));
+    sections.add(new Section("accessControl", true, into -> accessControl(node, into)));
     sections.add(new Section("asserts", true, requests::asserts));
     sections.add(new Section("connections", true, requests::connections));
     sections.add(
@@ -82,5 +77,10 @@ final class StatusSections {
     sections.add(
         new Section("mirroredReads", false, into -> node.requestHooks().mirror().write(into)));
     return sections;
+  }
+
+  private static void accessControl(NodeContext node, DocWriter into) {
+    into.put("enforced", node.access().isEnforced())
+        .put("exposed", node.exposure().isPresent() ? 1 : 0);
   }
 }

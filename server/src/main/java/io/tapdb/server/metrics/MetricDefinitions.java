@@ -42,7 +42,11 @@ final class MetricDefinitions {
             "accounts.clients.cursors",
             "accounts.clients.transactions",
             "accounts.reserve",
-            "accounts.catalog")) {
+            "accounts.catalog",
+            "accounts.versions",
+            "accounts.recordCache",
+            "accounts.collectionsInMemory",
+            "accounts.blockCache")) {
       String path = "memory." + part;
       String name = part.substring(part.lastIndexOf('.') + 1);
       into.add(

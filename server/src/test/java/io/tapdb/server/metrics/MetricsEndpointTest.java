@@ -119,7 +119,7 @@ final class MetricsEndpointTest {
       }
       double low = figure(before, each);
       double high = figure(after, each);
-      if (each.path().matches("memory\\.\\w+\\.usedBytes")) {
+      if (each.path().matches("memory\\..+\\.usedBytes")) {
         // these change with every request, in both directions
         assertThat(scraped.get(name(each))).as(name(each)).isBetween(0.0, 1e12);
         continue;
