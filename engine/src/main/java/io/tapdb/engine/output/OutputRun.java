@@ -139,7 +139,7 @@ public abstract class OutputRun<R> {
           if (portion.isEmpty()) {
             finish();
           } else {
-            monitor().admit(portion.size(), this::writePortion, this::fail);
+            monitor().admit(portion.size(), () -> guarded(this::writePortion), this::fail);
           }
         });
   }

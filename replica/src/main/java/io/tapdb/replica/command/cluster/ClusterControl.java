@@ -128,18 +128,14 @@ public record ClusterControl(
     return WriteListener.of(
         (changed, at) -> {
           // not on the lane, which must not wait for the disk
-          node.workers().execute(() -> onData(invocation, next));
+          invocation.guarding(node.workers()).execute(() -> onData(next));
         },
         invocation::fail);
   }
 
-  private void onData(Invocation invocation, Runnable step) {
-    try {
-      if (!node.data().use(step)) {
-        invocation.fail(NodeData.dataUnavailable());
-      }
-    } catch (TapdbException refused) {
-      invocation.fail(refused);
+  private void onData(Runnable step) {
+    if (!node.data().use(step)) {
+      throw NodeData.dataUnavailable();
     }
   }
 
