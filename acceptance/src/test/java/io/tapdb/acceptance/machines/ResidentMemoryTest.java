@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Goal: with ten times as much data as {@code --memoryMB}, a node stays within that number. {@code
- * -Ddata.percent=N} loads only a part of those data.
+ * -Ddata.percent=N} loads only a part of those data, and {@code -Dsystemd=false} asks for no
+ * control group.
  */
 @Tag("soak")
 @EnabledOnOs(OS.LINUX)
@@ -77,7 +78,10 @@ class ResidentMemoryTest {
   }
 
   private ChildProcess start(int megabytes) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(controlGroup(megabytes));
+    List<String> command = new ArrayList<>();
+    if (Boolean.parseBoolean(System.getProperty("systemd", "true"))) {
+      command.addAll(controlGroup(megabytes));
+    }
     command.addAll(NodeUnderTest.command("", "start"));
     command.addAll(List.of("--dbpath", directory.resolve("data").toString(), "--port", "0"));
     command.addAll(List.of("--oplogSize", "990", "--memoryMB", Integer.toString(megabytes)));
