@@ -72,6 +72,11 @@ public final class MemoryAccount {
     return null;
   }
 
+  /** Whether a third of the limit would stay free here and above. */
+  boolean hasToSpare(long bytes) {
+    return bytes <= limit - limit / 3 - used() && (parent == null || parent.hasToSpare(bytes));
+  }
+
   private boolean tryAddHere(long bytes) {
     long before;
     do {

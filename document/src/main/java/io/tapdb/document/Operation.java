@@ -28,6 +28,15 @@ public interface Operation {
     return Reservation.UNCOUNTED;
   }
 
+  /**
+   * Where the stages of a query count what they hold from row to row. An operation that can become
+   * a cursor always returns the same one; with others each caller has its own, and closes its
+   * parts.
+   */
+  default QueryMemory queryMemory() {
+    return new QueryMemory(memory());
+  }
+
   /** The value of {@code $$CLUSTER_TIME}: a timestamp that stays the same for the request. */
   default long clusterTime() {
     return 0;

@@ -15,6 +15,9 @@ public final class Reservation implements AutoCloseable {
 
   private volatile long bytes;
 
+  /** The part of the bytes that {@link #growReusable} has taken. */
+  private long reusable;
+
   Reservation(MemoryAccount account) {
     this.account = account;
   }
@@ -39,6 +42,32 @@ public final class Reservation implements AutoCloseable {
   /** Takes more bytes if they fit, for a holder that can spill or wait instead. */
   public boolean tryGrow(long more) {
     return take(more) == null;
+  }
+
+  /**
+   * Takes more bytes only if a third of each limit stays free, so that holders who can spill leave
+   * room for those who cannot.
+   */
+  public boolean tryGrowSparingly(long more) {
+    MemoryAccount own = account;
+    return own == null || (own.hasToSpare(more) && tryGrow(more));
+  }
+
+  /**
+   * Makes sure of room that the steps of a holder use in turn, such as the statements of a batch.
+   * So only the largest step is charged, and stays so until the end.
+   *
+   * @throws TapdbException as {@link #grow} does
+   */
+  public void growReusable(long total, String purpose) {
+    if (account != null) {
+      synchronized (this) {
+        if (total > reusable) {
+          grow(total - reusable, purpose);
+          reusable = total;
+        }
+      }
+    }
   }
 
   /** Takes more bytes even beyond the limits, for what must not fail. Others then find no room. */

@@ -8,11 +8,6 @@ public interface Rows extends AutoCloseable {
   /** The next document, or null when there is none. */
   Doc next();
 
-  /** Approximate memory in bytes held for the rows still to come. */
-  default long heldBytes() {
-    return 0;
-  }
-
   @Override
   void close();
 }

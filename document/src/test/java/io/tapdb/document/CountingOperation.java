@@ -8,6 +8,7 @@ import io.tapdb.testkit.Seeds;
 public final class CountingOperation implements Operation {
   private final WorkMeter meter = new WorkMeter(this);
   private final Reservation memory;
+  private final QueryMemory held;
   private long checks;
   private boolean stopped;
 
@@ -17,6 +18,7 @@ public final class CountingOperation implements Operation {
 
   public CountingOperation(long memoryBytes) {
     this.memory = MemoryAccount.root("operations", memoryBytes).open();
+    this.held = new QueryMemory(memory);
   }
 
   /** Makes every later check fail. */
@@ -48,5 +50,10 @@ public final class CountingOperation implements Operation {
   @Override
   public Reservation memory() {
     return memory;
+  }
+
+  @Override
+  public QueryMemory queryMemory() {
+    return held;
   }
 }

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ExpressionPaths;
+import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.projection.Projection;
@@ -95,7 +96,9 @@ public final class Reads {
 
   /** The same as a filter that says which paths it reads. */
   public Filter parseFilter(Doc condition, Collation collation, Operation operation) {
-    return Filters.parse(condition, queries.parsing(operation).withCollation(collation));
+    ParseContext parsing = queries.parsing(operation).withCollation(collation);
+    parsing.cost().addText(condition);
+    return Filters.parse(condition, parsing);
   }
 
   /** The projection that keeps these paths and {@code _id}. */

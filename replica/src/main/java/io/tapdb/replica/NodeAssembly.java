@@ -99,10 +99,7 @@ final class NodeAssembly {
     this.operations = new OperationRegistry(ports.clock(), memory);
     this.cursors =
         new Cursors(
-            ports.random(),
-            ports.clock(),
-            settings.limits().openCursors(),
-            memory.cursors().limit());
+            ports.random(), ports.clock(), settings.limits().openCursors(), memory.cursors());
   }
 
   private void checkMemberLogin() throws IOException {

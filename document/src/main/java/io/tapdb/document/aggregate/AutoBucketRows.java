@@ -41,6 +41,7 @@ final class AutoBucketRows extends TransformedRows {
         rows.add(stage.keyOf(row, variables), row);
         count++;
       }
+      closeInput();
       bucketRows = Math.max(1, Math.round((double) count / bucketsLeft));
       rows.advance();
     }
@@ -97,11 +98,6 @@ final class AutoBucketRows extends TransformedRows {
     public void close() {
       claim.close();
     }
-  }
-
-  @Override
-  public long heldBytes() {
-    return super.heldBytes() + (rows == null ? 0 : rows.heldBytes());
   }
 
   @Override

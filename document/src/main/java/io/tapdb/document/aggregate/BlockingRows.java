@@ -20,13 +20,9 @@ abstract class BlockingRows extends TransformedRows {
   public Doc next() {
     if (output == null) {
       output = consume();
+      closeInput();
     }
     return output.next();
-  }
-
-  @Override
-  public long heldBytes() {
-    return super.heldBytes() + (output == null ? 0 : output.heldBytes());
   }
 
   @Override

@@ -70,6 +70,7 @@ final class DensifyRows extends TransformedRows {
     if (waiting == null && !ended) {
       waiting = pull();
       ended = waiting == null;
+      memory().resize(bytes + (ended ? 0 : waiting.length()));
       completing = ended || takeSortKey(waiting);
     }
     while (completing && !open.isEmpty()) {
@@ -162,10 +163,5 @@ final class DensifyRows extends TransformedRows {
     Doc row = FieldEdit.set(series.partition, stage.field(), series.next);
     series.next = following;
     return row;
-  }
-
-  @Override
-  public long heldBytes() {
-    return super.heldBytes() + bytes + (waiting == null ? 0 : waiting.length());
   }
 }

@@ -2,6 +2,7 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
@@ -47,6 +48,7 @@ final class GraphSearch {
 
   private final DocWriter found = DocWriter.array();
   private long bytes;
+  private final QueryMemory.Part memory;
 
   GraphSearch(Graph graph, ParseContext expressions, StageContext context, Variables variables) {
     this.graph = graph;
@@ -54,10 +56,17 @@ final class GraphSearch {
     this.expressions = expressions;
     this.context = context;
     this.variables = variables;
+    this.memory = context.operation().queryMemory().part("$graphLookup");
   }
 
   /** The array of the documents reached from a value, or from the elements of an array. */
   Value from(Value start) {
+    try (memory) {
+      return search(start);
+    }
+  }
+
+  private Value search(Value start) {
     LocalValues.leaf(start, this::follow);
     for (long depth = 0; !frontier.isEmpty(); depth++) {
       Pipeline query = Pipeline.of(List.of(new Match(filter())));
@@ -122,12 +131,14 @@ final class GraphSearch {
 
   private void hold(int more) {
     bytes += more;
-    if (bytes > context.memoryBytes()) {
+    if (bytes > context.unspillableBytes()) {
       throw new TapdbException(
           QueryErrorCode.GRAPH_TOO_LARGE,
           "$graphLookup exceeds the memory limit of "
-              + context.memoryBytes()
+              + context.unspillableBytes()
               + " bytes; use 'maxDepth' or 'restrictSearchWithMatch'");
     }
+    // the buffer of the found documents has spare room, and exists twice while it grows
+    memory.resize(bytes + 2L * found.size());
   }
 }

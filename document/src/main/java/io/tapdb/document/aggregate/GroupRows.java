@@ -15,9 +15,10 @@ import java.util.Map;
  * The groups in the order of their first rows, if they fit into memory.
  *
  * <p>Groups are kept in a hash table up to the memory limit. When it is full, rows of new groups
- * are sorted by group on disk; if its groups go on growing, so are all further rows. The sorted
- * rows are then added to one group after the other, which continues where the table left it. So
- * each group sees its rows in order, and only one at a time grows beyond the limit.
+ * are sorted by group on disk; if its groups go on growing, or the node is short of memory, so are
+ * all further rows. The sorted rows are then added to one group after the other, which continues
+ * where the table left it. So each group sees its rows in order, and only one at a time grows
+ * beyond the limit.
  */
 final class GroupRows extends TransformedRows {
   /** The key of a group, encoded so that equal numbers of different types have the same bytes. */
@@ -80,22 +81,24 @@ final class GroupRows extends TransformedRows {
     if (table.isEmpty()) {
       return null;
     }
-    bytes -= bytes / table.size();
+    release(table.size());
     Map.Entry<Key, Entry> first = table.pollFirstEntry();
     return first.getValue().folds().document(first.getValue().id());
   }
 
   private void consume() {
     long limit = context.memoryBytes();
+    boolean full = false;
     for (Doc row = pull(); row != null; row = pull()) {
       Value id = group.idOf(row, variables);
-      // beyond this size nothing is added, so the table cannot shrink and take later rows again
-      Entry entry = bytes > limit + limit / 2 ? null : entryOf(id);
+      // once full, nothing is added, so the table cannot shrink and take later rows again
+      Entry entry = full ? null : entryOf(id);
       if (entry != null) {
         bytes += entry.folds().add(row, variables);
         if (bytes > limit && context.spill() == null) {
           throw context.memoryLimitExceeded("$group");
         }
+        full = !hasRoom() || bytes - limit > limit / 2;
       } else {
         if (overflow == null) {
           overflow = new ValueSorter(group.collation(), context.smallSorter());
@@ -103,9 +106,25 @@ final class GroupRows extends TransformedRows {
         overflow.add(id, row);
       }
     }
+    closeInput();
     if (overflow != null) {
       overflow.advance();
     }
+  }
+
+  /** Counts the table; false if further rows had better go to the disk. */
+  private boolean hasRoom() {
+    if (context.spill() != null && memory().tryResize(bytes)) {
+      return true;
+    }
+    memory().resize(bytes);
+    return context.spill() == null;
+  }
+
+  /** Gives back the average size of so many groups, one of which leaves the table. */
+  private void release(int groups) {
+    bytes -= bytes / groups;
+    memory().resize(bytes);
   }
 
   /** The group in the table, which is started if there is room; otherwise null. */
@@ -133,7 +152,7 @@ final class GroupRows extends TransformedRows {
     if (entry == null) {
       entry = start(overflow.value());
     } else {
-      bytes -= bytes / (table.size() + 1);
+      release(table.size() + 1);
     }
     try (MemoryClaim claim = new MemoryClaim(context.operation())) {
       long grown = 0;
@@ -144,12 +163,6 @@ final class GroupRows extends TransformedRows {
       } while (overflow.isAt(entry.id()));
       return entry.folds().document(entry.id());
     }
-  }
-
-  /** An estimate: each group that has been returned reduces it by the average size of a group. */
-  @Override
-  public long heldBytes() {
-    return super.heldBytes() + bytes + (overflow == null ? 0 : overflow.heldBytes());
   }
 
   @Override

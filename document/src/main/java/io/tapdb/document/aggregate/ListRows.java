@@ -9,15 +9,9 @@ import java.util.Iterator;
 /** Rows from a list, which keeps all of its memory until the last row has been returned. */
 final class ListRows implements Rows {
   private Iterator<Doc> rows;
-  private final long bytes;
 
   ListRows(Iterable<Doc> rows) {
     this.rows = rows.iterator();
-    long sum = 0;
-    for (Doc row : rows) {
-      sum += row.length();
-    }
-    this.bytes = sum;
   }
 
   @Override
@@ -27,11 +21,6 @@ final class ListRows implements Rows {
       rows = Collections.emptyIterator();
     }
     return next;
-  }
-
-  @Override
-  public long heldBytes() {
-    return rows.hasNext() ? bytes : 0;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -12,6 +13,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.expression.ParseCost;
 import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.expression.Variables;
 import java.util.Map;
@@ -23,19 +25,26 @@ import java.util.Map;
 final class Lookup implements Stage {
   private static final int MAX_RESULT_BYTES = ValueLimits.MAX_BYTES;
 
+  /** A value of the local field in the filter for it, besides the copies of its bytes. */
+  private static final int LOCAL_VALUE_BYTES = 128;
+
   private final LookupArguments arguments;
   private final PipelineContext context;
 
   /** The parsed pipeline; null when it uses variables and is parsed for each row. */
   private final Pipeline fixed;
 
+  /** The memory of the pipeline if it is parsed for each row. */
+  private final long parsedBytes;
+
   private Lookup(LookupArguments arguments, PipelineContext context) {
     this.arguments = arguments;
     this.context = context;
-    this.fixed = arguments.variables().isEmpty() ? pipeline(Map.of()) : null;
+    this.fixed = arguments.variables().isEmpty() ? pipeline(Map.of(), context.expressions()) : null;
+    this.parsedBytes = fixed == null ? ParseCost.of(arguments.pipeline()) : 0;
     if (fixed == null) {
       // report an invalid pipeline at once, not with the first row
-      pipeline(arguments.placeholders());
+      pipeline(arguments.placeholders(), context.expressions().apart());
     }
   }
 
@@ -44,11 +53,8 @@ final class Lookup implements Stage {
     return new Lookup(LookupArguments.parse(specification, inside), inside);
   }
 
-  private Pipeline pipeline(Map<String, Value> values) {
-    ParseContext expressions = context.expressions();
-    for (Map.Entry<String, Value> value : values.entrySet()) {
-      expressions = expressions.with(value.getKey(), value.getValue());
-    }
+  private Pipeline pipeline(Map<String, Value> values, ParseContext around) {
+    ParseContext expressions = values.isEmpty() ? around : around.with(values);
     return Pipeline.parse(arguments.pipeline(), context.with(expressions))
         .withoutWriting(
             QueryErrorCode.LOOKUP_STAGE, " is not allowed within a $lookup's sub-pipeline");
@@ -75,13 +81,9 @@ final class Lookup implements Stage {
         long randomReads = stageContext.collections().randomReads();
         Value joined = joined(row, variables, stageContext);
         boolean repeats = constant && randomReads == stageContext.collections().randomReads();
-        kept = repeats && joined.length() <= stageContext.memoryBytes() ? joined : null;
+        boolean keeps = repeats && joined.length() <= stageContext.memoryBytes();
+        kept = keeps && memory().tryResize(joined.length()) ? joined : null;
         return joined;
-      }
-
-      @Override
-      public long heldBytes() {
-        return super.heldBytes() + (kept == null ? 0 : kept.length());
       }
     };
   }
@@ -98,18 +100,52 @@ final class Lookup implements Stage {
 
   /** The documents that a row is joined with. */
   Rows matches(Doc row, Variables variables, StageContext stageContext) {
+    QueryMemory.Part memory = stageContext.operation().queryMemory().part("$lookup");
+    try {
+      Pipeline pipeline = pipelineFor(row, variables, memory);
+      return new Matches(stageContext.collections().read(arguments.from(), pipeline), memory);
+    } catch (RuntimeException failed) {
+      memory.close();
+      throw failed;
+    }
+  }
+
+  /** Rows, and the memory of the pipeline that was made for them. */
+  private record Matches(Rows rows, QueryMemory.Part memory) implements Rows {
+    @Override
+    public Doc next() {
+      return rows.next();
+    }
+
+    @Override
+    public void close() {
+      memory.close();
+      rows.close();
+    }
+  }
+
+  private Pipeline pipelineFor(Doc row, Variables variables, QueryMemory.Part memory) {
     Pipeline pipeline = fixed;
     if (pipeline == null) {
+      memory.add(parsedBytes);
       Map<String, Value> values = arguments.placeholders();
       for (Map.Entry<String, Expression> variable : arguments.variables().entrySet()) {
-        values.put(variable.getKey(), variable.getValue().evaluate(row, variables));
+        Value value = variable.getValue().evaluate(row, variables);
+        memory.add(value.length());
+        values.put(variable.getKey(), value);
       }
-      pipeline = pipeline(values);
+      ParseContext expressions = context.expressions().apart();
+      pipeline = pipeline(values, expressions);
+      memory.add(expressions.cost().bytes());
     }
     if (arguments.hasFields()) {
+      LocalValues.collect(
+          row,
+          arguments.localField(),
+          value -> memory.add(LOCAL_VALUE_BYTES + 3L * value.length()));
       pipeline = arguments.equality(row, pipeline, context);
     }
-    return stageContext.collections().read(arguments.from(), pipeline);
+    return pipeline;
   }
 
   private Value joined(Doc row, Variables variables, StageContext stageContext) {

@@ -13,6 +13,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ExpressionText;
+import io.tapdb.document.expression.ParseCost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,9 @@ public final class Pipeline {
     if (!array.isArray()) {
       throw new TapdbException(
           ErrorCode.TYPE_MISMATCH, "'pipeline' option must be specified as an array");
+    }
+    if (context.depth() == 0) {
+      context.expressions().cost().add(ParseCost.of(array));
     }
     List<Stage> stages = new ArrayList<>();
     FieldCursor element = array.doc().fields();

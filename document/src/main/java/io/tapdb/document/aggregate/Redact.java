@@ -70,7 +70,8 @@ final class Redact implements Stage {
    */
   private Expression decisionFor(Doc row) {
     return readsRoot
-        ? ExpressionParser.parse(specification, expressions.with("ROOT", Value.of(row)))
+        ? ExpressionParser.parse(
+            specification, expressions.apart().with(Map.of("ROOT", Value.of(row))))
         : decision;
   }
 

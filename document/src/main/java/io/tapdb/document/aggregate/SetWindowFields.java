@@ -141,11 +141,6 @@ final class SetWindowFields implements Stage {
       }
 
       @Override
-      public long heldBytes() {
-        return input.heldBytes() + scan.heldBytes();
-      }
-
-      @Override
       public void close() {
         try (input) {
           scan.close();

@@ -36,6 +36,11 @@ public record StageContext(
     return new Sorter(new Sorter.Settings(null, 0, memoryBytes / 4, spill, operation));
   }
 
+  /** The limit of a stage that cannot spill, and fails beyond it. */
+  long unspillableBytes() {
+    return Math.max(memoryBytes, 4 * Math.min(memoryBytes, DEFAULT_MEMORY_BYTES / 4));
+  }
+
   /** The error of a stage that exceeds its memory limit and may not use the disk. */
   TapdbException memoryLimitExceeded(String stage) {
     return new TapdbException(

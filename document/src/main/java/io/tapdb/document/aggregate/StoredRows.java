@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Metadata;
@@ -17,19 +18,21 @@ final class StoredRows implements AutoCloseable {
   private final StageContext context;
   private final List<Doc> newest = new ArrayList<>();
   private long bytes;
+  private final QueryMemory.Part memory;
   private SpilledRows spilled;
   private long spilledBytes;
 
   StoredRows(String stage, StageContext context) {
     this.stage = stage;
     this.context = context;
+    this.memory = context.operation().queryMemory().part("the input of " + stage);
   }
 
   void add(Doc given) {
     Doc row = Metadata.pack(given);
     newest.add(row.compact());
     bytes += row.length() + OVERHEAD;
-    if (bytes <= context.memoryBytes()) {
+    if (bytes <= context.memoryBytes() && hasRoom()) {
       return;
     }
     if (context.spill() == null) {
@@ -42,6 +45,17 @@ final class StoredRows implements AutoCloseable {
     spilledBytes += bytes - (long) OVERHEAD * newest.size();
     newest.clear();
     bytes = 0;
+    memory.resize(SpilledRows.MAX_HELD_BYTES);
+  }
+
+  /** Counts the rows in memory, unless they had better go to the disk. */
+  private boolean hasRoom() {
+    long all = bytes + (spilled == null ? 0 : SpilledRows.MAX_HELD_BYTES);
+    if (context.spill() != null && bytes > QueryMemory.STEP_BYTES) {
+      return memory.tryResize(all);
+    }
+    memory.resize(all);
+    return true;
   }
 
   /** All rows from the first; none may be added while they are read. */
@@ -69,6 +83,7 @@ final class StoredRows implements AutoCloseable {
 
   @Override
   public void close() {
+    memory.close();
     if (spilled != null) {
       spilled.close();
     }

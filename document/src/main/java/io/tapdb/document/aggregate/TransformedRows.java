@@ -2,18 +2,22 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 
 /** Rows computed from input rows; closing them closes the input. */
 abstract class TransformedRows implements Rows {
-
   private final Rows input;
+  private final Operation operation;
   private final WorkMeter meter;
+  private boolean inputClosed;
+  private QueryMemory.Part memory;
 
   TransformedRows(Rows input, Operation operation) {
     this.input = input;
+    this.operation = operation;
     this.meter = operation.meter();
   }
 
@@ -30,13 +34,27 @@ abstract class TransformedRows implements Rows {
     meter.step();
   }
 
-  @Override
-  public long heldBytes() {
-    return input.heldBytes();
+  /** The memory of what the stage keeps from row to row; given back when it is closed. */
+  final QueryMemory.Part memory() {
+    if (memory == null) {
+      memory = operation.queryMemory().part("a stage of a pipeline");
+    }
+    return memory;
+  }
+
+  /** Frees all that the stages before this one hold, once it needs no more of their rows. */
+  final void closeInput() {
+    if (!inputClosed) {
+      inputClosed = true;
+      input.close();
+    }
   }
 
   @Override
   public void close() {
-    input.close();
+    if (memory != null) {
+      memory.close();
+    }
+    closeInput();
   }
 }

@@ -66,29 +66,36 @@ record UnionWith(Value specification, String collection, Pipeline pipeline) impl
   public Rows apply(Rows input, StageContext context) {
     return new TransformedRows(input, context.operation()) {
       private Rows other;
+      private boolean ended;
 
       @Override
       public Doc next() {
+        if (ended) {
+          return null;
+        }
         if (other == null) {
           Doc row = pull();
           if (row != null) {
             return row;
           }
+          // views that branch would otherwise keep a scan open for each leaf
+          closeInput();
           other = context.collections().read(collection, pipeline);
         }
         step();
-        return other.next();
-      }
-
-      @Override
-      public long heldBytes() {
-        return super.heldBytes() + (other == null ? 0 : other.heldBytes());
+        Doc row = other.next();
+        if (row == null) {
+          close();
+        }
+        return row;
       }
 
       @Override
       public void close() {
+        ended = true;
         if (other != null) {
           other.close();
+          other = null;
         }
         super.close();
       }

@@ -2,7 +2,7 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.HeldMemory;
+import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -98,85 +98,76 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
 
   @Override
   public Rows apply(Rows input, StageContext context) {
-    return new TransformedRows(input, context.operation()) {
-      private final WorkMeter meter = context.operation().meter();
-      private final HeldMemory held = new HeldMemory(context.operation(), "$unwind");
-      private Doc row;
-      private FieldCursor elements;
+    return new Unwound(input, context.operation());
+  }
 
-      /** The first result of a wide row, whose other fields the later results share; or null. */
-      private Doc shared;
+  private final class Unwound extends TransformedRows {
+    private final WorkMeter meter;
+    private Doc row;
+    private FieldCursor elements;
 
-      /** The fields of that result that differ from element to element. */
-      private Doc changing;
+    /** The first result of a wide row, whose other fields the later results share; or null. */
+    private Doc shared;
 
-      private long index;
+    /** The fields of that result that differ from element to element. */
+    private Doc changing;
 
-      @Override
-      public Doc next() {
-        while (true) {
-          if (elements != null) {
-            if (elements.next()) {
-              step();
-              return unwound(elements.value());
-            }
-            elements = null;
-            shared = null;
-            changing = null;
-            row = null;
-            held.close();
+    private long index;
+
+    Unwound(Rows input, Operation operation) {
+      super(input, operation);
+      this.meter = operation.meter();
+    }
+
+    @Override
+    public Doc next() {
+      while (true) {
+        if (elements != null) {
+          if (elements.next()) {
+            step();
+            return unwound(elements.value());
           }
-          row = pull();
-          if (row == null) {
-            return null;
+          elements = null;
+          shared = null;
+          changing = null;
+          row = null;
+          memory().close();
+        }
+        row = pull();
+        if (row == null) {
+          return null;
+        }
+        Value value = path.valueIn(row);
+        if (value.isArray() && !value.doc().isEmpty()) {
+          memory().resize(row.length());
+          elements = value.doc().fields();
+          index = 0;
+        } else if (value.isArray()) {
+          if (preserve) {
+            return withoutElements(row);
           }
-          Value value = path.valueIn(row);
-          if (value.isArray() && !value.doc().isEmpty()) {
-            held.resize(row.length());
-            elements = value.doc().fields();
-            index = 0;
-          } else if (value.isArray()) {
-            if (preserve) {
-              return withoutElements(row);
-            }
-          } else if (preserve || !value.isNullish()) {
-            return indexed(row, Value.NULL);
-          }
+        } else if (preserve || !value.isNullish()) {
+          return indexed(row, Value.NULL);
         }
       }
+    }
 
-      private Doc unwound(Value element) {
-        Doc result;
-        if (shared == null) {
-          result = withElement(row, element, index);
-        } else {
-          result = shared.patched(withElement(changing, element, index));
-          ValueLimits.checkBytes(result.length());
-        }
-        if (index++ == 0
-            && !Metadata.isOn(row)
-            && result.length() - element.length() > WIDE_BYTES) {
-          held.resize((long) row.length() + result.length());
-          shared = result;
-          changing = changingFields(result);
-        }
-        meter.pass(result.length());
-        return result;
+    private Doc unwound(Value element) {
+      Doc result;
+      if (shared == null) {
+        result = withElement(row, element, index);
+      } else {
+        result = shared.patched(withElement(changing, element, index));
+        ValueLimits.checkBytes(result.length());
       }
-
-      @Override
-      public long heldBytes() {
-        return super.heldBytes()
-            + (elements == null ? 0 : row.length())
-            + (shared == null ? 0 : shared.length());
+      if (index++ == 0 && !Metadata.isOn(row) && result.length() - element.length() > WIDE_BYTES) {
+        memory().resize((long) row.length() + result.length());
+        shared = result;
+        changing = changingFields(result);
       }
-
-      @Override
-      public void close() {
-        held.close();
-        super.close();
-      }
-    };
+      meter.pass(result.length());
+      return result;
+    }
   }
 
   /** Whether a row without elements is passed on. */

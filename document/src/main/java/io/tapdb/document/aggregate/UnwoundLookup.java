@@ -42,6 +42,7 @@ record UnwoundLookup(Lookup lookup, Unwind unwind) implements Stage {
       private boolean join() {
         row = pull();
         index = 0;
+        memory().resize(row == null ? 0 : row.length());
         matches = row == null ? null : lookup.matches(row, variables, context);
         return row != null;
       }
@@ -51,11 +52,6 @@ record UnwoundLookup(Lookup lookup, Unwind unwind) implements Stage {
           matches.close();
           matches = null;
         }
-      }
-
-      @Override
-      public long heldBytes() {
-        return super.heldBytes() + (matches == null ? 0 : row.length() + matches.heldBytes());
       }
 
       @Override

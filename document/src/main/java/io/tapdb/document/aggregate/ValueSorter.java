@@ -56,10 +56,6 @@ final class ValueSorter implements AutoCloseable {
     return Metadata.carry(current, current.get("r").doc());
   }
 
-  long heldBytes() {
-    return (sorted == null ? 0 : sorted.heldBytes()) + (hasRow() ? current.length() : 0);
-  }
-
   @Override
   public void close() {
     sorter.close();

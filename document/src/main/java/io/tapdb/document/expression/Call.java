@@ -27,10 +27,9 @@ final class Call implements Expression {
   /**
    * Folds an expression whose operands are constant into its value. An expression that fails is
    * kept, since it may be in a branch that is never evaluated. So is one whose value finds no room
-   * in the {@link Folding}.
+   * in the {@link ParseCost}.
    */
   static Expression folded(Expression expression, Expression[] operands, ParseContext context) {
-
     for (Expression operand : operands) {
       if (operand != null && operand.constant() == null) {
         return expression;
@@ -38,7 +37,7 @@ final class Call implements Expression {
     }
     try {
       Value value = expression.evaluate(Doc.EMPTY, new Variables(context.operation()));
-      boolean fits = isPartOf(operands, value) || context.folding().admits(value.length());
+      boolean fits = isPartOf(operands, value) || context.cost().admitsConstant(value.length());
       return fits ? new Constant(value) : expression;
     } catch (TapdbException failsWhenEvaluated) {
       // unless the request has been stopped

@@ -199,7 +199,7 @@ public final class ExpressionParser {
       names.add(name);
       values.add(operand(field.value()));
     }
-    return ObjectExpression.of(names, values, context.folding().admits(values, document));
+    return ObjectExpression.of(names, values, context.cost().admitsConstant(values, document));
   }
 
   private Expression array(Doc elements) {
@@ -208,6 +208,6 @@ public final class ExpressionParser {
     while (element.next()) {
       values.add(operand(element.value()));
     }
-    return ArrayExpression.of(values, context.folding().admits(values, elements));
+    return ArrayExpression.of(values, context.cost().admitsConstant(values, elements));
   }
 }

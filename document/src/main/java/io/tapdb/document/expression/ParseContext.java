@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
@@ -22,7 +21,7 @@ import java.util.random.RandomGenerator;
  * @param random the source of {@code $rand} and {@code $sample}
  * @param variables the values of the command's variables
  * @param collation how strings are compared
- * @param folding the room for computed constants
+ * @param cost the memory of what has been parsed
  */
 public record ParseContext(
     Operation operation,
@@ -30,36 +29,33 @@ public record ParseContext(
     RandomGenerator random,
     Map<String, Value> variables,
     Collation collation,
-    Folding folding) {
+    ParseCost cost) {
 
   private static final int WORK_PER_VARIABLE = 16;
 
   public ParseContext(Operation operation, long nowMillis, RandomGenerator random) {
-    this(operation, nowMillis, random, Map.of(), Collation.SIMPLE, new Folding());
+    this(operation, nowMillis, random, Map.of(), Collation.SIMPLE, new ParseCost(operation));
   }
 
   /** The same context with another collation. */
   public ParseContext withCollation(Collation other) {
     return other.equals(collation)
         ? this
-        : new ParseContext(operation, nowMillis, random, variables, other, folding);
+        : new ParseContext(operation, nowMillis, random, variables, other, cost);
   }
 
-  /** The same context with one more variable, to parse a text anew, such as for each row. */
-  public ParseContext with(String name, Value value) {
-    return with(Map.of(name, value), new Folding());
+  /** The same context with a cost of its own, for what is parsed again for each row. */
+  public ParseContext apart() {
+    return new ParseContext(
+        operation, nowMillis, random, variables, collation, new ParseCost(operation));
   }
 
-  /** The same context with more variables, for a text that is parsed once. */
+  /** The same context with more variables. */
   public ParseContext with(Map<String, Value> added) {
-    return with(added, folding);
-  }
-
-  private ParseContext with(Map<String, Value> added, Folding room) {
     operation.meter().count((long) WORK_PER_VARIABLE * variables.size());
     Map<String, Value> more = new LinkedHashMap<>(variables);
     more.putAll(added);
-    return new ParseContext(operation, nowMillis, random, more, collation, room);
+    return new ParseContext(operation, nowMillis, random, more, collation, cost);
   }
 
   /**
@@ -67,10 +63,8 @@ public record ParseContext(
    * expressions that read no field; each may use the variables before it.
    */
   public ParseContext withLet(Doc let) {
+    cost.addText(let);
     ParseContext context = with(Map.of());
-    // the values stay until the operation ends, and its reservation with them
-    MemoryClaim claim = new MemoryClaim(operation);
-    long computedBytes = 0;
     FieldCursor field = let.fields();
     while (field.next()) {
       VariableNames.checkUser(field.name());
@@ -84,8 +78,9 @@ public record ParseContext(
                 + " command let expressions run before the query examines any documents.");
       }
       Value value = expression.evaluate(Doc.EMPTY, new Variables(operation));
-      computedBytes += Math.max(0, value.length() - field.value().length());
-      claim.resize(computedBytes);
+      if (expression.constant() == null) {
+        cost.add(value.length());
+      }
       context.variables.put(field.name(), value);
     }
     return context;

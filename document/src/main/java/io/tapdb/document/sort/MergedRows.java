@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.sort;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
 import java.util.ArrayList;
@@ -20,13 +21,22 @@ final class MergedRows implements Rows {
   private final List<Spill.KeyedRows> runs;
   private final Sorter.Settings settings;
   private final PriorityQueue<Head> heads = new PriorityQueue<>(ORDER);
+  private final QueryMemory.Part memory;
   private long given;
 
+  /** Takes the runs over: they are closed with it, or if this fails. */
   MergedRows(List<Spill.KeyedRows> runs, Sorter.Settings settings) {
     this.runs = new ArrayList<>(runs);
     this.settings = settings;
-    for (int i = 0; i < runs.size(); i++) {
-      pull(i);
+    this.memory = settings.operation().queryMemory().part("a sort");
+    try {
+      for (int i = 0; i < runs.size(); i++) {
+        memory.add(runs.get(i).heldBytes());
+        pull(i, 0);
+      }
+    } catch (RuntimeException failed) {
+      close();
+      throw failed;
     }
   }
 
@@ -45,8 +55,12 @@ final class MergedRows implements Rows {
     };
   }
 
-  private void pull(int run) {
-    KeyedDoc row = runs.get(run).next();
+  /** Reads the next row of a run, in place of one of that size. */
+  private void pull(int run, long replacedBytes) {
+    Spill.KeyedRows rows = runs.get(run);
+    long before = rows.heldBytes() + replacedBytes;
+    KeyedDoc row = rows.next();
+    memory.add(rows.heldBytes() + (row == null ? 0 : row.bytes()) - before);
     if (row != null) {
       heads.add(new Head(row, run));
     }
@@ -59,10 +73,7 @@ final class MergedRows implements Rows {
   }
 
   private KeyedDoc nextKeyed() {
-    if (settings.limit() > 0 && given >= settings.limit()) {
-      return null;
-    }
-    Head head = heads.poll();
+    Head head = settings.limit() > 0 && given >= settings.limit() ? null : heads.poll();
     if (head == null) {
       // later stages may need the buffers and files long before the pipeline is closed
       close();
@@ -71,25 +82,14 @@ final class MergedRows implements Rows {
     if (++given % ROWS_BETWEEN_CHECKS == 0) {
       settings.operation().checkForInterrupt();
     }
-    pull(head.run());
+    pull(head.run(), head.row().bytes());
     return head.row();
-  }
-
-  @Override
-  public long heldBytes() {
-    long bytes = 0;
-    for (Head head : heads) {
-      bytes += head.row().bytes();
-    }
-    for (Spill.KeyedRows run : runs) {
-      bytes += run.heldBytes();
-    }
-    return bytes;
   }
 
   @Override
   public void close() {
     heads.clear();
+    memory.close();
     runs.forEach(Spill.KeyedRows::close);
     runs.clear();
   }

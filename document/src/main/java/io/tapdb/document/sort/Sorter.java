@@ -3,6 +3,7 @@ package io.tapdb.document.sort;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -15,8 +16,9 @@ import java.util.function.Predicate;
  * Sorts rows within a memory budget; the sort is stable.
  *
  * <p>With a limit, only the first rows are kept: the others are discarded from time to time, and a
- * row that sorts after all rows kept is not stored at all. Beyond the budget, sorted runs are
- * written to disk and merged at the end; without a spill this is an error. Belongs to one thread.
+ * row that sorts after all rows kept is not stored at all. Beyond the budget, or when the node is
+ * short of memory, sorted runs are written to disk and merged at the end; without a spill this is
+ * an error. Belongs to one thread.
  */
 public final class Sorter implements AutoCloseable {
   private static final int ROWS_BETWEEN_CHECKS = 128;
@@ -55,6 +57,11 @@ public final class Sorter implements AutoCloseable {
   private final List<Run> runs = new ArrayList<>();
   private ArrayList<KeyedDoc> rows = new ArrayList<>();
   private long bytes;
+
+  /** The buffers of the runs. */
+  private long runBytes;
+
+  private final QueryMemory.Part memory;
   private long largestRow = 1;
   private int steps;
 
@@ -66,6 +73,7 @@ public final class Sorter implements AutoCloseable {
 
   public Sorter(Settings settings) {
     this.settings = settings;
+    this.memory = settings.operation().queryMemory().part("a sort");
     this.few = settings.limit() > 0 && settings.limit() <= MAX_FOR_CUT;
   }
 
@@ -91,12 +99,24 @@ public final class Sorter implements AutoCloseable {
     rows.add(row);
     bytes += row.bytes();
     boolean many = rows.size() >= Math.max(2 * settings.limit(), SMALLEST_CUT);
-    if (few && (many || bytes > settings.memoryBytes())) {
+    if (few && (many || !fits())) {
       discardRest();
     }
-    if (bytes > settings.memoryBytes()) {
+    if (!fits()) {
       spill();
     }
+  }
+
+  /** Counts the rows, unless they have to go to the disk. */
+  private boolean fits() {
+    if (bytes > settings.memoryBytes()) {
+      return false;
+    }
+    if (settings.spill() != null && bytes > QueryMemory.STEP_BYTES) {
+      return memory.tryResize(bytes + runBytes);
+    }
+    memory.resize(bytes + runBytes);
+    return true;
   }
 
   private void step() {
@@ -131,7 +151,13 @@ public final class Sorter implements AutoCloseable {
     runs.add(new Run(settings.spill().write(new ListRows(rows, bytes)), 0));
     rows = new ArrayList<>();
     bytes = 0;
+    countRuns();
     mergeRuns();
+  }
+
+  private void countRuns() {
+    runBytes = runs.stream().mapToLong(run -> run.rows().heldBytes()).sum();
+    memory.resize(bytes + runBytes);
   }
 
   /** Merges the newest runs while there are enough that went through the same number of merges. */
@@ -151,11 +177,12 @@ public final class Sorter implements AutoCloseable {
   private void mergeNewest(int count) {
     List<Run> newest = runs.subList(runs.size() - count, runs.size());
     int merges = newest.getFirst().merges() + 1;
-    MergedRows merged = new MergedRows(newest.stream().map(Run::rows).toList(), settings);
-    Spill.KeyedRows longer = settings.spill().write(merged.keyed());
-    merged.close();
+    List<Spill.KeyedRows> sources = newest.stream().map(Run::rows).toList();
     newest.clear();
-    runs.add(new Run(longer, merges));
+    try (MergedRows merged = new MergedRows(sources, settings)) {
+      runs.add(new Run(settings.spill().write(merged.keyed()), merges));
+    }
+    countRuns();
   }
 
   /** Ends the input and returns the sorted rows. Closing them closes this sorter. */
@@ -168,11 +195,13 @@ public final class Sorter implements AutoCloseable {
     sources.add(new ListRows(rows, bytes));
     runs.clear();
     rows = new ArrayList<>();
+    memory.close();
     return new MergedRows(sources, settings);
   }
 
   @Override
   public void close() {
+    memory.close();
     runs.forEach(run -> run.rows().close());
     runs.clear();
   }

@@ -13,6 +13,9 @@ public final class SpilledRows implements AutoCloseable {
   private static final int BLOCK_BYTES = 16 << 10;
   private static final int CACHED_BLOCKS = 32;
 
+  /** The most that {@link #heldBytes} can be. */
+  public static final int MAX_HELD_BYTES = CACHED_BLOCKS * BLOCK_BYTES;
+
   private final Scratch scratch;
   private final long start;
   private long size;

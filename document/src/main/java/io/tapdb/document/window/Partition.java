@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.window;
 
-import io.tapdb.document.HeldMemory;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Metadata;
@@ -26,7 +26,7 @@ final class Partition implements AutoCloseable {
   private final Supplier<Doc> source;
   private final WindowScan.Resources resources;
   private final Variables variables;
-  private final HeldMemory charged;
+  private final QueryMemory.Part memory;
   private final List<Reader> readers = new ArrayList<>();
 
   /** The newest rows, packed with their metadata. The first {@link #dropped} of them are null. */
@@ -57,7 +57,7 @@ final class Partition implements AutoCloseable {
     this.source = source;
     this.resources = resources;
     this.variables = variables;
-    this.charged = new HeldMemory(resources.operation(), "$setWindowFields");
+    this.memory = resources.operation().queryMemory().part("$setWindowFields");
   }
 
   /** A place in the partition that moves forward. */
@@ -125,15 +125,21 @@ final class Partition implements AutoCloseable {
     Doc row = Metadata.pack(next);
     // rows always get half of the memory, or they would be spilled one by one
     long room = resources.memoryBytes() - Math.min(functionBytes, resources.memoryBytes() / 2);
-    boolean crowded = resources.spill() != null && !charged.tryResize(inMemory() + row.length());
-    if (rowBytes > 0 && (crowded || rowBytes + row.length() > room)) {
+    if (rowBytes > 0 && (rowBytes + row.length() > room || isShortOf(row.length()))) {
       spill();
     }
-    charged.resize(inMemory() + row.length());
-    rows.add(row.detached());
     rowBytes += row.length() + ROW_OVERHEAD;
+    memory.resize(heldBytes());
+    rows.add(row.detached());
     count++;
     return true;
+  }
+
+  /** Whether the rows had better go to the disk, as the node has no room to spare for another. */
+  private boolean isShortOf(int length) {
+    return resources.spill() != null
+        && rowBytes > QueryMemory.STEP_BYTES
+        && !memory.tryResize(heldBytes() + length + ROW_OVERHEAD);
   }
 
   private void spill() {
@@ -160,6 +166,7 @@ final class Partition implements AutoCloseable {
     if (needed > firstIndex) {
       deleteSpilled();
       dropBefore(needed);
+      memory.resize(heldBytes());
     }
   }
 
@@ -186,18 +193,16 @@ final class Partition implements AutoCloseable {
               + limit
               + " bytes; use smaller windows or partitions");
     }
-    if (!charged.tryResize(inMemory())) {
-      if (rowBytes > 0 && resources.spill() != null) {
-        spill();
-      }
-      charged.resize(inMemory());
+    if (isShortOf(0)) {
+      spill();
     }
+    memory.resize(heldBytes());
   }
 
   /** Counts memory that a function can do without, if there is room. */
   boolean tryHoldOptional(long bytes) {
     boolean fits =
-        optionalBytes + bytes <= resources.memoryBytes() && charged.tryResize(inMemory() + bytes);
+        optionalBytes + bytes <= resources.memoryBytes() && memory.tryResize(heldBytes() + bytes);
     optionalBytes += fits ? bytes : 0;
     return fits;
   }
@@ -206,18 +211,14 @@ final class Partition implements AutoCloseable {
     optionalBytes -= bytes;
   }
 
-  private long inMemory() {
-    return rowBytes + functionBytes + optionalBytes;
-  }
-
   /** Returns a copy of a value that a function keeps instead of another, and counts its memory. */
   Value replace(Value before, Value value) {
     hold((long) value.length() - before.length());
     return value.detached();
   }
 
-  long heldBytes() {
-    return inMemory() + (spilled == null ? 0 : spilled.heldBytes());
+  private long heldBytes() {
+    return rowBytes + functionBytes + optionalBytes + (spilled == null ? 0 : spilled.heldBytes());
   }
 
   private void deleteSpilled() {
@@ -229,7 +230,7 @@ final class Partition implements AutoCloseable {
 
   @Override
   public void close() {
-    charged.close();
+    memory.close();
     deleteSpilled();
   }
 }

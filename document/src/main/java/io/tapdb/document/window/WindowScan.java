@@ -120,13 +120,6 @@ public final class WindowScan implements AutoCloseable {
     }
   }
 
-  /** Approximate memory in bytes, without that of the input. */
-  public long heldBytes() {
-    return (partition == null ? 0 : partition.heldBytes())
-        + (waiting == null ? 0 : waiting.length())
-        + (key == null ? 0 : key.length());
-  }
-
   @Override
   public void close() {
     if (partition != null) {

@@ -31,27 +31,33 @@ class BoundedMemoryTest {
 
   private final PipelineFixture fixture = new PipelineFixture();
   private final MemoryAccount shared = MemoryAccount.root("operations", 8 << 20);
-  private final Reservation reservation = shared.open();
-  private final Operation operation =
-      new Operation() {
-        @Override
-        public void checkForInterrupt() {}
+  private final Operation operation = chargedTo(shared.open());
 
-        @Override
-        public Reservation memory() {
-          return reservation;
-        }
-      };
+  private static Operation chargedTo(Reservation reservation) {
+    return new Operation() {
+      @Override
+      public void checkForInterrupt() {}
+
+      @Override
+      public Reservation memory() {
+        return reservation;
+      }
+    };
+  }
 
   private List<String> run(
       String stages, Collation collation, List<Doc> rows, long memory, Spill spill) {
-    ParseContext parsing = new ParseContext(operation, 0, Seeds.random(1)).withCollation(collation);
-    Pipeline pipeline =
-        Pipeline.parse(value("[" + stages + "]"), new PipelineContext(parsing, Map.of()));
-    StageContext context =
-        new StageContext(
-            operation, memory, spill, Seeds.random(2), (name, inner) -> new ListRows(rows));
-    return fixture.run(pipeline, rows, context).stream().map(Doc::toString).toList();
+    // the parsed form stays charged until its request ends, unlike what the stages hold
+    try (Reservation parsed = shared.open()) {
+      ParseContext parsing =
+          new ParseContext(chargedTo(parsed), 0, Seeds.random(1)).withCollation(collation);
+      Pipeline pipeline =
+          Pipeline.parse(value("[" + stages + "]"), new PipelineContext(parsing, Map.of()));
+      StageContext context =
+          new StageContext(
+              operation, memory, spill, Seeds.random(2), (name, inner) -> new ListRows(rows));
+      return fixture.run(pipeline, rows, context).stream().map(Doc::toString).toList();
+    }
   }
 
   private List<String> compute(String expression) {
@@ -109,7 +115,7 @@ class BoundedMemoryTest {
             "{$split: [" + megabyte + ", 'x']}",
             "{$replaceAll: {input: " + megabyte + ", find: 'x', replacement: 'xxxx'}}",
             "{a: %1$s, b: %1$s, c: %1$s}".formatted(megabyte))) {
-      assertThat(failsWith(146, expression, () -> compute(expression))).contains("share");
+      assertThat(failsWith(146, expression, () -> compute(expression))).contains("their limit");
       assertThat(shared.used()).as(expression).isZero();
     }
   }

@@ -281,16 +281,16 @@ class BoundedWorkTest {
     }
     String large = "{$concat: ['$$s', '$$s']}";
     ParseContext parsing =
-        new CountingOperation(2 << 20).parsing().with("s", row.getFirst().get("s"));
+        new CountingOperation(2 << 20).parsing().with(Map.of("s", row.getFirst().get("s")));
     failsWith(146, "let", () -> parsing.withLet(doc(each(50, i -> "v" + i + ": " + large))));
   }
 
   @Test
   void aQueryKeepsABoundedAmountOfComputedConstants() {
     ParseContext parsing =
-        new CountingOperation().parsing().with("s", Value.of("x".repeat(500_000)));
+        new CountingOperation().parsing().with(Map.of("s", Value.of("x".repeat(500_000))));
     for (String text : List.of("{$concat: ['$$s', 'x']}", "['$$s']", "{a: '$$s'}")) {
-      ParseContext query = parsing.with("t", Value.NULL);
+      ParseContext query = parsing.apart();
       assertThat(
               IntStream.range(0, 20)
                   .filter(i -> ExpressionParser.parse(value(text), query).constant() != null)

@@ -85,7 +85,7 @@ class GraphLookupTest {
     failsWith(
         40099,
         "memory",
-        () -> fixture.run(pipeline, List.of(doc("{s: 'a'}")), fixture.context(400, null)));
+        () -> fixture.run(pipeline, List.of(doc("{s: 'a'}")), fixture.context(100, null)));
     assertThat(fixture.open()).isZero();
   }
 

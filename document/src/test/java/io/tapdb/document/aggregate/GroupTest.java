@@ -189,16 +189,16 @@ class GroupTest {
     List<Doc> rows = rows(1000, Seeds.random(1));
     try (Rows groups = pipeline.run(new ListRows(rows), fixture.context(Long.MAX_VALUE, null))) {
       groups.next();
-      long all = groups.heldBytes();
+      long all = fixture.heldBytes();
       assertThat(all).isGreaterThan(50_000);
       for (int i = 0; i < 500; i++) {
         groups.next();
       }
-      assertThat(groups.heldBytes()).isBetween(all * 2 / 5, all * 3 / 5);
+      assertThat(fixture.heldBytes()).isBetween(all * 2 / 5, all * 3 / 5);
       while (groups.next() != null) {
-        assertThat(groups.heldBytes()).isNotNegative();
+        assertThat(fixture.heldBytes()).isNotNegative();
       }
-      assertThat(groups.heldBytes()).isZero();
+      assertThat(fixture.heldBytes()).isZero();
     }
   }
 }

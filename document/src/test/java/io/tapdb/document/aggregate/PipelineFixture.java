@@ -5,6 +5,7 @@ import static io.tapdb.document.QueryFixture.table;
 import static io.tapdb.document.QueryFixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.CountingOperation;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryFixture;
 import io.tapdb.document.Rows;
@@ -20,6 +21,7 @@ import java.util.Map;
 /** Runs pipelines over documents in memory, and counts rows that were not closed. */
 final class PipelineFixture {
   private final Map<String, List<Doc>> collections = new HashMap<>();
+  private final Operation operation = new CountingOperation(Long.MAX_VALUE);
   private int open;
   private int reads;
 
@@ -63,7 +65,7 @@ final class PipelineFixture {
   }
 
   StageContext context(long memoryBytes, Spill spill) {
-    return new StageContext(Operation.UNSTOPPABLE, memoryBytes, spill, Seeds.random(5), this::read);
+    return new StageContext(operation, memoryBytes, spill, Seeds.random(5), this::read);
   }
 
   private StageContext roomy() {
@@ -79,6 +81,11 @@ final class PipelineFixture {
     return open;
   }
 
+  /** What the stages that run in its contexts hold. */
+  long heldBytes() {
+    return operation.queryMemory().bytes();
+  }
+
   int reads() {
     return reads;
   }
@@ -92,6 +99,7 @@ final class PipelineFixture {
       assertThat(rows.next()).isNull();
     }
     assertThat(open).as("rows left open").isZero();
+    assertThat(heldBytes()).as("memory left").isZero();
     return output;
   }
 

@@ -81,11 +81,11 @@ class SeriesLimitsTest {
     long all = ROWS.stream().mapToLong(Doc::length).sum();
     try (Rows rows = window("$sum: 1").run(fixture.rows(ROWS), fixture.context(1 << 30, null))) {
       rows.next();
-      assertThat(rows.heldBytes()).isBetween(all, 2 * all);
+      assertThat(fixture.heldBytes()).isBetween(all, 2 * all);
     }
     try (Rows rows = window("$sum: 1").run(fixture.rows(ROWS), fixture.context(MEMORY, spill))) {
       rows.next();
-      assertThat(rows.heldBytes()).isBetween(1L, 2L * MEMORY);
+      assertThat(fixture.heldBytes()).isBetween(1L, 2L * MEMORY);
       assertThat(spill.open()).isOne();
     }
     assertThat(spill.open()).isZero();
@@ -97,7 +97,7 @@ class SeriesLimitsTest {
     try (Rows rows = pipeline.run(fixture.rows(ROWS), fixture.context(MEMORY, spill))) {
       ROWS.forEach(row -> assertThat(rows.next()).isNotNull());
       assertThat(rows.next()).isNull();
-      assertThat(rows.heldBytes()).isZero();
+      assertThat(fixture.heldBytes()).isZero();
       assertThat(spill.open()).isZero();
     }
   }

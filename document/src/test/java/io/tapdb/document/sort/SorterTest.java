@@ -5,6 +5,7 @@ import static io.tapdb.document.QueryFixture.doc;
 import static io.tapdb.document.QueryFixture.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.CountingOperation;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
@@ -186,21 +187,22 @@ class SorterTest {
 
   @Test
   void heldBytesShrinkAsRowsAreReturned() {
-    Sorter sorter = sorter(0, Long.MAX_VALUE, null);
+    Operation operation = new CountingOperation(Long.MAX_VALUE);
+    Sorter sorter = new Sorter(new Sorter.Settings(BY_A, 0, Long.MAX_VALUE, null, operation));
     for (int i = 0; i < 100; i++) {
       sorter.add(row(i, i));
     }
     try (Rows sorted = sorter.sorted()) {
-      long all = sorted.heldBytes();
+      long all = operation.queryMemory().bytes();
       assertThat(all).isGreaterThan(100L * row(1, 1).length());
       for (int i = 0; i < 50; i++) {
         sorted.next();
       }
-      assertThat(sorted.heldBytes()).isBetween(all / 2 - 300, all / 2 + 300);
+      assertThat(operation.queryMemory().bytes()).isBetween(all / 2 - 300, all / 2 + 300);
       while (sorted.next() != null) {
-        assertThat(sorted.heldBytes()).isNotNegative();
+        assertThat(operation.queryMemory().bytes()).isNotNegative();
       }
-      assertThat(sorted.heldBytes()).isZero();
+      assertThat(operation.queryMemory().bytes()).isZero();
     }
   }
 }

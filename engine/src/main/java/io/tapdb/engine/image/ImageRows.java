@@ -2,6 +2,7 @@
 package io.tapdb.engine.image;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.ReadView;
@@ -23,6 +24,7 @@ public final class ImageRows implements Rows {
   private final Supplier<ReadView> views;
   private final boolean backward;
   private final Operation operation;
+  private final QueryMemory.Part memory;
   private final Deque<Doc> read = new ArrayDeque<>();
   private KeyRange rest = KeyRange.ALL;
 
@@ -35,12 +37,14 @@ public final class ImageRows implements Rows {
     this.views = views;
     this.backward = backward;
     this.operation = operation;
+    this.memory = operation.queryMemory().part("stored images");
   }
 
   @Override
   public Doc next() {
     if (read.isEmpty()) {
       readMore();
+      memory.resize(read.stream().mapToLong(Doc::length).sum());
     }
     return read.poll();
   }
@@ -61,12 +65,8 @@ public final class ImageRows implements Rows {
   }
 
   @Override
-  public long heldBytes() {
-    return read.stream().mapToLong(Doc::length).sum();
-  }
-
-  @Override
   public void close() {
     read.clear();
+    memory.close();
   }
 }

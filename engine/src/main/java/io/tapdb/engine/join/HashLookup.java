@@ -31,14 +31,10 @@ final class HashLookup implements PlanNode {
           return false;
         }
         reader.tick();
+        memory(reader).resize((long) recordIds.length * Long.BYTES);
         row.recordId = recordIds[at++];
         row.document = null;
         return true;
-      }
-
-      @Override
-      public long heldBytes() {
-        return (long) recordIds.length * Long.BYTES;
       }
     };
   }

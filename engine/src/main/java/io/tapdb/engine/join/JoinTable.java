@@ -17,6 +17,7 @@ import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
@@ -29,6 +30,7 @@ final class JoinTable {
 
   private final Collation collation;
   private final long maxEntries;
+  private final LongPredicate room;
 
   /** A hash in the high bits and a record id in the low ones; sorted once the table is built. */
   private long[] entries = new long[256];
@@ -36,14 +38,20 @@ final class JoinTable {
   private int size;
   private boolean overflowed;
 
-  private JoinTable(Collation collation, long maxBytes) {
+  private JoinTable(Collation collation, long maxBytes, LongPredicate room) {
+    this.room = room;
     this.collation = collation;
     this.maxEntries = Math.min(maxBytes / Long.BYTES, Integer.MAX_VALUE / 2);
   }
 
-  /** Reads the whole collection; null if it needs more memory or cannot be indexed at that path. */
-  static JoinTable build(FieldPath path, Collation collation, Reader reader, long maxBytes) {
-    JoinTable table = new JoinTable(collation, maxBytes);
+  /**
+   * Reads the whole collection; null if it needs more memory or cannot be indexed at that path.
+   *
+   * @param room whether the table may grow to that size
+   */
+  static JoinTable build(
+      FieldPath path, Collation collation, Reader reader, long maxBytes, LongPredicate room) {
+    JoinTable table = new JoinTable(collation, maxBytes, room);
     List<IndexField> fields = List.of(new IndexField(path, false, IndexField.Form.VALUE));
     Row row = new Row();
     try (Stage scan = new CollectionScan(reader.collection(), null, false).open(reader)) {
@@ -62,6 +70,7 @@ final class JoinTable {
 
   private void add(Value value, long recordId) {
     overflowed |= size >= maxEntries || recordId > ID_MASK;
+    overflowed = overflowed || (size == entries.length && !room.test(2 * bytes()));
     if (overflowed) {
       return;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.join;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
@@ -30,6 +31,7 @@ public final class JoinTables {
   private static final int MAX_REPEATS = 3;
 
   private final long maxBytes;
+  private final QueryMemory.Part memory;
   private final Map<Field, Lookups> lookups = new HashMap<>();
   private final Map<UUID, IndexedWork> indexed = new HashMap<>();
   private long bytes;
@@ -69,7 +71,8 @@ public final class JoinTables {
    *
    * @param maxBytes the memory for all of them; a collection that does not fit is scanned
    */
-  public JoinTables(long maxBytes) {
+  public JoinTables(long maxBytes, QueryMemory query) {
+    this.memory = query.part("the hash table of a join");
     this.maxBytes = maxBytes;
   }
 
@@ -122,9 +125,16 @@ public final class JoinTables {
     if (chosen != null && !chosen.tried) {
       chosen.tried = true;
       Reader lent = reader.lend();
-      chosen.table = JoinTable.build(best.path(), scope.spec().collation(), lent, maxBytes - bytes);
+      chosen.table =
+          JoinTable.build(
+              best.path(),
+              scope.spec().collation(),
+              lent,
+              maxBytes - bytes,
+              size -> memory.tryResize(bytes + size));
       scanned += Math.max(0, lent.examined() - 1);
       bytes += chosen.table == null ? 0 : chosen.table.bytes();
+      memory.resize(bytes);
     }
     return chosen == null || chosen.table == null
         ? null
@@ -140,6 +150,7 @@ public final class JoinTables {
   public void clear() {
     lookups.clear();
     indexed.clear();
+    memory.close();
     bytes = 0;
   }
 }

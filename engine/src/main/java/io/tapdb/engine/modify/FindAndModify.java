@@ -4,6 +4,7 @@ package io.tapdb.engine.modify;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.projection.Projection;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -39,8 +40,12 @@ public final class FindAndModify implements WriteTask<FindAndModifyResult> {
     this.projection =
         request.projection().isEmpty()
             ? null
-            : Projection.find(
-                request.projection(), query.filter(), context.parsing(query.request()));
+            : parse(request.projection(), query, context.parsing(query.request()));
+  }
+
+  private static Projection parse(Doc projection, ParsedQuery query, ParseContext parsing) {
+    parsing.cost().addText(projection);
+    return Projection.find(projection, query.filter(), parsing);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.ArrayPosition;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.update.Update;
@@ -47,9 +48,12 @@ final class ParsedUpdate {
                 statement.multi() ? statement.target() : statement.target().withWindow(0, 1),
                 context.operation());
 
+    ParseContext parsing = context.parsing(statement.target());
+    parsing.cost().addUpdate(statement.update());
+    statement.arrayFilters().forEach(parsing.cost()::addText);
     UpdateOptions options =
         new UpdateOptions(
-            context.language(context.parsing(statement.target())),
+            context.language(parsing),
             query.collation(),
             statement.arrayFilters(),
             statement.multi());

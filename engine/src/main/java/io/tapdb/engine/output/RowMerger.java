@@ -171,11 +171,8 @@ final class RowMerger {
   }
 
   private Update transformation(Map<String, Value> variables) {
-    ParseContext all = parsing;
-    for (Map.Entry<String, Value> variable : variables.entrySet()) {
-      all = all.with(variable.getKey(), variable.getValue());
-    }
-    return Update.byTransform(context.pipelines().apply(stage.pipeline(), all));
+
+    return Update.byTransform(context.pipelines().apply(stage.pipeline(), parsing.with(variables)));
   }
 
   /** The new document for a row that matches none; null if there is to be none. */

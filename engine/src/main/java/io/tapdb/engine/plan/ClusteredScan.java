@@ -69,7 +69,7 @@ final class ClusteredScan extends Stage {
   @Override
   public void detach() {
     if (ids != null) {
-      ids.close();
+      reader.close(ids);
       ids = null;
     }
   }

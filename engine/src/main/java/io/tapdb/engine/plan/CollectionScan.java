@@ -88,7 +88,7 @@ public record CollectionScan(CollectionEntry collection, Filter filter, boolean 
 
     private void closeCursor() {
       if (cursor != null) {
-        cursor.close();
+        reader.close(cursor);
         cursor = null;
       }
     }

@@ -13,10 +13,11 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.request.KeyRequest;
 import io.tapdb.engine.store.KeyRange;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The ranges of keys that an index scan has to read.
@@ -112,23 +113,22 @@ public final class IndexBounds {
     return fields.size();
   }
 
-  private void extend(byte[] prefix, int field, List<KeyRange> ranges) {
-    if (field == bounded) {
-      ranges.add(startingWith(prefix));
-      return;
-    }
-    boolean descending = index.fields().get(field).descending();
-    List<Interval> intervals = fields.get(field).list();
-    for (Interval interval : descending ? intervals.reversed() : intervals) {
-      if (interval.isPoint()) {
-        extend(
-            new KeyWriter().raw(prefix).add(interval.low(), descending).toByteArray(),
-            field + 1,
-            ranges);
-      } else {
-        ranges.add(range(prefix, interval, descending));
+  /** The range with that number, in key order; the last bounded field varies fastest. */
+  private KeyRange rangeAt(int number, int count) {
+    KeyWriter prefix = new KeyWriter();
+    int stride = count;
+    for (int field = 0; field < bounded; field++) {
+      boolean descending = index.fields().get(field).descending();
+      List<Interval> intervals = fields.get(field).list();
+      stride /= intervals.size();
+      int at = number / stride % intervals.size();
+      Interval interval = intervals.get(descending ? intervals.size() - 1 - at : at);
+      if (!interval.isPoint()) {
+        return range(prefix.toByteArray(), interval, descending);
       }
+      prefix.add(interval.low(), descending);
     }
+    return startingWith(prefix.toByteArray());
   }
 
   /** All keys whose first values have that encoding. */
@@ -167,14 +167,27 @@ public final class IndexBounds {
     }
   }
 
-  /** Computes the ranges, in key order and without overlaps; most plans are never run. */
+  /** The ranges, in key order and without overlaps. Each is computed when it is asked for. */
   List<KeyRange> ranges() {
     if (givenRange != null) {
       return List.of(givenRange);
     }
-    List<KeyRange> ranges = new ArrayList<>();
-    extend(new byte[0], 0, ranges);
-    return ranges;
+    int product = 1;
+    for (Intervals field : fields.subList(0, bounded)) {
+      product *= field.list().size();
+    }
+    int count = product;
+    return new AbstractList<>() {
+      @Override
+      public KeyRange get(int number) {
+        return rangeAt(Objects.checkIndex(number, count), count);
+      }
+
+      @Override
+      public int size() {
+        return count;
+      }
+    };
   }
 
   public boolean isOneRange() {

@@ -172,8 +172,6 @@ public final class IndexScan implements PlanNode {
         ranges = node.backward ? node.bounds.ranges().reversed() : node.bounds.ranges();
       }
       if (range >= ranges.size()) {
-        // the scans of an $or follow one another, and only one needs its ranges
-        ranges = List.of();
         return false;
       }
       KeyRange left = ranges.get(range);
@@ -192,7 +190,7 @@ public final class IndexScan implements PlanNode {
       number = reader.number();
       if (seen == null && reader.isMultikey(node.index)) {
         // also if the first array was added after planning
-        seen = new RecordIdSet();
+        seen = new RecordIdSet(memory(reader));
       }
       cursor = reader.scan(node.index.table(), left, node.backward);
       return true;
@@ -226,7 +224,7 @@ public final class IndexScan implements PlanNode {
 
     private void closeCursor() {
       if (cursor != null) {
-        cursor.close();
+        reader.close(cursor);
         cursor = null;
       }
     }
@@ -237,13 +235,9 @@ public final class IndexScan implements PlanNode {
     }
 
     @Override
-    public long heldBytes() {
-      return seen == null ? 0 : seen.heldBytes();
-    }
-
-    @Override
     public void close() {
       closeCursor();
+      super.close();
     }
   }
 }

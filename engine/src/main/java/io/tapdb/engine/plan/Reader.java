@@ -3,6 +3,7 @@ package io.tapdb.engine.plan;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -23,6 +24,9 @@ import java.util.function.Supplier;
 public class Reader implements AutoCloseable {
   public static final int CHECK_EVERY = 128;
 
+  /** What an open cursor of the store takes, mostly outside the heap: a block of each level. */
+  private static final int CURSOR_BYTES = 64 << 10;
+
   private final Supplier<ReadView> views;
   private final CollectionEntry collection;
   private final boolean pinned;
@@ -33,6 +37,10 @@ public class Reader implements AutoCloseable {
   private long rows;
   private long alarmAt;
   private Runnable alarm;
+  private QueryMemory memory;
+
+  /** The plan and its open cursors. */
+  private QueryMemory.Part own;
 
   /**
    * Reads a collection.
@@ -54,7 +62,7 @@ public class Reader implements AutoCloseable {
   public static Reader borrowed(ReadView view, CollectionEntry collection) {
     return new Reader(null, view, collection, true) {
       @Override
-      public void close() {}
+      void closeView() {}
     };
   }
 
@@ -64,6 +72,7 @@ public class Reader implements AutoCloseable {
     Reader other = borrowed(view, collection);
     other.present = present;
     other.operation = operation;
+    other.memory = memory();
     return other;
   }
 
@@ -87,13 +96,31 @@ public class Reader implements AutoCloseable {
     return rows;
   }
 
-  /** Sets the operation for which the next rows are read. */
+  /** Sets the operation for which rows are read, before the plan is made. */
   public void operation(Operation current) {
     operation = current;
   }
 
   public Operation operation() {
     return operation;
+  }
+
+  /** Where the stages count what they hold. */
+  public QueryMemory memory() {
+    if (memory == null) {
+      memory = operation.queryMemory();
+    }
+    return memory;
+  }
+
+  /**
+   * Counts memory that is needed until this reader is closed; a negative number gives some back.
+   */
+  public void hold(long bytes) {
+    if (own == null) {
+      own = memory().part("the plan of a query");
+    }
+    own.add(bytes);
   }
 
   public CollectionEntry collection() {
@@ -141,12 +168,13 @@ public class Reader implements AutoCloseable {
     return view.snapshot().get(table, key);
   }
 
-  /** The entries of an index or of the records. */
+  /** The entries of an index or of the records; to be given back by {@link #close(EntryCursor)}. */
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
     number();
     if (table != collection.recordTable()) {
       checkIndex(table);
     }
+    hold(CURSOR_BYTES);
     EntryCursor cursor = view.snapshot().scanAndCache(table, range, reverse);
     cursor.whileSkipping(() -> operation.checkForInterrupt());
     return cursor;
@@ -209,8 +237,21 @@ public class Reader implements AutoCloseable {
         "an index of " + collection.namespace() + " was dropped while it was read from");
   }
 
+  /** Closes what {@link #scan} has opened. */
+  void close(EntryCursor cursor) {
+    hold(-CURSOR_BYTES);
+    cursor.close();
+  }
+
   @Override
-  public void close() {
+  public final void close() {
+    if (own != null) {
+      own.close();
+    }
+    closeView();
+  }
+
+  void closeView() {
     if (view != null) {
       view.close();
       view = null;

@@ -1,15 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.QueryMemory;
+
 /**
  * The record ids seen so far, so that a document found by several keys is returned once. It is a
  * hash table of bitmaps for 64 ids each; as ids are consecutive, a whole collection takes about a
  * byte per document.
  */
 public final class RecordIdSet {
+  private final QueryMemory.Part memory;
   private long[] blocks = new long[16];
   private long[] bits = new long[16];
   private int size;
+
+  /** An empty set that adds its growth to that memory. */
+  public RecordIdSet(QueryMemory.Part memory) {
+    this.memory = memory;
+  }
 
   /** Adds an id; false if it was already there. */
   public boolean add(long recordId) {
@@ -36,6 +44,7 @@ public final class RecordIdSet {
   }
 
   private void grow() {
+    memory.add(heldBytes());
     long[] oldBlocks = blocks;
     long[] oldBits = bits;
     blocks = new long[oldBits.length * 2];

@@ -101,6 +101,7 @@ public final class SortMerge implements PlanNode {
     private byte[] key;
     private int snapshot;
     private boolean released;
+    private long bytes;
 
     Head(Stage input) {
       this.input = input;
@@ -112,12 +113,13 @@ public final class SortMerge implements PlanNode {
     private final Reader reader;
     private final PriorityQueue<Head> heads;
     private final List<Head> taken = new ArrayList<>();
-    private final RecordIdSet seen = new RecordIdSet();
+    private final RecordIdSet seen;
 
     Merge(SortMerge node, Reader reader) {
       super(node, node.inputs.stream().map(input -> input.open(reader)).toList());
       this.node = node;
       this.reader = reader;
+      this.seen = new RecordIdSet(memory(reader));
       Comparator<Head> order = (a, b) -> Arrays.compareUnsigned(a.key, b.key);
       this.heads = new PriorityQueue<>(node.backward ? order.reversed() : order);
       inputs().forEach(input -> taken.add(new Head(input)));
@@ -152,6 +154,10 @@ public final class SortMerge implements PlanNode {
         if (head.released) {
           head.row.document = null;
         }
+        long before = head.bytes;
+        head.bytes =
+            (long) head.key.length + (head.row.document == null ? 0 : head.row.document.length());
+        memory(reader).add(head.bytes - before);
         heads.add(head);
       }
     }
@@ -173,15 +179,6 @@ public final class SortMerge implements PlanNode {
       return row.document != null
           || head.snapshot == reader.number()
           || reader.get(row.index.table(), row.key) != null;
-    }
-
-    @Override
-    public long heldBytes() {
-      long bytes = super.heldBytes() + seen.heldBytes();
-      for (Head head : heads) {
-        bytes += head.key.length + (head.row.document == null ? 0 : head.row.document.length());
-      }
-      return bytes;
     }
   }
 }

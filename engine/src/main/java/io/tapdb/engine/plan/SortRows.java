@@ -74,11 +74,6 @@ public record SortRows(PlanNode input, SortPattern pattern, long limit, SortMemo
       }
 
       @Override
-      public long heldBytes() {
-        return super.heldBytes() + (sorted == null ? 0 : sorted.heldBytes());
-      }
-
-      @Override
       public void close() {
         if (sorted != null) {
           sorted.close();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.DocWriter;
 import java.time.InstantSource;
 import java.util.List;
@@ -14,6 +15,7 @@ public abstract class Stage implements AutoCloseable {
   private final List<Stage> inputs;
   protected final StageStats stats = new StageStats();
   private InstantSource clock;
+  private QueryMemory.Part memory;
 
   public Stage(PlanNode node, List<Stage> inputs) {
     this.node = node;
@@ -71,17 +73,19 @@ public abstract class Stage implements AutoCloseable {
     inputs.forEach(Stage::detach);
   }
 
-  /** Size in bytes of the rows held by the stage. */
-  public long heldBytes() {
-    long bytes = 0;
-    for (Stage input : inputs) {
-      bytes += input.heldBytes();
+  /** The memory of what this stage keeps from row to row; given back when it is closed. */
+  protected final QueryMemory.Part memory(Reader reader) {
+    if (memory == null) {
+      memory = reader.memory().part(node.stage());
     }
-    return bytes;
+    return memory;
   }
 
   @Override
   public void close() {
+    if (memory != null) {
+      memory.close();
+    }
     inputs.forEach(Stage::close);
   }
 

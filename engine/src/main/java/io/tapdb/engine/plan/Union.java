@@ -14,7 +14,7 @@ public record Union(List<PlanNode> inputs) implements PlanNode {
   @Override
   public Stage open(Reader reader) {
     return new Stage(this, inputs.stream().map(input -> input.open(reader)).toList()) {
-      private final RecordIdSet seen = new RecordIdSet();
+      private final RecordIdSet seen = new RecordIdSet(memory(reader));
       private int at;
 
       @Override
@@ -29,11 +29,6 @@ public record Union(List<PlanNode> inputs) implements PlanNode {
           at++;
         }
         return false;
-      }
-
-      @Override
-      public long heldBytes() {
-        return super.heldBytes() + seen.heldBytes();
       }
     };
   }

@@ -8,9 +8,9 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Implication;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.sort.SortPattern;
-import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.plan.IdLookup;
+import io.tapdb.engine.plan.Reader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +18,9 @@ import java.util.List;
 /** Finds the ways through indexes to the documents of a query, or of one branch of its filter. */
 final class AccessPaths {
   private static final FieldPath ID = FieldPath.of("_id");
+
+  /** The cells that cover a region take as much memory as this many steps of a plan. */
+  private static final int COVERING_STEPS = 8;
 
   private final PlanningScope scope;
   private final List<IndexEntry> indexes;
@@ -29,7 +32,7 @@ final class AccessPaths {
    * @param indexes those that may be used, whatever the filter
    */
   AccessPaths(
-      CollectionEntry collection,
+      Reader reader,
       QuerySpec spec,
       Predicates predicates,
       List<IndexEntry> indexes,
@@ -41,7 +44,9 @@ final class AccessPaths {
             index.isPartial()
                 && !Implication.between(spec.collation(), index.collation())
                     .holds(spec.filter(), index.definition().partial().filter()));
-    this.scope = new PlanningScope(collection, spec, predicates, implied, memoryBytes);
+    this.scope =
+        new PlanningScope(reader.collection(), spec, predicates, implied, memoryBytes, reader);
+    scope.countPass();
     this.indexes = indexes;
     this.special = special;
   }
@@ -53,7 +58,7 @@ final class AccessPaths {
   /** The finder for one branch of an {@code $or}. */
   AccessPaths branch(Predicates branch, SortPattern sort) {
     QuerySpec spec = scope.spec().branch(Filters.and(branch.conditions()), sort);
-    return new AccessPaths(scope.collection(), spec, branch, indexes, special, scope.memoryBytes());
+    return new AccessPaths(scope.reader(), spec, branch, indexes, special, scope.memoryBytes());
   }
 
   /** The only ways if an operator works only through its own index; otherwise none. */
@@ -72,6 +77,7 @@ final class AccessPaths {
   List<Access> optional() {
     List<Access> found = new ArrayList<>();
     special.forEach(each -> found.addAll(each.optional(scope)));
+    found.forEach(each -> scope.holdSteps(COVERING_STEPS));
     return found;
   }
 
@@ -103,7 +109,9 @@ final class AccessPaths {
   List<IndexAccess> complete() {
     List<IndexAccess> found = new ArrayList<>();
     for (IndexEntry index : scope.indexes()) {
+      scope.countPass();
       for (IndexChoice choice : IndexChoice.of(index, scope)) {
+        scope.reader().hold(choice.ownBoundsBytes());
         if (choice.hasAllMatches()) {
           found.add(new IndexAccess(choice, scope));
         }

@@ -40,7 +40,7 @@ final class DistinctAccess {
       return null;
     }
     int order = choice.orderFor(use.scope().spec().sort(), 0);
-    if (order == 0 || choice.residual(use.scope().conditions()) != null) {
+    if (order == 0 || choice.residual(use.scope()) != null) {
       return null;
     }
     IndexScan scan =

@@ -32,6 +32,7 @@ final class FieldBounds {
   private final List<Intervals> fields = new ArrayList<>();
   private final List<List<Predicates.Predicate>> used = new ArrayList<>();
   private final List<Predicates.Predicate> inArrays = new ArrayList<>();
+  private long computed;
 
   FieldBounds(IndexEntry index, Collation ofQuery) {
     this.sameCollation = index.collation().equals(ofQuery);
@@ -53,6 +54,7 @@ final class FieldBounds {
     boolean hashed = index.fields().get(number).form() == IndexField.Form.HASH;
     fields.add(hashed && shared != null ? hashes(shared) : shared);
     used.add(chosen);
+    computed += shared != null && (hashed || chosen.size() > 1) ? shared.list().size() - 1 : 0;
   }
 
   /** Bounds the next field without any condition; null leaves it open. */
@@ -101,6 +103,11 @@ final class FieldBounds {
     return Intervals.of(
         values.list().stream().map(each -> Interval.point(HashedKey.inIndex(each.low()))).toList(),
         false);
+  }
+
+  /** About how many intervals were computed for this index, and are not those of the query. */
+  long computedIntervals() {
+    return Math.max(0, computed);
   }
 
   /** The allowed keys of each field, null for any. */

@@ -26,6 +26,8 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
   }
 
   Access access() {
+    scope.countPass();
+    scope.holdSteps(1);
     int order = choice.orderFor(scope.spec().sort(), 0);
     int split = order == 0 ? split() : 0;
     PlanNode keys =
@@ -35,7 +37,7 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
 
   /** The rows with as much of their documents as the query needs, tested by what is left. */
   PlanNode rows(PlanNode keys) {
-    Filter left = choice.residual(scope.conditions());
+    Filter left = choice.residual(scope);
     Dependencies needed = scope.spec().needed();
     if (left == null && scope.spec().needsNoFields()) {
       boolean oneRange = choice.bounds().isOneRange() && scope.spec().sort() == null;
@@ -67,6 +69,7 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     for (int field = 0; field < split; field++) {
       combinations = byValue(combinations, field);
     }
+    scope.holdSteps(combinations.size());
     List<PlanNode> scans = new ArrayList<>();
     combinations.forEach(
         each -> scans.add(new IndexScan(index, new IndexBounds(index, each), backward)));

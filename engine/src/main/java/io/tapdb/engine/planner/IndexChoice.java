@@ -3,6 +3,7 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Filter;
@@ -91,6 +92,11 @@ final class IndexChoice {
     return bounds;
   }
 
+  /** The memory of the bounds that it shares with no other choice. */
+  long ownBoundsBytes() {
+    return 3L * Planner.INTERVAL_BYTES * fields.computedIntervals();
+  }
+
   /** Whether the query reads less than the whole index, or than the whole collection. */
   boolean isBounded() {
     return bounds.fields().getFirst() != null;
@@ -139,7 +145,7 @@ final class IndexChoice {
   /**
    * The conjunction of the conditions that neither the ranges nor the index prove; null if none.
    */
-  Filter residual(List<Filter> conditions) {
+  Filter residual(PlanningScope scope) {
     Set<Filter> proven = Collections.newSetFromMap(new IdentityHashMap<>(4));
     for (int i = 0; i < bounds.bounded(); i++) {
       for (Predicates.Predicate predicate : fields.of(i)) {
@@ -148,8 +154,15 @@ final class IndexChoice {
         }
       }
     }
-    List<Filter> left = new ArrayList<>(conditions);
-    left.removeIf(each -> proven.contains(each) || fields.isImplied(each));
+    List<Filter> left = new ArrayList<>(scope.conditions());
+    WorkMeter meter = scope.reader().operation().meter();
+    left.removeIf(
+        each -> {
+          if (index.isPartial()) {
+            meter.step();
+          }
+          return proven.contains(each) || fields.isImplied(each);
+        });
     return left.isEmpty() ? null : Filters.and(left);
   }
 

@@ -131,11 +131,15 @@ final class OrAccess {
     }
     Access byId = branch.byId();
     if (byId != null) {
+      branch.scope().holdSteps(1);
       return List.of(byId);
     }
     for (IndexAccess access : branch.complete()) {
       IndexChoice choice = access.choice();
-      if (choice.isBoundedBy(own) || (choice.isBounded() && choice.index().isPartial())) {
+      boolean narrows =
+          choice.isBoundedBy(own) || (choice.isBounded() && choice.index().isPartial());
+      // further ways would be part of no plan
+      if (narrows && ways.size() < MAX_VARIANTS && access.isOrdered()) {
         ways.add(access.access());
       }
     }

@@ -11,6 +11,7 @@ import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.LimitRows;
 import io.tapdb.engine.plan.MatchMetadata;
 import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.SkipRows;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.SortRows;
@@ -30,6 +31,9 @@ public final class Planner {
   /** The name of the plan that scans the collection. */
   static final String NATURAL = "$natural";
 
+  /** An interval of the bounds, in its list. */
+  static final int INTERVAL_BYTES = 32;
+
   private final CollectionEntry collection;
   private final QuerySpec spec;
   private final SortMemory memory;
@@ -40,28 +44,30 @@ public final class Planner {
   /**
    * Creates the planner.
    *
+   * @param reader will run the plan, and holds its memory
    * @param options whether a collection scan is allowed, and the options about index keys
    * @param special plans for the operators that have their own kinds of indexes
    */
   public Planner(
-      CollectionEntry collection,
+      Reader reader,
       QuerySpec spec,
       SortMemory memory,
       FindRequest.Options options,
       List<SpecialAccess> special) {
-    this.collection = collection;
+    this.collection = reader.collection();
     this.spec = spec;
     this.memory = memory;
     this.options = options;
     this.hint = Hint.of(spec.hint(), collection);
     this.paths =
         new AccessPaths(
-            collection,
+            reader,
             spec,
             new Predicates(spec.filter()),
             hint.allowed(collection),
             special,
             options.sortBytes());
+    reader.hold(INTERVAL_BYTES * paths.scope().predicates().weight());
   }
 
   /** All plans worth trying, the most promising first; at least one. */

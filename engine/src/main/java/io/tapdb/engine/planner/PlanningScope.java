@@ -4,6 +4,7 @@ package io.tapdb.engine.planner;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.plan.Reader;
 import java.util.List;
 
 /**
@@ -14,13 +15,31 @@ import java.util.List;
  * @param indexes those that may be used: they are finished, not hidden, and hinted if there is a
  *     hint; the filter implies that of a partial one
  * @param memoryBytes the memory limit of one step of the plan
+ * @param reader will run the plan, and holds its memory
  */
 public record PlanningScope(
     CollectionEntry collection,
     QuerySpec spec,
     Predicates predicates,
     List<IndexEntry> indexes,
-    long memoryBytes) {
+    long memoryBytes,
+    Reader reader) {
+  /** A step of a plan with its bounds, and the stage that runs it. */
+  private static final int STEP_BYTES = 448;
+
+  /** The work of planning with one condition or interval, as a meter counts it. */
+  private static final int WORK_PER_WEIGHT = 32;
+
+  /** Counts the memory of so many steps of a plan, which may each test all conditions. */
+  void holdSteps(int steps) {
+    reader.hold((long) steps * STEP_BYTES + (long) Long.BYTES * conditions().size());
+  }
+
+  /** Counts one pass over all conditions, and regularly checks for interrupts. */
+  void countPass() {
+    reader.operation().meter().count(WORK_PER_WEIGHT * predicates.weight());
+  }
+
   /** All conjuncts of the filter. */
   public List<Filter> conditions() {
     return predicates.conditions();

@@ -47,9 +47,11 @@ public final class Predicates {
 
   private final List<Predicate> all = new ArrayList<>();
   private final List<Filter> conditions = new ArrayList<>();
+  private final long weight;
 
   public Predicates(Filter filter) {
     collect(filter);
+    weight = weigh();
   }
 
   /** The conditions of a branch, followed by those next to it. */
@@ -58,6 +60,7 @@ public final class Predicates {
     all.addAll(around.all);
     conditions.addAll(branch.conditions);
     around.conditions.stream().filter(each -> each != choice).forEach(conditions::add);
+    weight = weigh();
   }
 
   private void collect(Filter filter) {
@@ -125,6 +128,14 @@ public final class Predicates {
 
   /** The work of planning with them: the conjuncts and the intervals of their conditions. */
   long weight() {
-    return conditions.size() + all.stream().mapToLong(each -> each.intervals().list().size()).sum();
+    return weight;
+  }
+
+  private long weigh() {
+    long sum = conditions.size();
+    for (Predicate each : all) {
+      sum += each.intervals().list().size();
+    }
+    return sum;
   }
 }

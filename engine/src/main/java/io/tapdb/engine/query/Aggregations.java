@@ -62,11 +62,12 @@ public final class Aggregations {
   public QueryCursor run(
       AggregateRequest request, Supplier<ReadView> readViews, Operation operation) {
     CurrentOperation passed = new CurrentOperation(operation);
-    Pipeline pipeline = parse(request, passed);
+    ParseContext parsing = queries.parsing(passed);
+    Pipeline pipeline = parse(request, parsing);
     if (pipeline.output() != null) {
       throw new IllegalStateException("a pipeline that writes was run as one that only reads");
     }
-    PipelineSources sources = sources(request, new BatchViews(readViews), passed);
+    PipelineSources sources = sources(request, new BatchViews(readViews), passed, parsing);
     try {
       return new PipelineCursor(sources, rows(request, pipeline, sources), false);
     } catch (RuntimeException | StackOverflowError failed) {
@@ -87,8 +88,9 @@ public final class Aggregations {
       Supplier<ReadView> readViews,
       Operation operation) {
     CurrentOperation passed = new CurrentOperation(operation);
-    Pipeline pipeline = parse(request, passed);
-    PipelineSources sources = sources(request, new BatchViews(readViews), passed);
+    ParseContext parsing = queries.parsing(passed);
+    Pipeline pipeline = parse(request, parsing);
+    PipelineSources sources = sources(request, new BatchViews(readViews), passed, parsing);
     Rows rows = pipeline.run(source.apply(passed), sources.context());
     return new PipelineCursor(sources, rows, request.options().tailable());
   }
@@ -103,8 +105,9 @@ public final class Aggregations {
     PipelineSources sources = null;
     try {
       CurrentOperation passed = new CurrentOperation(operation);
-      Pipeline pipeline = parse(request, passed);
-      sources = sources(request, PipelineViews.pinned(view), passed);
+      ParseContext parsing = queries.parsing(passed);
+      Pipeline pipeline = parse(request, parsing);
+      sources = sources(request, PipelineViews.pinned(view), passed, parsing);
       Rows rows = rows(request, pipeline.withoutOutput(), sources);
       return new OutputRows(pipeline.output(), new PinnedRows(rows, sources, view));
     } catch (RuntimeException | StackOverflowError failed) {
@@ -139,9 +142,8 @@ public final class Aggregations {
     return part.rest().run(sources.documents(find(request), part), sources.context());
   }
 
-  private Pipeline parse(AggregateRequest request, Operation operation) {
-    ParseContext plain =
-        queries.parsing(operation).withCollation(request.options().effectiveCollation());
+  private Pipeline parse(AggregateRequest request, ParseContext given) {
+    ParseContext plain = given.withCollation(request.options().effectiveCollation());
     ParseContext parsing = request.let().isEmpty() ? plain : plain.withLet(request.let());
     Pipeline pipeline =
         Pipeline.parse(
@@ -165,10 +167,17 @@ public final class Aggregations {
   }
 
   private PipelineSources sources(
-      AggregateRequest request, PipelineViews views, CurrentOperation operation) {
+      AggregateRequest request,
+      PipelineViews views,
+      CurrentOperation operation,
+      ParseContext parsed) {
     Spill spill = request.options().allowDiskUse() ? spills.get() : null;
     return new PipelineSources(
-        queries, views, find(request), operation, new PipelineSources.Resources(spill, random));
+        queries,
+        views,
+        find(request),
+        operation,
+        new PipelineSources.Resources(spill, random, parsed.cost().bytes()));
   }
 
   private static FindRequest find(AggregateRequest request) {
@@ -183,8 +192,9 @@ public final class Aggregations {
       Supplier<ReadView> readViews,
       Operation operation) {
     CurrentOperation passed = new CurrentOperation(operation);
-    Pipeline pipeline = parse(request, passed);
-    try (PipelineSources sources = sources(request, new BatchViews(readViews), passed)) {
+    ParseContext parsing = queries.parsing(passed);
+    Pipeline pipeline = parse(request, parsing);
+    try (PipelineSources sources = sources(request, new BatchViews(readViews), passed, parsing)) {
       PipelineExplanation explanation = new PipelineExplanation(queries, sources, clock);
 
       if (pipeline.hasSource()) {
@@ -202,7 +212,7 @@ public final class Aggregations {
    * @throws TapdbException when it is malformed or has stages that an update must not have
    */
   public UnaryOperator<Doc> transformation(Value stages, ParseContext parsing) {
-    Pipeline pipeline = Pipeline.parse(stages, new PipelineContext(parsing, Map.of()));
+    Pipeline pipeline = Pipeline.parse(stages, new PipelineContext(parsing.apart(), Map.of()));
     pipeline
         .stages()
         .forEach(

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.QueryCursor;
@@ -20,7 +22,13 @@ final class BatchFiller {
   }
 
   /** Appends documents to an open array; returns how many. */
-  int fill(DocWriter array, QueryCursor.Batch batch) {
+  int fill(DocWriter array, QueryCursor.Batch batch, Operation operation) {
+    try (MemoryClaim claim = new MemoryClaim(operation)) {
+      return fill(array, batch, claim);
+    }
+  }
+
+  private int fill(DocWriter array, QueryCursor.Batch batch, MemoryClaim claim) {
     int count = 0;
     int start = array.size();
     while (count < batch.documents()) {
@@ -33,6 +41,8 @@ final class BatchFiller {
         waiting = document;
         return count;
       }
+      // the buffer exists twice while it grows
+      claim.resize(2L * used + document.length());
       array.add(document);
       count++;
     }

@@ -2,6 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
@@ -9,14 +10,17 @@ import io.tapdb.document.bson.Value;
 /** The operation of the request that a cursor currently serves; the cursor outlives requests. */
 public final class CurrentOperation implements Operation {
   private final WorkMeter meter = new WorkMeter(this);
+  private final QueryMemory held;
   private Operation current;
 
   public CurrentOperation(Operation first) {
     this.current = first;
+    this.held = new QueryMemory(first.memory());
   }
 
   public void pass(Operation next) {
     current = next;
+    held.continueIn(next.memory());
   }
 
   @Override
@@ -32,6 +36,11 @@ public final class CurrentOperation implements Operation {
   @Override
   public Reservation memory() {
     return current.memory();
+  }
+
+  @Override
+  public QueryMemory queryMemory() {
+    return held;
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.PipelineContext;
@@ -39,6 +40,8 @@ record DocumentsStage(Value text, Expression documents) implements SourceStage {
     if (!array.isArray()) {
       throw notDocuments(array);
     }
+    QueryMemory.Part memory = context.operation().queryMemory().part(NAME);
+    memory.resize(array.length());
     FieldCursor element = array.doc().fields();
     return new Rows() {
       @Override
@@ -53,12 +56,9 @@ record DocumentsStage(Value text, Expression documents) implements SourceStage {
       }
 
       @Override
-      public long heldBytes() {
-        return array.length();
+      public void close() {
+        memory.close();
       }
-
-      @Override
-      public void close() {}
     };
   }
 

@@ -35,8 +35,7 @@ final class FindCursor implements QueryCursor {
   @Override
   public int fill(DocWriter array, Batch batch, Operation operation) {
     passed.pass(operation);
-    reader.operation(operation);
-    int count = batches.fill(array, batch);
+    int count = batches.fill(array, batch, operation);
     // a batch with the last document ends the cursor, which saves the client a request
     boolean bounded = query.request().limit() > 0;
     if (count == batch.documents() && bounded && !isTailable()) {
@@ -79,7 +78,7 @@ final class FindCursor implements QueryCursor {
 
   @Override
   public long heldBytes() {
-    return stage.heldBytes() + batches.heldBytes();
+    return query.parsedBytes() + passed.queryMemory().bytes() + batches.heldBytes();
   }
 
   @Override
@@ -87,10 +86,12 @@ final class FindCursor implements QueryCursor {
     batches.detach();
     stage.detach();
     reader.detach();
+    passed.queryMemory().handOver();
   }
 
   @Override
   public void close() {
+    passed.queryMemory().close();
     stage.close();
     reader.close();
   }

@@ -54,11 +54,14 @@ final class JoinedViews {
       views.close(readView);
     }
     ResolvedView view = ResolvedView.of(catalog, namespace);
-    return view == null
-        ? new Source(namespace, null, false)
-        : new Source(
-            view.collection(),
-            view.pipeline(parsing.get()),
-            view.stages().stream().anyMatch(Pipeline::mayBeRandom));
+    if (view == null) {
+      return new Source(namespace, null, false);
+    }
+    ParseContext context = parsing.get();
+    Pipeline stages = view.pipeline(context);
+    // it is kept until the aggregation ends
+    context.operation().queryMemory().part("the view " + namespace).resize(context.cost().bytes());
+    return new Source(
+        view.collection(), stages, view.stages().stream().anyMatch(Pipeline::mayBeRandom));
   }
 }

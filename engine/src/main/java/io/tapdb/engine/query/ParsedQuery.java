@@ -32,6 +32,7 @@ public final class ParsedQuery {
   private final SortPattern sort;
   private final Projection projection;
   private final QuerySpec spec;
+  private long parsedBytes;
 
   private ParsedQuery(
       FindRequest request, Filter filter, SortPattern sort, Projection projection, QuerySpec spec) {
@@ -45,6 +46,8 @@ public final class ParsedQuery {
   static ParsedQuery of(FindRequest request, ParseContext plain) {
     ParseContext parsing = plain.withCollation(request.options().effectiveCollation());
     ParseContext context = request.let().isEmpty() ? parsing : parsing.withLet(request.let());
+    context.cost().addText(request.filter());
+    context.cost().addText(request.projection());
     Filter filter = Filters.parseForStored(request.filter(), context);
     Value hint = request.hint();
     SortPattern sort = null;
@@ -67,7 +70,9 @@ public final class ParsedQuery {
     QuerySpec spec =
         new QuerySpec(
             filter, sort, request.skip(), request.limit(), hint, needed, context.collation(), null);
-    return new ParsedQuery(request, filter, sort, projection, spec);
+    ParsedQuery query = new ParsedQuery(request, filter, sort, projection, spec);
+    query.parsedBytes = context.cost().bytes();
+    return query;
   }
 
   /** The query for the part of a pipeline that runs on the collection. */
@@ -166,6 +171,11 @@ public final class ParsedQuery {
   /** The condition. */
   public Filter filter() {
     return filter;
+  }
+
+  /** The memory of the filter and the projection, if they were parsed for this query. */
+  long parsedBytes() {
+    return parsedBytes;
   }
 
   /** The input of the planner. */

@@ -30,7 +30,7 @@ final class PipelineCursor implements QueryCursor {
   @Override
   public int fill(DocWriter array, Batch batch, Operation operation) {
     sources.operation(operation);
-    return batches.fill(array, batch);
+    return batches.fill(array, batch, operation);
   }
 
   private Doc next() {
@@ -54,7 +54,7 @@ final class PipelineCursor implements QueryCursor {
 
   @Override
   public long heldBytes() {
-    return rows.heldBytes() + batches.heldBytes();
+    return sources.heldBytes() + batches.heldBytes();
   }
 
   @Override

@@ -43,6 +43,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   private final FindRequest.Options options;
   private final CurrentOperation operation;
   private final StageContext context;
+  private final long parsedBytes;
   private final List<PlanRows> open = new ArrayList<>();
   private JoinStatistics statistics;
   private long randomReads;
@@ -68,14 +69,20 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
             () -> queries.parsing(operation).withCollation(first.options().effectiveCollation()));
     this.options = first.options();
     this.operation = operation;
-    this.tables = new JoinTables(options.sortBytes());
+    this.parsedBytes = resources.parsedBytes();
+    this.tables = new JoinTables(options.sortBytes(), operation.queryMemory());
     this.context =
         new StageContext(
             operation, options.sortBytes(), resources.spill(), resources.random(), this);
   }
 
-  /** Disk space and randomness for the stages. */
-  record Resources(Spill spill, RandomGenerator random) {}
+  /** Disk space and randomness for the stages, and the memory of their parsed form. */
+  record Resources(Spill spill, RandomGenerator random, long parsedBytes) {}
+
+  /** The memory of the whole pipeline. */
+  long heldBytes() {
+    return parsedBytes + operation.queryMemory().bytes();
+  }
 
   /** The environment of the stages. */
   StageContext context() {
@@ -100,6 +107,8 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
   @Override
   public Rows read(String collection, Pipeline pipeline) {
+    // a read may be too short to notice an interruption itself
+    operation.meter().step();
     JoinedViews.Source source = joined.source(collection);
     randomReads += source.random() ? 1 : 0;
     Pipeline whole = source.before(pipeline);
@@ -156,11 +165,6 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
       }
 
       @Override
-      public long heldBytes() {
-        return rows.heldBytes();
-      }
-
-      @Override
       public void close() {
         if (open.remove(rows)) {
           if (counting != null) {
@@ -176,10 +180,12 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     open.forEach(PlanRows::detach);
     tables.clear();
     views.detach();
+    operation.queryMemory().handOver();
   }
 
   @Override
   public void close() {
+    operation.queryMemory().close();
     open.forEach(PlanRows::close);
     open.clear();
     views.detach();

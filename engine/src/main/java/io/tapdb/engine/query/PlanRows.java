@@ -33,11 +33,6 @@ final class PlanRows implements Rows {
     reader.detach();
   }
 
-  @Override
-  public long heldBytes() {
-    return stage.heldBytes();
-  }
-
   Stage stage() {
     return stage;
   }

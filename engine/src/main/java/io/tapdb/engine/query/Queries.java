@@ -76,8 +76,8 @@ public final class Queries {
    */
   public QueryCursor find(
       FindRequest request, Supplier<ReadView> views, ReadView first, Operation operation) {
+    CurrentOperation passed = new CurrentOperation(operation);
     try {
-      CurrentOperation passed = new CurrentOperation(operation);
       ParsedQuery query = ParsedQuery.of(request, parsing(passed));
       CollectionEntry collection = first.find(request.namespace());
       if (collection == null) {
@@ -85,10 +85,11 @@ public final class Queries {
         return new EmptyCursor();
       }
       Reader reader = new Reader(views, first, collection, false);
-      reader.operation(operation);
+      reader.operation(passed);
       QueryPlan plan = planToRun(query, reader);
       return new FindCursor(query, reader, plan, plan.root().open(reader), passed);
     } catch (RuntimeException | StackOverflowError failed) {
+      passed.queryMemory().close();
       first.close();
       throw failed;
     }
@@ -161,8 +162,7 @@ public final class Queries {
 
   private Planner planner(ParsedQuery query, Reader reader) {
     FindRequest request = query.request();
-    return new Planner(
-        reader.collection(), query.spec(), memory(request), request.options(), SPECIAL);
+    return new Planner(reader, query.spec(), memory(request), request.options(), SPECIAL);
   }
 
   private PlanSelection selection(ParsedQuery query, Reader reader, List<Candidate> candidates) {
@@ -192,17 +192,22 @@ public final class Queries {
       view.catalog().refuseView(query.request().namespace());
       return null;
     }
-    Reader reader = Reader.borrowed(view, collection);
-    reader.operation(operation);
-    QueryPlan plan = planToRun(query, reader);
+    try (Reader reader = Reader.borrowed(view, collection)) {
+      reader.operation(operation);
+      return first(planToRun(query, reader), reader);
+    }
+  }
+
+  private static Found first(QueryPlan plan, Reader reader) {
     try (Stage stage = plan.root().open(reader)) {
       Row row = new Row();
       boolean found = stage.next(row);
-      reportProgress(operation, plan, stage);
+      reportProgress(reader.operation(), plan, stage);
       if (!found) {
         return null;
       }
-      long recordId = row.recordId == 0 ? recordId(row.document, collection, reader) : row.recordId;
+      long recordId =
+          row.recordId == 0 ? recordId(row.document, reader.collection(), reader) : row.recordId;
       return new Found(recordId, row.document);
     }
   }

@@ -56,7 +56,9 @@ public final class RecordIds implements AutoCloseable {
           return false;
         }
         if (count == collected.length) {
-          collected = Arrays.copyOf(collected, Math.max(64, count * 2));
+          int length = Math.max(64, count * 2);
+          reader.hold((long) Long.BYTES * (length - count));
+          collected = Arrays.copyOf(collected, length);
         }
         collected[count++] = row.recordId;
       }

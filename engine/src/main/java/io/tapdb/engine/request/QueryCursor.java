@@ -51,12 +51,15 @@ public interface QueryCursor extends AutoCloseable {
     return null;
   }
 
-  /** Size in bytes of the results that the cursor holds in memory. */
+  /** The memory that the cursor holds: its parsed query, its plan, and the rows of its stages. */
   default long heldBytes() {
     return 0;
   }
 
-  /** Closes its snapshot; the next batch opens a new one. */
+  /**
+   * Closes its snapshot; the next batch opens a new one. The request is no longer charged for what
+   * the stages hold, so the caller has to account for {@link #heldBytes}.
+   */
   void detach();
 
   @Override

@@ -2,6 +2,7 @@
 package io.tapdb.engine.search;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Metadata;
@@ -53,7 +54,8 @@ final class NearestFirst extends Stage {
   private final PriorityQueue<Found> found =
       new PriorityQueue<>(
           Comparator.comparingDouble(Found::distance).thenComparingLong(Found::recordId));
-  private final RecordIdSet seen = new RecordIdSet();
+  private final QueryMemory.Part seenMemory;
+  private final RecordIdSet seen;
   private boolean begun;
   private long keptBytes;
   private double reached;
@@ -63,6 +65,8 @@ final class NearestFirst extends Stage {
     this.node = node;
     this.reader = reader;
     this.memoryBytes = node.memoryBytes();
+    this.seenMemory = reader.memory().part(node.stage());
+    this.seen = new RecordIdSet(seenMemory);
   }
 
   @Override
@@ -174,7 +178,9 @@ final class NearestFirst extends Stage {
     boolean keep = keptBytes + row.length() <= Math.min(KEPT_BYTES, memoryBytes / 4);
     keptBytes += keep ? row.length() : 0;
     found.add(new Found(distance(row), recordId, keep ? row : null, reader.timestamp()));
-    if (heldBytes() > memoryBytes) {
+    long queued = (long) ENTRY_BYTES * (cells.size() + found.size()) + keptBytes;
+    memory(reader).resize(queued);
+    if (queued + seen.heldBytes() > memoryBytes) {
       throw new TapdbException(
           ErrorCode.EXCEEDED_MEMORY_LIMIT,
           "the search by distance needs more than "
@@ -202,7 +208,8 @@ final class NearestFirst extends Stage {
   }
 
   @Override
-  public long heldBytes() {
-    return (long) ENTRY_BYTES * (cells.size() + found.size()) + keptBytes + seen.heldBytes();
+  public void close() {
+    seenMemory.close();
+    super.close();
   }
 }

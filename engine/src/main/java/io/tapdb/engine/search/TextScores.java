@@ -88,20 +88,24 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
     private void sum(Row row) {
       ScoreSums all = new ScoreSums();
       summedAt = reader.timestamp();
-      long most = node.memoryBytes / SUM_BYTES;
+      boolean fits = true;
       for (String term : node.search.indexTerms()) {
         try (Stage keys = node.bounds.withTerms(node.termAt, List.of(term)).scan().open(reader)) {
-          while (all.size() <= most && keys.next(row)) {
+          while (fits && keys.next(row)) {
             all.add(row.recordId, scoreInKey(row));
+            long bytes = (long) all.size() * SUM_BYTES;
+            fits = bytes <= node.memoryBytes && memory(reader).tryResize(bytes);
           }
           input().stats().keysExamined += keys.keysExamined();
         }
-        if (all.size() > most) {
+        if (!fits) {
+          memory(reader).resize(0);
           return;
         }
       }
       sums = all;
       recordIds = all.recordIds();
+      memory(reader).resize(all.heldBytes() + (long) Long.BYTES * recordIds.length);
     }
 
     /** NaN if the key cannot be read. */
@@ -131,12 +135,6 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
     private double score(long recordId, Doc document) {
       double sum = sums != null && reader.timestamp() == summedAt ? sums.get(recordId) : Double.NaN;
       return Double.isNaN(sum) ? node.search.score(document) : sum;
-    }
-
-    @Override
-    public long heldBytes() {
-      long own = sums == null ? 0 : sums.heldBytes() + (long) Long.BYTES * recordIds.length;
-      return own + super.heldBytes();
     }
   }
 }

@@ -3,6 +3,7 @@ package io.tapdb.engine.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.Operation;
 import io.tapdb.testkit.Seeds;
 import java.util.HashSet;
 import java.util.Set;
@@ -15,7 +16,7 @@ class RecordIdSetTest {
     Seeds.forEach(
         50,
         random -> {
-          RecordIdSet ids = new RecordIdSet();
+          RecordIdSet ids = new RecordIdSet(Operation.UNSTOPPABLE.queryMemory().part("ids"));
           Set<Long> twin = new HashSet<>();
           long bound = 2L << random.nextInt(40);
           for (int i = 0; i < 2000; i++) {
@@ -27,7 +28,7 @@ class RecordIdSetTest {
 
   @Test
   void aWholeCollectionTakesAtMostAByteForEachDocument() {
-    RecordIdSet ids = new RecordIdSet();
+    RecordIdSet ids = new RecordIdSet(Operation.UNSTOPPABLE.queryMemory().part("ids"));
     LongStream.rangeClosed(1, 1_000_000).forEach(ids::add);
     assertThat(ids.heldBytes()).isLessThanOrEqualTo(1_000_000);
   }

@@ -202,8 +202,8 @@ final class ChangeRows implements Rows {
     reader.detach();
   }
 
-  @Override
-  public long heldBytes() {
+  /** The size of the entry that it keeps for the next events. */
+  long heldBytes() {
     return entryBytes;
   }
 

@@ -163,7 +163,7 @@ public final class ChangeStream implements QueryCursor, Signal {
 
   @Override
   public long heldBytes() {
-    return rows.heldBytes() + waiting.stream().mapToLong(Doc::length).sum();
+    return rows.heldBytes() + results.heldBytes() + waiting.stream().mapToLong(Doc::length).sum();
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.tapdb.replica.node;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.request.QueryCursor;
@@ -14,7 +15,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -26,7 +26,6 @@ import java.util.random.RandomGenerator;
 public final class Cursors {
   private final Map<Long, OpenCursor> open = new ConcurrentHashMap<>();
   private final AtomicInteger places = new AtomicInteger();
-  private final AtomicLong heldBytes = new AtomicLong();
   private final LongAdder timedOut = new LongAdder();
 
   /** The last ids that {@link #killForMemory} was called with. */
@@ -35,20 +34,20 @@ public final class Cursors {
   private final RandomGenerator random;
   private final NodeClock clock;
   private final int limit;
-  private final long limitBytes;
+  private final MemoryAccount memory;
 
   /**
    * Creates an empty registry.
    *
    * @param random thread-safe
    * @param limit the maximum number of cursors
-   * @param limitBytes maximum memory of all cursors together
+   * @param memory where the cursors are charged for what they hold
    */
-  public Cursors(RandomGenerator random, NodeClock clock, int limit, long limitBytes) {
+  public Cursors(RandomGenerator random, NodeClock clock, int limit, MemoryAccount memory) {
     this.random = random;
     this.clock = clock;
     this.limit = limit;
-    this.limitBytes = limitBytes;
+    this.memory = memory;
   }
 
   /**
@@ -68,12 +67,14 @@ public final class Cursors {
     while (true) {
       long drawn = random.nextLong() >>> 1;
       long id = cursor.resumeToken() == null ? drawn | 1 : (drawn | 2) & ~1L;
-      OpenCursor added = new OpenCursor(id, namespace, cursor, keeping, clock.millis());
+      OpenCursor added =
+          new OpenCursor(id, namespace, cursor, keeping, memory.open(), clock.millis());
       if (open.putIfAbsent(id, added) == null) {
-        account(added);
-        if (heldBytes.get() > limitBytes) {
+        try {
+          added.charge();
+        } catch (TapdbException tooMuch) {
           remove(added);
-          throw tooMuch(added);
+          throw tooMuch;
         }
         return added;
       }
@@ -92,21 +93,6 @@ public final class Cursors {
    */
   public static boolean isOfStream(long id) {
     return id % 2 == 0;
-  }
-
-  private void account(OpenCursor cursor) {
-    heldBytes.addAndGet(cursor.measure());
-  }
-
-  private TapdbException tooMuch(OpenCursor cursor) {
-    return new TapdbException(
-        ErrorCode.EXCEEDED_MEMORY_LIMIT,
-        "the open cursors together would hold more than their limit of "
-            + limitBytes
-            + " bytes of memory, "
-            + cursor.heldBytes()
-            + " of them for this one; read or kill other cursors, ask for fewer documents, or use"
-            + " an index for the sort");
   }
 
   /**
@@ -153,10 +139,11 @@ public final class Cursors {
    *     that it had to be closed
    */
   public void checkIn(OpenCursor cursor) {
-    account(cursor);
-    if (cursor.hasGrown() && heldBytes.get() > limitBytes) {
+    try {
+      cursor.charge();
+    } catch (TapdbException tooMuch) {
       finish(cursor);
-      throw tooMuch(cursor);
+      throw tooMuch;
     }
     if (cursor.checkIn(clock.millis())) {
       cursor.cursor().close();
@@ -172,7 +159,7 @@ public final class Cursors {
   private void remove(OpenCursor cursor) {
     if (open.remove(cursor.id()) != null) {
       places.decrementAndGet();
-      heldBytes.addAndGet(cursor.forget());
+      cursor.release();
     }
   }
 
@@ -246,7 +233,7 @@ public final class Cursors {
 
   /** The memory that all open cursors use. */
   public long heldBytes() {
-    return heldBytes.get();
+    return memory.used();
   }
 
   /** The number of cursors that timed out. */

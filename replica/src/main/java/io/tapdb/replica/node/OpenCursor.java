@@ -3,6 +3,7 @@ package io.tapdb.replica.node;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.request.QueryCursor;
@@ -17,16 +18,11 @@ import java.util.function.Consumer;
  * exactly once, by the thread that ends it, and never while another thread reads from it.
  */
 public final class OpenCursor {
-  /**
-   * How many times its size a request takes in memory: it is kept as bytes, and its expressions
-   * also in compiled form.
-   */
-  private static final int SHARE_OF_REQUEST = 2;
-
   private final long id;
   private final Namespace namespace;
   private final QueryCursor cursor;
   private final Keeping keeping;
+  private final Reservation memory;
   private volatile SessionId session;
   private volatile Owner owner = new Owner(Identity.NOBODY, any -> {});
 
@@ -37,9 +33,6 @@ public final class OpenCursor {
   private volatile long transaction = -1;
 
   private State state = State.IDLE;
-  private boolean forgotten;
-  private long heldBytes;
-  private boolean hasGrown;
   private final long createdMillis;
   private long lastUsedMillis;
   private long documents;
@@ -92,7 +85,14 @@ public final class OpenCursor {
   /** How much has been read from a cursor, and when. */
   public record Account(long createdMillis, long lastUsedMillis, long documents, long batches) {}
 
-  OpenCursor(long id, Namespace namespace, QueryCursor cursor, Keeping keeping, long nowMillis) {
+  OpenCursor(
+      long id,
+      Namespace namespace,
+      QueryCursor cursor,
+      Keeping keeping,
+      Reservation memory,
+      long nowMillis) {
+    this.memory = memory;
     this.id = id;
     this.namespace = namespace;
     this.cursor = cursor;
@@ -192,35 +192,27 @@ public final class OpenCursor {
   }
 
   /**
-   * Measures the memory of the cursor, which must not be in use by another thread.
+   * Charges what the cursor holds now, which must not be in use by another thread.
    *
-   * @return the increase since the last measurement
+   * @throws TapdbException if it has grown, and there is no room
    */
-  synchronized long measure() {
-    if (forgotten) {
-      return 0;
+  void charge() {
+    long more = cursor.heldBytes() + keeping.requestBytes() - memory.bytes();
+    if (more > 0) {
+      memory.grow(more, "one of the open cursors (read or kill others, or sort by an index)");
+    } else {
+      memory.shrink(-more);
     }
-    long now = cursor.heldBytes() + (long) SHARE_OF_REQUEST * keeping.requestBytes();
-    long more = now - heldBytes;
-    heldBytes = now;
-    hasGrown = more > 0;
-    return more;
   }
 
-  /** Whether the last measurement showed an increase. */
-  synchronized boolean hasGrown() {
-    return hasGrown;
+  /** What it held after its last batch, with the request that it keeps. */
+  public long heldBytes() {
+    return memory.bytes();
   }
 
-  /** The result of the last measurement. */
-  public synchronized long heldBytes() {
-    return heldBytes;
-  }
-
-  /** Counts the cursor as using no memory from now on; returns the (negative) increase. */
-  synchronized long forget() {
-    forgotten = true;
-    return -heldBytes;
+  /** Gives its memory back for good. */
+  void release() {
+    memory.close();
   }
 
   /** Checks the cursor out if it is idle. */

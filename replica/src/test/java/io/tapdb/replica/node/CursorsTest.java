@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -25,7 +26,8 @@ class CursorsTest {
       new OpenCursor.Keeping(false, Signal.NONE, Doc.EMPTY);
 
   private final ManualClock clock = new ManualClock();
-  private final Cursors cursors = new Cursors(Seeds.random(1), clock, 3, 1000);
+  private final Cursors cursors =
+      new Cursors(Seeds.random(1), clock, 3, MemoryAccount.root("cursors", 1000));
 
   /** A cursor with adjustable memory use that counts how often it is closed. */
   private static final class Holding implements QueryCursor {
@@ -128,8 +130,8 @@ class CursorsTest {
 
   @Test
   void theRequestThatBeganItCounts() {
-    Doc request = new DocWriter().put("x", "y".repeat(287)).build();
-    assertThat(request.length()).isEqualTo(300);
+    Doc request = new DocWriter().put("x", "y".repeat(587)).build();
+    assertThat(request.length()).isEqualTo(600);
     OpenCursor.Keeping begun = new OpenCursor.Keeping(false, Signal.NONE, request);
     cursors.add(COLL, new Holding(0), begun);
     assertThat(cursors.heldBytes()).isEqualTo(600);
@@ -226,7 +228,7 @@ class CursorsTest {
     Seeds.forEach(
         200,
         random -> {
-          Cursors many = new Cursors(random, clock, 20, 10_000);
+          Cursors many = new Cursors(random, clock, 20, MemoryAccount.root("cursors", 10_000));
           List<OpenCursor> open = new ArrayList<>();
           List<OpenCursor> out = new ArrayList<>();
           List<Holding> all = new ArrayList<>();

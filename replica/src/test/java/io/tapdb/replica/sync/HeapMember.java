@@ -3,6 +3,7 @@ package io.tapdb.replica.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.sort.HeapSpill;
@@ -158,7 +159,8 @@ final class HeapMember implements DirectPeers.Party {
     progress.opened(positions(), new Position(data.engine().flushed(), 0));
     Membership membership = membership();
     Concerns concerns = Concerns.of(membership, data, parameters, clock, threads);
-    Cursors cursors = new Cursors(new Random(1), clock, 100, 1 << 20);
+    Cursors cursors =
+        new Cursors(new Random(1), clock, 100, MemoryAccount.root("cursors", 1 << 20));
     Watching watching = Watching.of(threads, clock, membership, data, StreamRules.SOUND);
     context =
         new NodeContext(

@@ -3,6 +3,7 @@ package io.tapdb.replica.link.feed;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -27,6 +28,7 @@ final class Backlog implements Rows {
   private final Doc token;
   private final long timestamp;
   private final Operation operation;
+  private final QueryMemory.Part memory;
   private final Deque<Doc> events = new ArrayDeque<>();
   private UUID collection;
   private long sent;
@@ -50,6 +52,7 @@ final class Backlog implements Rows {
     this.token = from.toDoc();
     this.timestamp = end.timestamp();
     this.operation = operation;
+    this.memory = operation.queryMemory().part("the backlog of a reader");
     events.add(event("historyLost").build());
     try (ReadView view = open()) {
       CollectionEntry found = view.find(namespace);
@@ -88,6 +91,7 @@ final class Backlog implements Rows {
   public Doc next() {
     while (events.isEmpty() && sent < last) {
       read();
+      memory.resize(events.stream().mapToLong(Doc::length).sum());
     }
     return events.poll();
   }
@@ -114,12 +118,8 @@ final class Backlog implements Rows {
   }
 
   @Override
-  public long heldBytes() {
-    return events.stream().mapToLong(Doc::length).sum();
-  }
-
-  @Override
   public void close() {
     events.clear();
+    memory.close();
   }
 }

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.expression;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The memory of what is parsed in one {@link ParseContext}. Filters, projections, updates and
+ * pipelines become trees many times the size of their BSON, so that is estimated from their
+ * elements and charged before they are parsed. Constants that the parser computes are added as they
+ * appear.
+ *
+ * <p>A request pays for the largest of its contexts, since it parses its statements one after the
+ * other. Whoever keeps a parsed form beyond that counts its {@link #bytes}.
+ */
+public final class ParseCost {
+  /** A shorter text is not looked at, and is taken for as dense as texts usually are. */
+  private static final int SHORT_BYTES = 256;
+
+  private static final int SHORT_FACTOR = 16;
+
+  /** An element of an array: its value, and its interval of index bounds. */
+  private static final int ELEMENT_BYTES = 80;
+
+  /** A named field, and each further part of its path: a node of the tree with its operand. */
+  private static final int FIELD_BYTES = 320;
+
+  /** A compiled pattern, and each of its characters or of the words of a text search. */
+  private static final int PATTERN_BYTES = 1024;
+
+  private static final int PATTERN_FACTOR = 64;
+
+  /** Computed constants stay as long as the query, and a short text can ask for many large ones. */
+  private static final int MAX_CONSTANT_BYTES = 8 << 20;
+
+  private static final Set<String> PATTERNS =
+      Set.of("$regex", "regex", "pattern", "patternProperties", "$search");
+
+  /** The operators of updates that store their operands as they are. */
+  private static final Set<String> STORING = Set.of("$set", "$setOnInsert", "$min", "$max");
+
+  private final Operation operation;
+  private long bytes;
+  private long constantBytes;
+
+  ParseCost(Operation operation) {
+    this.operation = operation;
+  }
+
+  public long bytes() {
+    return bytes;
+  }
+
+  /**
+   * Counts more memory.
+   *
+   * @throws io.tapdb.document.TapdbException if the request has no room for it
+   */
+  public void add(long more) {
+    long sum = bytes + more;
+    if (sum >= QueryMemory.STEP_BYTES) {
+      operation
+          .memory()
+          .growReusable(sum - sum % QueryMemory.STEP_BYTES, "the parsed form of the request");
+    }
+    bytes = sum;
+  }
+
+  /** Counts a filter or a projection that is about to be parsed. */
+  public void addText(Doc text) {
+    add(text.isEmpty() ? 0 : of(Value.of(text)));
+  }
+
+  /** Counts an update by operators. A replacement is not parsed, and a pipeline counts itself. */
+  public void addUpdate(Value update) {
+    if (!update.isDocument() || update.length() < SHORT_BYTES) {
+      return;
+    }
+    FieldCursor operator = update.doc().fields();
+    while (operator.next() && operator.nameStartsWith('$') && operator.value().isDocument()) {
+      add(ofFields(operator.value().doc(), !STORING.contains(operator.name())));
+    }
+  }
+
+  /**
+   * Counts a constant that the parser has computed, unless the query has its fill of them. What is
+   * not admitted is computed for each document instead.
+   */
+  boolean admitsConstant(long length) {
+    if (length < SHORT_BYTES) {
+      return true;
+    }
+    if (length > MAX_CONSTANT_BYTES - constantBytes) {
+      return false;
+    }
+    add(length);
+    constantBytes += length;
+    return true;
+  }
+
+  /** Whether all parts of an array or object are constant, and what they add to it is admitted. */
+  boolean admitsConstant(List<Expression> parts, Doc text) {
+    long length = 0;
+    for (Expression part : parts) {
+      if (part.constant() == null) {
+        return false;
+      }
+      length += part.constant().length();
+    }
+    return admitsConstant(length - text.length());
+  }
+
+  /** About the most memory that the parsed form of a text takes. */
+  public static long of(Value text) {
+    return text.length() < SHORT_BYTES ? (long) SHORT_FACTOR * text.length() : ofValue(text);
+  }
+
+  private static long ofValue(Value value) {
+    return switch (value.type()) {
+      case BsonTypes.DOCUMENT -> ofFields(value.doc(), true);
+      case BsonTypes.ARRAY -> ofElements(value.doc());
+      case BsonTypes.REGEX -> ofPattern(value);
+      case BsonTypes.STRING ->
+          value.bytes()[value.offset() + Integer.BYTES] == '$'
+              ? ofPath(value.string())
+              : value.length();
+      default -> 0;
+    };
+  }
+
+  private static long ofElements(Doc array) {
+    long sum = 0;
+    FieldCursor element = array.fields();
+    while (element.next()) {
+      sum += ELEMENT_BYTES + ofValue(element.value());
+    }
+    return sum;
+  }
+
+  private static long ofFields(Doc document, boolean withOperands) {
+    long sum = 0;
+    FieldCursor field = document.fields();
+    while (field.next()) {
+      String name = field.name();
+      sum += ofPath(name) + (withOperands ? ofOperand(name, field.value()) : 0);
+    }
+    return sum;
+  }
+
+  private static long ofOperand(String name, Value operand) {
+    boolean stays =
+        name.equals("$literal")
+            || (name.equals("$documents") && !ExpressionText.mentions(operand, "$"));
+    return stays ? 0 : ofValue(operand) + (PATTERNS.contains(name) ? ofPattern(operand) : 0);
+  }
+
+  private static long ofPath(String path) {
+    long sum = FIELD_BYTES + 2L * path.length();
+    for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+      sum += FIELD_BYTES;
+    }
+    return sum;
+  }
+
+  private static long ofPattern(Value pattern) {
+    return PATTERN_BYTES + (long) PATTERN_FACTOR * pattern.length();
+  }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.query;
+
+import static io.tapdb.document.QueryFixture.failsWith;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.CountingOperation;
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.HeapHeld;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.request.QueryCursor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What queries are charged for their parsed forms and plans. */
+class QueryChargesTest {
+  private final TestEngine engine = new TestEngine();
+
+  @BeforeEach
+  void fill() {
+    engine.insert("{_id: 1, a: 1, s: 'w1'}", "{_id: 2, a: 2, s: 'w2'}");
+    engine.createIndex("{key: {a: 1}}");
+  }
+
+  /** A pipeline in which {@code @} stands for copies of an element, numbered at {@code #}. */
+  private static AggregateRequest pipeline(String stage, String element, int count) {
+    String list =
+        IntStream.range(0, count)
+            .mapToObj(i -> element.replace("#", "" + i))
+            .collect(Collectors.joining(", "));
+    return TestEngine.pipeline("[" + stage.replace("@", list) + "]", Value.MISSING);
+  }
+
+  private QueryCursor begin(AggregateRequest request, Operation operation) {
+    QueryCursor cursor = engine.engine().reads().aggregate(request, operation);
+    cursor.fill(DocWriter.array(), new QueryCursor.Batch(1, 1 << 20), operation);
+    cursor.detach();
+    return cursor;
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {$match: {a: {$in: [@]}}} | # | 40000
+          {$match: {a: {$nin: [@]}}} | 1# | 40000
+          {$match: {b: {$all: [@]}}} | # | 20000
+          {$match: {$or: [@]}} | {a: #} | 10000
+          {$match: {$or: [@]}} | {a: {$gt: #}, b: 1} | 5000
+          {$match: {@}} | 'f#.b.c.d.e': null | 5000
+          {$match: {$or: [@]}} | {s: {$regex: 'w[0-9a-f]+(x.y)?\\\\d#'}} | 2000
+          {$match: {$text: {$search: '@'}}} | w# | 20000
+          {$match: {$jsonSchema: {properties: {@}}}} | f#: {type: 'string'} | 5000
+          {$project: {@}} | 'f#.b.c': 1 | 5000
+          {$project: {v: {$max: [@]}}} | {$add: ['$a', #]} | 10000
+          {$group: {_id: '$a', @}} | f#: {$sum: '$a'} | 5000
+          """)
+  void aCursorIsChargedAboutWhatItTakesOfTheHeap(String stage, String element, int count) {
+    engine.createIndex("{key: {s: 'text'}}");
+    begin(pipeline(stage, element, 2), Operation.UNSTOPPABLE).close();
+    AggregateRequest request = pipeline(stage, element, count);
+    List<QueryCursor> open = new ArrayList<>();
+    long heap = HeapHeld.by(() -> open.add(begin(request, Operation.UNSTOPPABLE)));
+    try (QueryCursor cursor = open.getFirst()) {
+      assertThat(cursor.heldBytes()).isBetween(heap / 10 * 9, 8 * heap);
+    }
+  }
+
+  @Test
+  void aFilterThatDoesNotFitIsRefusedBeforeItIsParsed() {
+    AggregateRequest request = pipeline("{$match: {$or: [@]}}", "{a: {$unknown: #}}", 2000);
+    assertThat(failsWith(146, "$or", () -> begin(request, new CountingOperation(1 << 20))))
+        .contains("parsed form");
+  }
+
+  @Test
+  void boundsThatEachIndexComputesForItselfAreCharged() {
+    AggregateRequest request = pipeline("{$match: {a: {$in: [@], $gte: 0}}}", "#", 3000);
+    begin(request, new CountingOperation(1 << 20)).close();
+    IntStream.range(0, 5).forEach(i -> engine.createIndex("{key: {a: 1, f" + i + ": 1}}"));
+    assertThat(failsWith(146, "$in", () -> begin(request, new CountingOperation(1 << 20))))
+        .contains("plan of a query");
+  }
+
+  @Test
+  void statementsThatFollowEachOtherArePaidForOneAtATime() {
+    Doc filter = pipeline("{a: {$in: [@]}}", "#", 4000).pipeline().doc().documents().getFirst();
+    FindRequest request = FindRequest.of(TestEngine.COLL, filter, TestEngine.query("{}").options());
+    Operation operation = new CountingOperation(1 << 20);
+    for (int i = 0; i < 10; i++) {
+      assertThat(engine.engine().reads().count(request, operation)).isEqualTo(2);
+    }
+    assertThat(operation.memory().bytes()).isPositive();
+  }
+
+  @Test
+  void aJoinGivesBackWhatItHasParsedAndPlannedForEachRow() {
+    engine.insert(IntStream.range(3, 60).mapToObj(i -> "{_id: " + i + "}").toArray(String[]::new));
+    AggregateRequest request =
+        pipeline(
+            "{$lookup: {from: 'c', let: {v: '$a'}, as: 'j', pipeline: [{$match: {a: {$in: [@]}}}]}}",
+            "#",
+            1000);
+    Operation operation = new CountingOperation(1 << 20);
+    try (QueryCursor cursor = engine.engine().reads().aggregate(request, operation)) {
+      assertThat(cursor.fill(DocWriter.array(), new QueryCursor.Batch(99, 1 << 20), operation))
+          .isEqualTo(59);
+    }
+    assertThat(operation.memory().bytes()).isZero();
+  }
+}

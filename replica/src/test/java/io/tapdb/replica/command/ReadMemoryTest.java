@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.MemoryAccount;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.TestNode;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What reads are charged in the accounts of a node, from their first request to their last. */
+class ReadMemoryTest {
+  private static final String IDS =
+      IntStream.range(0, 5000).mapToObj(i -> "" + i).collect(Collectors.joining(", ", "[", "]"));
+
+  private final TestNode node = TestNode.with().largeLog().start();
+  private final MemoryAccount cursors = node.node().memory().cursors();
+  private final MemoryAccount operations = node.node().memory().operations();
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private static void leave(MemoryAccount account, long bytes) {
+    account.open().grow(account.limit() - account.used() - bytes, "others");
+  }
+
+  private static String idOf(Doc reply) {
+    return "{$numberLong: '" + TestNode.at(reply, "cursor.id").int64() + "'}";
+  }
+
+  @Test
+  void aCursorPaysForItsParsedFilterUntilItIsKilled() {
+    node.fill("c", 1, 10, "");
+    String find = "{find: 'c', filter: {_id: {$in: " + IDS + "}}, batchSize: 1}";
+    String id = idOf(node.ok(find));
+    assertThat(cursors.used()).isGreaterThan(5000 * 100L);
+    assertThat(operations.used()).isZero();
+    node.ok("{killCursors: 'c', cursors: [" + id + "]}");
+    assertThat(cursors.used()).isZero();
+
+    leave(cursors, 300_000);
+    assertThat(node.fails(146, find)).contains("open cursors", cursors.limit() + " bytes");
+    assertThat(operations.used()).isZero();
+  }
+
+  @Test
+  void whatALaterBatchAddsOrFreesIsCounted() {
+    node.fill("c", 1, 100, "pad: '" + "x".repeat(10_000) + "'");
+    String id = idOf(node.ok("{find: 'c', sort: {pad: 1}, batchSize: 0}"));
+    assertThat(cursors.used()).isLessThan(10_000);
+    String more = "{getMore: " + id + ", collection: 'c', batchSize: 45}";
+    node.ok(more);
+    assertThat(cursors.used()).isBetween(1_000_000L, 1_200_000L);
+    node.ok(more);
+    assertThat(cursors.used()).isBetween(150_000L, 250_000L);
+    node.ok(more);
+    assertThat(cursors.used() + operations.used()).isZero();
+  }
+
+  private void createViewsThatBranch(int depth) {
+    for (int i = 1; i <= depth; i++) {
+      node.ok(
+          "{create: 'v%d', viewOn: 'v%2$d', pipeline: [{$unionWith: 'v%2$d'}]}"
+              .formatted(i, i - 1));
+    }
+  }
+
+  @Test
+  void viewsThatBranchKeepFewScansOpen() {
+    node.fill("v0", 1, 1, "");
+    createViewsThatBranch(9);
+    leave(operations, 1 << 20);
+    assertThat(node.ok("{count: 'v9'}").get("n").int32()).isEqualTo(512);
+  }
+
+  @Test
+  void viewsThatBranchOverNothingCanBeInterrupted() {
+    createViewsThatBranch(19);
+    node.clock().passPerReading(10_000_000);
+    node.fails(50, "{count: 'v19', maxTimeMS: 200}");
+    node.clock().passPerReading(0);
+  }
+
+  @Test
+  void scansThatAreOpenAtOnceAreCharged() {
+    node.fill("c", 0, 99, "a: #, t: #");
+    node.ok("{createIndexes: 'c', indexes: [{key: {a: 1, t: 1}, name: 'at'}]}");
+    leave(operations, 1 << 20);
+    String values = IDS.substring(0, IDS.indexOf(", 100,")) + "]";
+    assertThat(node.fails(146, "{find: 'c', filter: {a: {$in: " + values + "}}, sort: {t: 1}}"))
+        .contains("plan of a query");
+  }
+
+  @Test
+  @Tag("full")
+  void aGraphSearchHasMoreMemoryThanASortSinceItCannotSpill() {
+    node.fill("c", 1, 2000, "to: #");
+    node.ok("admin", "{setParameter: 1, internalQueryMaxBlockingSortMemoryUsageBytes: 200000}");
+    node.ok(
+        "{aggregate: 'c', cursor: {}, pipeline: [{$limit: 1}, {$graphLookup: {from: 'c', as: 'j',"
+            + " startWith: {$range: [0, 2000]}, connectFromField: 'to', connectToField: '_id'}}]}");
+  }
+}
