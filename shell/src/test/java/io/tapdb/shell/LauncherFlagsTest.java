@@ -129,6 +129,13 @@ class LauncherFlagsTest {
     assertThat(flags.contains("-XX:-" + COMPACT_HEADERS)).isEqualTo(off);
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', 1", "4, 4"})
+  void mallocHasOneArenaUnlessTheUserWantsMore(String given, String arenas) throws Exception {
+    String script = LARGE_MACHINE + "node_flags; printenv MALLOC_ARENA_MAX";
+    assertThat(run(script, Map.of("MALLOC_ARENA_MAX", given))).containsExactly(arenas);
+  }
+
   @Test
   void aRuntimeWithoutCompilerIsNotAskedForItsModule() throws Exception {
     String compiler = "--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED";

@@ -12,15 +12,13 @@ final class MergedCursor implements EntryCursor {
   /** So many removed entries in a row are a long run. */
   static final int LONG_RUN = 1024;
 
-  private static final Runnable NOTHING = () -> {};
-
   private final EntryCursor[] layers;
   private final byte[][] keys;
   private final boolean[] unread;
   private final boolean reverse;
   private final boolean keepRemoved;
-  private Runnable onLongRun = NOTHING;
-  private Runnable whileSkipping = NOTHING;
+  private Runnable onLongRun = () -> {};
+  private Runnable whileSkipping = () -> {};
   private int current = -1;
   private byte[] value;
 
