@@ -96,8 +96,6 @@ public final class Acknowledgement {
     if (concern.isOwn()) {
       afterOwn(invocation, concern, at, report);
     } else {
-      // waiting for other members may never end, and only serves the client
-      invocation.operation().outlivesClient(false);
       others.await(concern, at, invocation.operation(), error -> report(invocation, error, report));
     }
   }

@@ -10,17 +10,6 @@ public record AdmissionStep(Admission admission) implements Step {
     invocation.operation().ended(OperationTimes.Part.QUEUE);
     invocation.operation().checkForInterrupt();
     admission.check(invocation.spec(), invocation);
-    if (changesDocuments(invocation)) {
-      // as in MongoDB, a lost connection does not leave a write half done
-      invocation.operation().outlivesClient(true);
-    }
     return true;
-  }
-
-  private static boolean changesDocuments(Invocation invocation) {
-    CommandSpec spec = invocation.spec();
-    return spec.has(CommandSpec.Trait.RETRYABLE)
-        || (spec.has(CommandSpec.Trait.READS_DOCUMENTS)
-            && spec.writeConcern().test(invocation.command()));
   }
 }

@@ -35,8 +35,6 @@ public final class RunningOperation implements Operation {
   private final WorkMeter meter = new WorkMeter(this);
   private volatile Reservation memory = Reservation.UNCOUNTED;
   private boolean reserved;
-  private volatile boolean outlivesClient;
-  private volatile boolean clientGone;
 
   /** Only one thread at a time works on an operation; the last one records the result. */
   private long keysExamined;
@@ -193,22 +191,6 @@ public final class RunningOperation implements Operation {
     onStop = callback;
     if (stopped != null) {
       callback.run();
-    }
-  }
-
-  /** Kills the operation because its connection has closed, unless it {@link #outlivesClient}. */
-  public void disconnected() {
-    clientGone = true;
-    if (!outlivesClient) {
-      stop(ErrorCode.CLIENT_DISCONNECT);
-    }
-  }
-
-  /** Sets whether it goes on without its connection, as a write does while it changes documents. */
-  public void outlivesClient(boolean outlives) {
-    outlivesClient = outlives;
-    if (!outlives && clientGone) {
-      stop(ErrorCode.CLIENT_DISCONNECT);
     }
   }
 

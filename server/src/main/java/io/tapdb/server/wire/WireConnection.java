@@ -4,6 +4,7 @@ package io.tapdb.server.wire;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.Connection;
@@ -418,7 +419,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     closed = true;
     following = null;
     if (running != null && !running.isUnacknowledged() && operation != null) {
-      operation.disconnected();
+      operation.stop(ErrorCode.CLIENT_DISCONNECT);
     }
     if (memory.isEvicted()) {
       discard();

@@ -65,14 +65,4 @@ class ClosedConnectionTest {
     channel.finishAndReleaseAll();
     assertThat(operation.isStopped()).isTrue();
   }
-
-  @Test
-  void aWriteGoesOnUntilItOnlyWaits() {
-    operation.outlivesClient(true);
-    channel.finishAndReleaseAll();
-    assertThat(operation.isStopped()).isFalse();
-
-    operation.outlivesClient(false);
-    assertThat(operation.isStopped()).isTrue();
-  }
 }
