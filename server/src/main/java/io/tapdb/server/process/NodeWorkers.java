@@ -6,16 +6,29 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The worker threads of a node, in three pools, so that queries that run for minutes delay only
- * their own kind: new requests; short requests and work that has begun; and the reserve.
+ * The worker threads of a node. New requests have one pool; short requests and work that has begun
+ * have another, so queries that run for minutes delay only their own kind. The reserve is a smaller
+ * pair of the same kind: a costly {@code currentOp} does not delay the timers of elections.
  */
 final class NodeWorkers implements Workers {
   /** By how much a pool grows at most while its threads are held by long tasks. */
   private static final int MAX_GROWTH = 4;
 
+  /** The pools of clients are this many times as large as those of the reserve. */
+  private static final int CLIENT_THREADS_PER_RESERVED = 4;
+
   private final WorkerPool requests;
   private final WorkerPool brief;
-  private final WorkerPool reserve;
+
+  /** Null in the reserve itself. */
+  private final NodeWorkers reserve;
+
+  private NodeWorkers(
+      String prefix, int threads, int queue, Consumer<Throwable> onFault, NodeWorkers reserve) {
+    this.requests = new WorkerPool(prefix + "worker-", threads, MAX_GROWTH * threads, queue, onFault);
+    this.brief = new WorkerPool(prefix + "brief-", threads, MAX_GROWTH * threads, queue, onFault);
+    this.reserve = reserve;
+  }
 
   /**
    * Pools without threads so far.
@@ -24,10 +37,12 @@ final class NodeWorkers implements Workers {
    * @param queue number of tasks that wait in a pool at which it refuses new requests
    */
   NodeWorkers(int threads, int queue, Consumer<Throwable> onFault) {
-    int few = Math.ceilDiv(threads, 4);
-    requests = new WorkerPool("worker-", threads, MAX_GROWTH * threads, queue, onFault);
-    brief = new WorkerPool("brief-", threads, MAX_GROWTH * threads, queue, onFault);
-    reserve = new WorkerPool("reserve-", few, MAX_GROWTH * few, queue, onFault);
+    this("", threads, queue, onFault, reserveFor(threads, queue, onFault));
+  }
+
+  private static NodeWorkers reserveFor(int threads, int queue, Consumer<Throwable> onFault) {
+    int few = Math.ceilDiv(threads, CLIENT_THREADS_PER_RESERVED);
+    return new NodeWorkers("reserve-", few, queue, onFault, null);
   }
 
   @Override
@@ -52,12 +67,12 @@ final class NodeWorkers implements Workers {
 
   @Override
   public Workers reserve() {
-    return reserve;
+    return reserve == null ? this : reserve;
   }
 
   @Override
   public boolean stop() {
-    List<WorkerPool> pools = List.of(requests, brief, reserve);
+    List<WorkerPool> pools = reserve == null ? List.of(requests, brief) : List.of(requests, brief, reserve.requests, reserve.brief);
     pools.forEach(WorkerPool::shutDown);
     return pools.stream().allMatch(WorkerPool::stop);
   }

@@ -55,4 +55,12 @@ class NodeWorkersTest {
     runs(workers.reserve()::tryExecute);
     runs(task -> workers.reserve().schedule(1, task));
   }
+
+  @Test
+  void requestsInTheReserveDoNotDelayItsTimers() {
+    for (int i = 0; i < 200; i++) {
+      workers.reserve().tryExecute(end::join);
+    }
+    runs(task -> workers.reserve().schedule(1, task));
+  }
 }
