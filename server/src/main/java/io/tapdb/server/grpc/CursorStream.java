@@ -94,11 +94,13 @@ final class CursorStream {
   private void took(Doc reply, long room) {
     Value cursor = reply.get("cursor");
     long id = cursor.isDocument() ? Numbers.toLong(cursor.doc().get("id")) : 0;
+    // writing JSON can take long, and the event loop takes the lock too
+    RunReply message = Payloads.reply(reply, json);
     boolean late;
     synchronized (this) {
       late = ended;
       if (!late) {
-        send(reply, cursor, id);
+        send(message, cursor, id);
       }
     }
     call.caller().memory().releaseReply(room);
@@ -115,8 +117,8 @@ final class CursorStream {
     return namespace.substring(namespace.indexOf('.') + 1);
   }
 
-  private void send(Doc reply, Value cursor, long id) {
-    out.onNext(Payloads.reply(reply, json));
+  private void send(RunReply message, Value cursor, long id) {
+    out.onNext(message);
     cursorId = id;
     if (id == 0) {
       ended = true;

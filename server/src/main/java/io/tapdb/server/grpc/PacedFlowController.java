@@ -3,8 +3,8 @@ package io.tapdb.server.grpc;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -58,8 +58,14 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     channel.closeFuture().addListener(closed -> caller.memory().close());
   }
 
-  /** HTTP/2 and TLS ask for more bytes by themselves when automatic reading is off. */
-  private final class ReadGate extends ChannelOutboundHandlerAdapter {
+  private final class ReadGate extends ChannelDuplexHandler {
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+      caller.turns().endOfReading();
+      context.fireChannelReadComplete();
+    }
+
+    /** HTTP/2 and TLS ask for more bytes by themselves when automatic reading is off. */
     @Override
     public void read(ChannelHandlerContext context) {
       if (!paused) {
@@ -69,7 +75,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   }
 
   private void pauseOrResume() {
-    boolean pause = caller.memory().isOnlyWaiting() && caller.memory().isTight();
+    boolean pause = caller.memory().decidePause();
     if (pause != paused) {
       paused = pause;
       channel.config().setAutoRead(!pause);

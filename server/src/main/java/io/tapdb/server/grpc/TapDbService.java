@@ -87,11 +87,14 @@ final class TapDbService extends TapDbGrpc.TapDbImplBase {
 
     @Override
     void send(Doc reply, long room) {
-      if (!out.isCancelled()) {
-        out.onNext(Payloads.reply(reply, json));
-        out.onCompleted();
+      if (out.isCancelled()) {
+        memory.releaseReply(room);
+        return;
       }
+      out.onNext(Payloads.reply(reply, json));
+      // before the call ends, or the client's next call could find this reply counted as unread
       memory.releaseReply(room);
+      out.onCompleted();
     }
 
     @Override

@@ -12,8 +12,8 @@ public final class Arrival {
   /** Longer messages need one. */
   public static final int SHORT_BYTES = 64 * 1024;
 
-  /** A client that sends less than a short message in this time has stalled. */
-  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** How long a message may stand still while others of its socket take the bandwidth. */
+  private static final long OVERTAKEN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private static final long PRESS_MILLIS = 250;
 
@@ -21,10 +21,9 @@ public final class Arrival {
   private final ConnectionMemory connection;
   private final long bytes;
   private final Runnable onAdmitted;
+  private final Progress progress;
   private volatile boolean admitted;
   private volatile boolean complete;
-  private volatile long progressNanos;
-  private int sinceProgress;
   private volatile boolean ofMember;
 
   Arrival(ConnectionAccount account, ConnectionMemory connection, long bytes, Runnable onAdmitted) {
@@ -32,6 +31,7 @@ public final class Arrival {
     this.connection = connection;
     this.bytes = Math.min(bytes, account.maxMessageBytes());
     this.onAdmitted = onAdmitted;
+    this.progress = new Progress(account::nanos);
   }
 
   long bytes() {
@@ -86,7 +86,8 @@ public final class Arrival {
 
   private void noteAdmitted() {
     // the client is not to blame for a wait
-    progressNanos = account.nanos();
+    progress.restart();
+    connection.sending().restart();
     admitted = true;
     connection.countArrivals(-1, 1);
   }
@@ -97,15 +98,14 @@ public final class Arrival {
 
   /** Records that more of the message has come. */
   public void received(int more) {
-    sinceProgress += more;
-    if (sinceProgress >= SHORT_BYTES) {
-      sinceProgress = 0;
-      progressNanos = account.nanos();
-    }
+    progress.add(more);
+    connection.sending().add(more);
   }
 
   boolean isStalled() {
-    return admitted && !complete && account.nanos() - progressNanos > STALL_NANOS;
+    return admitted
+        && !complete
+        && (connection.sending().hasStalled() || progress.hasStalledFor(OVERTAKEN_NANOS));
   }
 
   /** Records that nothing more of it is awaited; it keeps its memory. */

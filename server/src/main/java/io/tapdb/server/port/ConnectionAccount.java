@@ -7,9 +7,12 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.MemoryShares;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeMemory;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -24,8 +27,9 @@ import java.util.function.Predicate;
  *       have stopped reading are closed for it; if that is not enough, an error replaces it.
  *   <li>Long messages arrive in half of the account, and wait in turn for it.
  *   <li>What cannot be refused overdraws the account: short replies, replies to writes, and bytes
- *       that have already arrived. Beyond {@link #OVERDRAFT_BYTES}, the connection that holds most
- *       is closed, so that its client knows no outcome rather than a wrong one.
+ *       that have already arrived. Beyond {@link #OVERDRAFT_BYTES}, connections that have stopped
+ *       reading are closed, or else the one that holds most: its client then knows no outcome
+ *       rather than a wrong one.
  * </ul>
  *
  * <p>No reply is free, whether it is the first of its call or of its connection. So a thousand
@@ -113,11 +117,14 @@ public final class ConnectionAccount {
     return fits;
   }
 
-  /** Closes connections that do not read until the bytes fit below the ceiling, if they can. */
-  private boolean makeRoom(long bytes, long ceiling, ConnectionMemory spared) {
+  /** Whether the bytes fit below the ceiling. For a client that reads, others may be closed. */
+  private boolean makeRoom(long bytes, long ceiling, ConnectionMemory client) {
     long missing = account.used() + bytes - ceiling;
-    return missing <= 0
-        || closeLargest(missing, each -> each != spared && each.isStalled(), "reads no replies");
+    return missing <= 0 || (!client.isStalled() && closeStalled(missing));
+  }
+
+  private boolean closeStalled(long bytes) {
+    return closeLargest(bytes, ConnectionMemory::isStalled, "reads no replies");
   }
 
   private long overdraft() {
@@ -128,28 +135,40 @@ public final class ConnectionAccount {
   void limitOverdraft() {
     if (overdraft() > 0) {
       synchronized (this) {
-        closeLargest(overdraft(), any -> true, "holds most");
+        long excess = overdraft();
+        if (!closeStalled(excess)) {
+          closeLargest(excess, any -> true, "holds most");
+        }
       }
     }
   }
 
-  /** Whether those that are closed, or about to be, give back that many bytes. */
+  /**
+   * Closes as few connections as give back that many bytes, together with those that are closing
+   * already. If all would not be enough, it closes none and returns false.
+   */
   private boolean closeLargest(long bytes, Predicate<ConnectionMemory> among, String reason) {
-    while (true) {
-      long freed = 0;
-      ConnectionMemory largest = null;
-      for (ConnectionMemory each : holders) {
-        if (each.isEvicted()) {
-          freed += each.bytes();
-        } else if (each.bytes() > (largest == null ? 0 : largest.bytes()) && among.test(each)) {
-          largest = each;
-        }
+    record Candidate(ConnectionMemory holder, long bytes) {}
+    List<Candidate> candidates = new ArrayList<>();
+    long missing = bytes;
+    for (ConnectionMemory each : holders) {
+      long held = each.bytes();
+      if (each.isEvicted()) {
+        missing -= held;
+      } else if (held > 0 && among.test(each)) {
+        candidates.add(new Candidate(each, held));
       }
-      if (freed >= bytes || largest == null) {
-        return freed >= bytes;
-      }
-      evict(largest, reason);
     }
+    if (candidates.stream().mapToLong(Candidate::bytes).sum() < missing) {
+      return false;
+    }
+    candidates.sort(Comparator.comparingLong(Candidate::bytes));
+    while (missing > 0) {
+      Candidate largest = candidates.removeLast();
+      evict(largest.holder(), reason);
+      missing -= largest.bytes();
+    }
+    return true;
   }
 
   private void evict(ConnectionMemory holder, String reason) {

@@ -32,22 +32,18 @@ public final class ConnectionMemory {
   /** The objects that belong to one pending write. */
   private static final int WRITE_OVERHEAD_BYTES = 256;
 
-  /** A client that reads less than {@link #PROGRESS_BYTES} in this time has stalled. */
-  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  private static final int PROGRESS_BYTES = 128 * 1024;
-
   private final Channel channel;
   private final ConnectionAccount account;
   private final Reservation reservation;
   private final AtomicLong reservedReplies = new AtomicLong();
   private long written;
   private volatile long writtenCharged;
-  private long sinceProgress;
-  private volatile long progressNanos;
+  private final Progress reading;
+  private final Progress sending;
   private long received;
   private int waitingArrivals;
   private int admittedArrivals;
+  private volatile boolean paused;
   private volatile boolean ofMember;
   private volatile boolean evicted;
   private volatile boolean closed;
@@ -56,6 +52,8 @@ public final class ConnectionMemory {
     this.channel = channel;
     this.account = account;
     this.reservation = account.open();
+    this.reading = new Progress(account::nanos);
+    this.sending = new Progress(account::nanos);
   }
 
   /**
@@ -67,7 +65,7 @@ public final class ConnectionMemory {
     if (!ofMember) {
       account.add(this);
     }
-    channel.pipeline().addLast(writeMeter());
+    channel.pipeline().addFirst(progressMeter()).addLast(writeMeter());
   }
 
   private ChannelHandler writeMeter() {
@@ -86,6 +84,23 @@ public final class ConnectionMemory {
     };
   }
 
+  /**
+   * Sits next to the socket, where the small frames and records of a long reply show one by one.
+   */
+  private ChannelHandler progressMeter() {
+    return new ChannelOutboundHandlerAdapter() {
+      @Override
+      public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        ChannelPromise watched = promise;
+        if (writtenCharged > 0 && message instanceof ByteBuf buffer) {
+          int bytes = buffer.readableBytes();
+          watched = promise.unvoid().addListener(done -> reading.add(bytes));
+        }
+        var unused = context.write(message, watched);
+      }
+    };
+  }
+
   private void countWritten(long difference) {
     written += difference;
     long before = writtenCharged;
@@ -93,10 +108,8 @@ public final class ConnectionMemory {
     if (before == 0 && after == 0) {
       return;
     }
-    sinceProgress += Math.max(0, -difference);
-    if (before == 0 || sinceProgress >= PROGRESS_BYTES) {
-      sinceProgress = 0;
-      progressNanos = account.nanos();
+    if (before == 0) {
+      reading.restart();
     }
     writtenCharged = after;
     change(after - before);
@@ -186,9 +199,22 @@ public final class ConnectionMemory {
     admittedArrivals += admitted;
   }
 
-  /** Whether long messages wait for memory, and none may come. */
-  public boolean isOnlyWaiting() {
-    return waitingArrivals > 0 && admittedArrivals == 0;
+  /**
+   * Decides whether the socket is to be left unread: memory is tight, its long messages wait, and
+   * none may come. Its replies then get no credit of HTTP/2, for which the client is not to blame.
+   */
+  public boolean decidePause() {
+    boolean pause = waitingArrivals > 0 && admittedArrivals == 0 && isTight();
+    if (pause != paused) {
+      reading.restart();
+      paused = pause;
+    }
+    return pause;
+  }
+
+  /** How its long messages get on, all together. */
+  Progress sending() {
+    return sending;
   }
 
   /** Whether all connections together hold so much that none should take more than it must. */
@@ -218,7 +244,7 @@ public final class ConnectionMemory {
   }
 
   boolean isStalled() {
-    return writtenCharged > 0 && account.nanos() - progressNanos > STALL_NANOS;
+    return writtenCharged > 0 && !paused && reading.hasStalled();
   }
 
   Reservation reservation() {

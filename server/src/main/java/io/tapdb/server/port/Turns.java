@@ -13,19 +13,19 @@ import java.util.function.LongSupplier;
  */
 public final class Turns {
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-  private static final int REQUESTS_PER_CLOCK_READING = 8;
+  private static final int REQUESTS_PER_CLOCK_READING = 4;
 
   private final Channel channel;
   private final LongSupplier nanos;
   private final Queue<Runnable> waiting = new ArrayDeque<>(0);
   private boolean scheduled;
   private int requests;
+  private boolean timed;
   private long begunNanos;
 
   Turns(Channel channel, LongSupplier nanos) {
     this.channel = channel;
     this.nanos = nanos;
-    this.begunNanos = nanos.getAsLong();
   }
 
   /** Whether a request may start now; if not, it belongs into {@link #inNextTurn}. */
@@ -38,7 +38,18 @@ public final class Turns {
       return true;
     }
     requests = 0;
-    return nanos.getAsLong() - begunNanos < TURN_NANOS;
+    long now = nanos.getAsLong();
+    if (!timed) {
+      timed = true;
+      begunNanos = now;
+    }
+    return now - begunNanos < TURN_NANOS;
+  }
+
+  /** Called when the loop turns to other sockets, so a few requests at a time read no clock. */
+  public void endOfReading() {
+    requests = 0;
+    timed = false;
   }
 
   /** Runs work in a later turn, after that which waits already. */
@@ -56,12 +67,14 @@ public final class Turns {
   }
 
   private void takeTurn() {
+    timed = true;
     begunNanos = nanos.getAsLong();
     try {
       do {
         waiting.remove().run();
       } while (!waiting.isEmpty() && nanos.getAsLong() - begunNanos < TURN_NANOS);
     } finally {
+      endOfReading();
       scheduled = false;
       schedule();
     }

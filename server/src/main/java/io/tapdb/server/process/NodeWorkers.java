@@ -25,7 +25,8 @@ final class NodeWorkers implements Workers {
 
   private NodeWorkers(
       String prefix, int threads, int queue, Consumer<Throwable> onFault, NodeWorkers reserve) {
-    this.requests = new WorkerPool(prefix + "worker-", threads, MAX_GROWTH * threads, queue, onFault);
+    this.requests =
+        new WorkerPool(prefix + "worker-", threads, MAX_GROWTH * threads, queue, onFault);
     this.brief = new WorkerPool(prefix + "brief-", threads, MAX_GROWTH * threads, queue, onFault);
     this.reserve = reserve;
   }
@@ -72,7 +73,10 @@ final class NodeWorkers implements Workers {
 
   @Override
   public boolean stop() {
-    List<WorkerPool> pools = reserve == null ? List.of(requests, brief) : List.of(requests, brief, reserve.requests, reserve.brief);
+    List<WorkerPool> pools =
+        reserve == null
+            ? List.of(requests, brief)
+            : List.of(requests, brief, reserve.requests, reserve.brief);
     pools.forEach(WorkerPool::shutDown);
     return pools.stream().allMatch(WorkerPool::stop);
   }

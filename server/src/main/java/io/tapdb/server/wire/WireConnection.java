@@ -87,6 +87,12 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   }
 
   @Override
+  public void channelReadComplete(ChannelHandlerContext from) {
+    caller.turns().endOfReading();
+    from.fireChannelReadComplete();
+  }
+
+  @Override
   public void channelWritabilityChanged(ChannelHandlerContext from) {
     drain();
   }

@@ -4,6 +4,9 @@ package io.tapdb.server.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,17 +21,43 @@ class ConnectionAccountTest {
   private static final int MEGABYTE = 1 << 20;
   private static final int LIMIT = 96 * MEGABYTE;
   private static final int LONG = 15 * MEGABYTE;
+  private static final Duration STALL = Duration.ofSeconds(6);
 
   private final SmallAccount account = new SmallAccount(LIMIT);
   private final List<Socket> sockets = new ArrayList<>();
+
+  /** Keeps replies back until a flush, as the flow control of HTTP/2 does. */
+  private static final class Framing extends ChannelOutboundHandlerAdapter {
+    private final List<ChannelPromise> pending = new ArrayList<>();
+    private ChannelHandlerContext context;
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext added) {
+      context = added;
+    }
+
+    @Override
+    public void write(ChannelHandlerContext from, Object message, ChannelPromise promise) {
+      pending.add(promise);
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext from) {
+      pending.forEach(ChannelPromise::trySuccess);
+      pending.clear();
+    }
+  }
 
   private final class Socket {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Caller caller = account.callerAt(channel);
     private final ConnectionMemory memory = caller.memory();
 
+    private final Framing frames = new Framing();
+
     Socket() {
       channel.freezeTime();
+      channel.pipeline().addLast(frames);
       memory.open();
       channel.closeFuture().addListener(closed -> memory.close());
       sockets.add(this);
@@ -45,6 +74,11 @@ class ConnectionAccountTest {
 
     void write(int bytes) {
       var unused = channel.write(Unpooled.wrappedBuffer(new byte[bytes]));
+    }
+
+    /** Lets 64 KiB pass the socket, while more is left. */
+    void readALittle() {
+      var unused = frames.context.writeAndFlush(Unpooled.wrappedBuffer(new byte[64 * 1024]));
     }
 
     Arrival send(int megabytes) {
@@ -89,11 +123,51 @@ class ConnectionAccountTest {
   @Test
   void firstRepliesOfManyConnectionsAreBoundedAndGiveWayToAReader() {
     assertThat(IntStream.range(0, 30).filter(any -> new Socket().hoard())).hasSize(6);
-    pass(Duration.ofSeconds(2));
+    pass(STALL);
     assertThat(new Socket().hoard()).isTrue();
     pass(Duration.ZERO);
     assertThat(sockets).filteredOn(each -> !each.channel.isOpen()).hasSize(1);
     assertThat(account.used()).isLessThanOrEqualTo(LIMIT);
+  }
+
+  @Test
+  void aSlowReaderIsNotClosedForOthers() {
+    IntStream.range(0, 6).forEach(any -> new Socket().hoard());
+    for (int i = 0; i < 10; i++) {
+      pass(Duration.ofSeconds(3));
+      sockets.forEach(Socket::readALittle);
+    }
+    pass(Duration.ofSeconds(3));
+    assertThat(new Socket().hoard()).isFalse();
+    assertThat(sockets).noneMatch(each -> each.memory.isEvicted());
+  }
+
+  @Test
+  void nobodyIsClosedForAClientThatDoesNotReadEither() {
+    IntStream.range(0, 4).forEach(any -> new Socket().hoard());
+    pass(STALL);
+    assertThat(sockets.getFirst().hoard()).isFalse();
+    assertThat(sockets).noneMatch(each -> each.memory.isEvicted());
+  }
+
+  @Test
+  void nobodyIsClosedInVain() {
+    new Socket().write(MEGABYTE);
+    pass(STALL);
+    IntStream.range(0, 7).forEach(any -> new Socket().hoard());
+    assertThat(sockets).noneMatch(each -> each.memory.isEvicted());
+  }
+
+  @Test
+  void aClientIsNotBlamedWhileItsSocketIsNotRead() {
+    new Socket().send(40);
+    Socket waiting = new Socket();
+    waiting.hoard();
+    new Socket().hoard();
+    waiting.send(40);
+    assertThat(waiting.memory.decidePause()).isTrue();
+    account.pass(STALL);
+    assertThat(waiting.memory.isStalled()).isFalse();
   }
 
   @Test
@@ -162,6 +236,33 @@ class ConnectionAccountTest {
     pass(Duration.ofSeconds(1));
     assertThat(stalled.channel.isOpen()).isFalse();
     assertThat(busy.channel.isOpen()).isTrue();
+  }
+
+  @Test
+  void messagesThatShareASlowSocketAreNotStalled() {
+    Socket slow = new Socket();
+    slow.send(20);
+    Arrival coming = slow.send(20);
+    new Socket().send(20);
+    account.pass(STALL);
+    coming.received(MEGABYTE);
+    pass(Duration.ofSeconds(1));
+    assertThat(slow.channel.isOpen()).isTrue();
+
+    account.pass(Duration.ofMinutes(1));
+    coming.received(MEGABYTE);
+    pass(Duration.ofSeconds(1));
+    assertThat(slow.channel.isOpen()).as("the first has never moved").isFalse();
+  }
+
+  @Test
+  void requestsThatComeOneByOneNeverWaitForATurn() {
+    Turns turns = new Socket().caller.turns();
+    for (int i = 0; i < 100; i++) {
+      account.pass(Duration.ofSeconds(1));
+      assertThat(turns.mayStart()).isTrue();
+      turns.endOfReading();
+    }
   }
 
   @Test

@@ -357,7 +357,7 @@ class WireProtocolTest {
     byte[] most = Arrays.copyOf(insert, insert.length - 1_000_000);
     List<WireClient> stalled = new ArrayList<>();
     try {
-      // more than the limit for incomplete messages, which is an eighth of the heap
+      // more than the limit for incomplete messages, which is less than an eighth of the heap
       for (long sent = 0; sent <= Runtime.getRuntime().maxMemory() / 8; sent += most.length) {
         stalled.add(client());
         stalled.getLast().send(most);
