@@ -196,6 +196,21 @@ class DeletedEntriesTest {
   }
 
   @Test
+  void closingInTheMiddleOfCompactionsLosesNothing() throws IOException {
+    write(TABLE, 0, ROWS, true);
+    for (int round = 1; round <= 5; round++) {
+      write(TABLE, 0, round * 100, false);
+      Compaction running = store.compact(List.of(TABLE, OTHER, TABLE));
+      Compaction waiting = store.compact(List.of(TABLE));
+      close();
+      running.cancel();
+      waiting.cancel();
+      open();
+      assertThat(ids(false)).hasSize(ROWS - round * 100).startsWith(round * 100L);
+    }
+  }
+
+  @Test
   void indexesAndFiltersAreInTheCache() throws IOException {
     write(TABLE, 0, 10 * ROWS, true);
     assertThat(ids(false)).hasSize(10 * ROWS);
