@@ -3,7 +3,6 @@ package io.tapdb.document.collation;
 
 import com.ibm.icu.text.CollationElementIterator;
 import com.ibm.icu.text.Collator;
-import com.ibm.icu.text.Normalizer2;
 import com.ibm.icu.text.RawCollationKey;
 import com.ibm.icu.text.RuleBasedCollator;
 import com.ibm.icu.util.ULocale;
@@ -46,9 +45,6 @@ final class IcuOrder implements Comparator<Value> {
 
   /** ICU holds all elements of a string at once, and one character can expand to 18 of them. */
   private static final int MAX_ELEMENTS = 2_000_000;
-
-  /** ICU orders the combining marks after a letter in quadratic time. */
-  private static final int MAX_MARKS_IN_A_ROW = 10_000;
 
   private final RuleBasedCollator original;
   private final CollationOptions options;
@@ -163,7 +159,6 @@ final class IcuOrder implements Comparator<Value> {
   Value sortKey(Value string) {
     boolean isLong = string.length() > LONG_TEXT;
     if (isLong) {
-      checkMarks(string.string());
       checkLength(string);
     }
     RuleBasedCollator collator = isLong ? null : idle.poll();
@@ -195,25 +190,6 @@ final class IcuOrder implements Comparator<Value> {
                 + " bytes is too long to be compared with a collation; the limit is about "
                 + MAX_ELEMENTS
                 + " characters");
-      }
-    }
-  }
-
-  private void checkMarks(String text) {
-    if (original.getDecomposition() == Collator.NO_DECOMPOSITION
-        && original.getStrength() != Collator.IDENTICAL) {
-      return;
-    }
-    Normalizer2 decomposing = Normalizer2.getNFDInstance();
-    int marks = 0;
-    for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
-      marks = decomposing.hasBoundaryBefore(text.codePointAt(at)) ? 0 : marks + 1;
-      if (marks > MAX_MARKS_IN_A_ROW) {
-        throw new TapdbException(
-            ErrorCode.BAD_VALUE,
-            "a string with more than "
-                + MAX_MARKS_IN_A_ROW
-                + " combining marks in a row cannot be normalized for a collation");
       }
     }
   }

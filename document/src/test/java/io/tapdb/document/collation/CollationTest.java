@@ -219,6 +219,13 @@ class CollationTest {
     failsWith(146, "18 elements each", () -> collation.keyOf(Value.of("\ufdfa".repeat(200_000))));
   }
 
+  /** Every member must be able to compute the keys of what any release has put into an index. */
+  @Test
+  void aStringWithManyCombiningMarksHasAKey() {
+    Collation collation = of("{locale: 'en', normalization: true}");
+    assertThat(collation.keyOf(Value.of("a" + "\u0301".repeat(20_000)))).isNotEmpty();
+  }
+
   @Test
   void threadsShareACollation() {
     Collation collation = of("{locale: 'en', numericOrdering: true}");
