@@ -33,18 +33,10 @@ final class Redact implements Stage {
   }
 
   static Stage parse(Value specification, PipelineContext context) {
-    return new Redact(
-        specification,
-        context
-            .expressions()
-            .with(
-                Map.of(
-                    "KEEP",
-                    Value.of("keep"),
-                    "PRUNE",
-                    Value.of("prune"),
-                    "DESCEND",
-                    Value.of("descend"))));
+    Map<String, Value> decisions =
+        Map.of(
+            "KEEP", Value.of("keep"), "PRUNE", Value.of("prune"), "DESCEND", Value.of("descend"));
+    return new Redact(specification, context.expressions().with(decisions));
   }
 
   @Override

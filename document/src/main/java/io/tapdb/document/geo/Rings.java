@@ -53,8 +53,7 @@ final class Rings {
   }
 
   private static void checkCrossings(S2Polygon polygon) {
-    // S2 checks crossings, then depths, then all pairs of loops; a wrong depth stops it before
-    // those
+    // S2 checks crossings, then depths, then all pairs of loops, which a wrong depth prevents
     S2Error error = new S2Error();
     polygon.loop(0).setDepth(-1);
     boolean failed = polygon.findValidationError(error);

@@ -25,6 +25,8 @@ final class PcreTranslator {
   /** As in PCRE. */
   private static final int MAX_DEPTH = 250;
 
+  private static final int LONG_PATTERN = 2048;
+
   private final PatternReader text;
   private final PcreCharacterClasses sets;
   private final PcreReferences references;
@@ -38,6 +40,9 @@ final class PcreTranslator {
   private boolean hasLines;
   private boolean movesStart;
 
+  /** Java prepares the search for a literal that starts a pattern in up to quadratic time. */
+  private boolean mayStartLongLiteral;
+
   /** 0 after an item, 1 after its quantifier, 2 after the greediness modifier of the quantifier. */
   private int quantifiers;
 
@@ -47,6 +52,7 @@ final class PcreTranslator {
     this.references = new PcreReferences(text);
     this.extended = options.indexOf('x') >= 0;
     this.hasLines = options.indexOf('m') >= 0;
+    this.mayStartLongLiteral = pattern.length() > LONG_PATTERN;
   }
 
   /**
@@ -129,6 +135,14 @@ final class PcreTranslator {
         probes.alternative();
       }
       default -> {
+        if (mayStartLongLiteral && c != '^') {
+          probes.add();
+        }
+        mayStartLongLiteral = false;
+        // as in PCRE, the start or end of a word is two items, and a quantifier repeats the second
+        if (text.isAt("[[:<:]]") || text.isAt("[[:>:]]")) {
+          java.append("\\b");
+        }
         int start = java.length();
         atom(c);
         probes.item(start);
@@ -144,9 +158,9 @@ final class PcreTranslator {
       }
       case '[' -> {
         if (text.take("[[:<:]]")) {
-          java.append("\\b(?=\\w)");
+          java.append("(?=\\w)");
         } else if (text.take("[[:>:]]")) {
-          java.append("\\b(?<=\\w)");
+          java.append("(?<=\\w)");
         } else {
           sets.characterClass(java);
         }
@@ -256,6 +270,8 @@ final class PcreTranslator {
     java.append("(?").append(letters).append(end);
     if (end == ':') {
       open.push(before);
+    } else {
+      probes.setting();
     }
   }
 

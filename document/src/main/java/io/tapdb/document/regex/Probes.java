@@ -35,6 +35,11 @@ final class Probes {
     this.java = java;
   }
 
+  /** Appends a probe before the next item. */
+  void add() {
+    java.append(PROBE);
+  }
+
   /** Called after an item has been appended from this position on. */
   void item(int start) {
     if (start < java.length()) {
@@ -42,6 +47,11 @@ final class Probes {
       lastReads = !MAY_BE_EMPTY.matcher(java).region(start, java.length()).lookingAt();
       emptyStart = lastReads ? -1 : start;
     }
+  }
+
+  /** Called after options have been set; a quantifier cannot reach the item before them. */
+  void setting() {
+    emptyStart = -1;
   }
 
   /** Called before a quantifier is appended. */

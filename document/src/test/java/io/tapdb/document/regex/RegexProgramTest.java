@@ -338,6 +338,20 @@ class RegexProgramTest {
   }
 
   @Test
+  void probesLeaveQuantifiersWhereTheyAre() {
+    failsWith(51091, "after options", () -> program("^(?i)+a", ""));
+    finds("", "a.[[:<:]]? | ab c | abc");
+  }
+
+  @Test
+  void aLongPatternDoesNotStartWithItsLiteral() {
+    String literal = "a".repeat(3000);
+    assertThat(PcreTranslator.toJava("(?s)" + literal, "").java()).startsWith("(?s)(?=)");
+    assertThat(program(literal, "").find(Value.of("b" + literal))).isTrue();
+    assertThat(program(literal, "").find(Value.of("b".repeat(3001)))).isFalse();
+  }
+
+  @Test
   void malformedPatternsAreRefused() {
     failsWith(51091, "open", () -> program("(a", ""));
     failsWith(51091, "class", () -> program("[a", ""));
