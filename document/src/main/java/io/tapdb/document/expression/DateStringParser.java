@@ -20,9 +20,6 @@ final class DateStringParser {
   private static final String BETWEEN = " .,\t\n";
   private static final int NONE = -1;
 
-  /** Each part of a text is tried against all patterns. */
-  private static final int MAX_LENGTH = 1024;
-
   /**
    * The parsed date.
    *
@@ -45,9 +42,6 @@ final class DateStringParser {
 
   /** Parses a date string, or fails with what is wrong in it. */
   static Reading read(String text) {
-    if (text.length() > MAX_LENGTH) {
-      throw refused(text.substring(0, MAX_LENGTH), "longer than " + MAX_LENGTH + " characters");
-    }
     try {
       return new DateStringParser(text).read();
     } catch (DateTimeException noSuchDate) {
