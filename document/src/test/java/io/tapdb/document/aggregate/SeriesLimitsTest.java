@@ -134,7 +134,7 @@ class SeriesLimitsTest {
     failsWith(
         50,
         "window",
-        () -> fixture.run(window("$addToSet: 1, window: {range: [0, 999]}"), ROWS, linear()));
+        () -> fixture.run(window("$mergeObjects: {}, window: {range: [0, 999]}"), ROWS, linear()));
     Pipeline densify = presorted("{$densify: {field: 'n', range: {step: 1, bounds: [0, 400000]}}}");
     failsWith(50, "densify", () -> fixture.run(densify, List.of(), linear()));
   }
