@@ -22,6 +22,8 @@ import io.tapdb.engine.define.ModifyCollection;
 import io.tapdb.engine.define.RenameCollection;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.modify.TrimCapped;
+import io.tapdb.engine.query.DefinitionParsing;
+import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.request.IndexBuildListener;
 import io.tapdb.engine.write.StoppableTask;
 import io.tapdb.engine.write.Transaction;
@@ -34,17 +36,17 @@ import java.util.function.Function;
 /** All DDL operations. Thread-safe. */
 public final class CatalogChanges {
   private final Function<Namespace, DataSet> sets;
-  private final DefinitionParser parser;
+  private final Queries queries;
   private final IndexBuilds indexBuilds;
   private final EnginePorts ports;
 
   CatalogChanges(
       Function<Namespace, DataSet> sets,
-      DefinitionParser parser,
+      Queries queries,
       IndexBuilds indexBuilds,
       EnginePorts ports) {
     this.sets = sets;
-    this.parser = parser;
+    this.queries = queries;
     this.indexBuilds = indexBuilds;
     this.ports = ports;
   }
@@ -66,21 +68,21 @@ public final class CatalogChanges {
       Transaction transaction,
       Operation operation,
       WriteListener<Boolean> listener) {
-    WriteTask<Boolean> task = creation(namespace, options);
+    WriteTask<Boolean> task = creation(namespace, options, operation);
     sets.apply(namespace)
         .writer(transaction)
         .submit(new StoppableTask<>(task, operation), false, listener);
   }
 
   /** Throws what {@link #create} would fail with now; changes nothing. */
-  public void tryCreate(Namespace namespace, Doc options) {
-    tryOut(namespace, creation(namespace, options));
+  public void tryCreate(Namespace namespace, Doc options, Operation operation) {
+    tryOut(namespace, creation(namespace, options, operation));
   }
 
   /** Like {@link #create} for a collection that exists; it fails rather than write anything. */
   public void confirm(
       Namespace namespace, Doc options, Operation operation, WriteListener<Boolean> listener) {
-    WriteTask<Boolean> creation = creation(namespace, options);
+    WriteTask<Boolean> creation = creation(namespace, options, operation);
     WriteTask<Boolean> confirmation =
         view -> {
           if (view.catalog().find(namespace) == null) {
@@ -94,15 +96,20 @@ public final class CatalogChanges {
 
   /** The options of a collection as {@link #create} would store them; throws if they are wrong. */
   public Doc checkedOptions(Namespace namespace, Doc options) {
-    return new CreateCollection(namespace, options, null, parser).options();
+    return new CreateCollection(namespace, options, null, parser(Operation.UNSTOPPABLE)).options();
   }
 
   /** The checks of definitions that come from another set. */
   public StoredDefinitions stored() {
-    return new StoredDefinitions(parser);
+    return new StoredDefinitions(parser(Operation.UNSTOPPABLE));
   }
 
-  private WriteTask<Boolean> creation(Namespace namespace, Doc options) {
+  private DefinitionParser parser(Operation operation) {
+    return new DefinitionParsing(queries, operation);
+  }
+
+  private WriteTask<Boolean> creation(Namespace namespace, Doc options, Operation operation) {
+    DefinitionParser parser = parser(operation);
     return CreateView.isAsked(options)
         ? new CreateView(namespace, options, parser)
         : new CreateCollection(
@@ -119,7 +126,7 @@ public final class CatalogChanges {
 
   /** Throws what {@link #modify} would fail with now; changes nothing. */
   public void tryModify(Namespace namespace, Doc changes, Operation operation) {
-    tryOut(namespace, new ModifyCollection(namespace, changes, parser, operation));
+    tryOut(namespace, new ModifyCollection(namespace, changes, parser(operation), operation));
   }
 
   /** Throws what {@link #createIndexes} would fail with before it builds; changes nothing. */
@@ -239,7 +246,8 @@ public final class CatalogChanges {
       Namespace namespace, Doc changes, Operation operation, WriteListener<Doc> listener) {
     submit(
         namespace,
-        new ModifyCollection(namespace, fixStarts(namespace, changes), parser, operation),
+        new ModifyCollection(
+            namespace, fixStarts(namespace, changes), parser(operation), operation),
         operation,
         listener);
   }

@@ -6,7 +6,6 @@ import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.define.ReplicatedIndexBuilds;
 import io.tapdb.engine.query.Aggregations;
-import io.tapdb.engine.query.DefinitionParsing;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.request.IndexBuildListener;
 import io.tapdb.engine.store.Checkpoint;
@@ -82,8 +81,7 @@ public final class Engine implements AutoCloseable {
     this.outputs =
         new Outputs(sets, replicated, reads, aggregations, writes::context, ports.workers());
     this.indexBuilds = new IndexBuilds(ports.workers());
-    this.catalogChanges =
-        new CatalogChanges(sets, new DefinitionParsing(queries), indexBuilds, ports);
+    this.catalogChanges = new CatalogChanges(sets, queries, indexBuilds, ports);
     this.listings = new Listings(replicated, local, queries);
     this.expiry = new Expiry(replicated, local, queries);
     this.sessions = new SessionRecords(replicated);

@@ -143,11 +143,11 @@ public final class Pipeline {
   }
 
   /** The stages of this pipeline and then those of another, optimized together. */
-  public Pipeline followedBy(Pipeline rest) {
+  public Pipeline followedBy(Pipeline rest, WorkMeter meter) {
     List<Stage> both = new ArrayList<>(stages);
     both.addAll(rest.stages);
     checkSource(both);
-    return of(both);
+    return new Pipeline(PipelineOptimizer.arrange(both, meter));
   }
 
   public List<Stage> stages() {

@@ -157,6 +157,15 @@ class BoundedWorkTest {
   }
 
   @Test
+  void joiningTwoPipelinesStops() {
+    CountingOperation operation = new CountingOperation();
+    Pipeline view = parse(each(50, i -> "{$unset: 'g'}"), operation);
+    Pipeline rest = parse("{$match: {" + each(50, i -> "f" + i + ": 1") + "}}", operation);
+    operation.stop();
+    failsWith(11601, "joined", () -> view.followedBy(rest, operation.meter()));
+  }
+
+  @Test
   void aSmallRequestReachesNoCheck() {
     CountingOperation operation = new CountingOperation();
     Doc row = doc("a: [1, 2, 3], s: '" + "x".repeat(10_000) + "'");

@@ -11,19 +11,19 @@ import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.DefinitionParser;
 
 /** Parses the pipelines of views and the validators of collections. */
-public record DefinitionParsing(Queries queries) implements DefinitionParser {
+public record DefinitionParsing(Queries queries, Operation operation) implements DefinitionParser {
   @Override
   public void checkView(Doc options) {
     var unused =
         ResolvedView.parse(
             options.get(ViewEntry.PIPELINE),
-            queries.parsing(Operation.UNSTOPPABLE).withCollation(Collation.in(options)));
+            queries.parsing(operation).withCollation(Collation.in(options)));
   }
 
   @Override
   public void checkValidator(Doc options) {
     if (options.has(Validator.OPTION)) {
-      var unused = validator(options, queries.parsing(Operation.UNSTOPPABLE));
+      var unused = validator(options, queries.parsing(operation));
     }
   }
 

@@ -2,6 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.engine.catalog.Catalog;
@@ -23,8 +24,8 @@ final class JoinedViews {
    */
   record Source(Namespace collection, Pipeline view, boolean random) {
     /** The pipeline to run on the collection for one on this source. */
-    Pipeline before(Pipeline rest) {
-      return view == null ? rest : view.followedBy(rest);
+    Pipeline before(Pipeline rest, WorkMeter meter) {
+      return view == null ? rest : view.followedBy(rest, meter);
     }
   }
 

@@ -111,7 +111,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     operation.meter().step();
     JoinedViews.Source source = joined.source(collection);
     randomReads += source.random() ? 1 : 0;
-    Pipeline whole = source.before(pipeline);
+    Pipeline whole = source.before(pipeline, operation.meter());
     if (whole.hasSource()) {
       return whole.run(NONE, context);
     }

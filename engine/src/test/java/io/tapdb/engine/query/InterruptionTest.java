@@ -5,6 +5,7 @@ import static io.tapdb.document.QueryFixture.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -95,6 +96,20 @@ class InterruptionTest {
           stages,
           () ->
               readAll(engine.engine().reads().aggregate(pipeline(stages), lasting(3)), lasting(3)));
+    }
+  }
+
+  @Test
+  void theParsingOfADefinitionCanBeStopped() {
+    String costly = "{$expr: {$size: {$range: [0, 100000]}}}";
+    Namespace name = new Namespace(TestEngine.COLL.database(), "defined");
+    for (String options :
+        List.of(
+            "{validator: " + costly + "}", "{viewOn: 'c', pipeline: [{$match: " + costly + "}]}")) {
+      failsWith(
+          50,
+          options,
+          () -> engine.engine().catalogChanges().tryCreate(name, Json.parse(options), lasting(0)));
     }
   }
 

@@ -110,7 +110,8 @@ public final class CreateCommand extends Command {
           ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
           "Cannot create a view in a multi-document transaction");
     }
-    Runnable trial = () -> data.engine().catalogChanges().tryCreate(namespace, options);
+    Runnable trial =
+        () -> data.engine().catalogChanges().tryCreate(namespace, options, invocation.operation());
     Creation create = new Creation(invocation, namespace, options);
     DefinitionGate.pass(
         levels,
