@@ -28,6 +28,9 @@ public final class WorkMeter {
   private final Operation operation;
   private long work;
 
+  /** How many more checks may pass before the work counts as long; negative for any number. */
+  private int checksLeft = -1;
+
   public WorkMeter(Operation operation) {
     this.operation = operation;
   }
@@ -38,9 +41,24 @@ public final class WorkMeter {
       work += bytes;
       if (work >= BETWEEN_CHECKS) {
         work = 0;
+        if (checksLeft == 0) {
+          throw WouldBlock.INSTANCE;
+        }
+        checksLeft -= checksLeft > 0 ? 1 : 0;
         operation.checkForInterrupt();
       }
     }
+  }
+
+  /** Until {@link #removeLimit}, work beyond about that many checks throws {@link WouldBlock}. */
+  public void limit(int checks) {
+    if (operation != null) {
+      checksLeft = checks;
+    }
+  }
+
+  public void removeLimit() {
+    limit(-1);
   }
 
   /** Counts a step that may take some microseconds. */

@@ -129,7 +129,11 @@ public final class Engine implements AutoCloseable {
             catalogs,
             journal,
             new CommitLane.Environment(
-                ports.clock(), ports.workers(), ports.onFault(), settings.transactions()));
+                ports.clock(),
+                ports.workers(),
+                ports.onFault(),
+                settings.transactions(),
+                settings.writes()));
     return new DataSet(store, catalogs, lane, journal, journal instanceof LocalJournal);
   }
 

@@ -5,34 +5,38 @@ import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.Transactions;
+import io.tapdb.engine.write.WriteAccounts;
 
 /**
- * The memory budgets of an engine.
+ * The budgets and accounts of an engine. The accounts outlive it: a node opens each of its engines
+ * with the same settings.
  *
  * @param store budgets of versions in memory
  * @param transactions limits and rules of transactions
  * @param catalog the accounts of collections, indexes and views
+ * @param writes the accounts of open transactions and of what is applied
  */
 public record EngineSettings(
-    StoreSettings store, Transactions.Settings transactions, CatalogMemory catalog) {
-  /** Settings without a limit on the catalog. */
-  public EngineSettings(StoreSettings store, Transactions.Settings transactions) {
-    this(store, transactions, CatalogMemory.unlimited());
-  }
-
-  /** A copy whose catalog is charged to those accounts. */
-  public EngineSettings withCatalog(CatalogMemory accounts) {
-    return new EngineSettings(store, transactions, accounts);
-  }
-
-  /** Settings for a node with a heap of that size. */
+    StoreSettings store,
+    Transactions.Settings transactions,
+    CatalogMemory catalog,
+    WriteAccounts writes) {
+  /** Settings for an engine that is alone in a heap of that size. */
   public static EngineSettings ofHeap(long heapBytes) {
-    return ofHeap(heapBytes, TransactionRules.SOUND);
+    return ofHeap(
+        heapBytes,
+        TransactionRules.SOUND,
+        CatalogMemory.unlimited(),
+        WriteAccounts.ofHeap(heapBytes));
   }
 
-  /** Settings for a heap of that size, with other rules for transactions. */
-  public static EngineSettings ofHeap(long heapBytes, TransactionRules rules) {
+  /** Settings for the engine of a node with a heap of that size. */
+  public static EngineSettings ofHeap(
+      long heapBytes, TransactionRules rules, CatalogMemory catalog, WriteAccounts writes) {
     return new EngineSettings(
-        StoreSettings.ofHeap(heapBytes), Transactions.Settings.ofHeap(heapBytes, rules));
+        StoreSettings.ofHeap(heapBytes),
+        Transactions.Settings.ofHeap(heapBytes, rules),
+        catalog,
+        writes);
   }
 }

@@ -117,10 +117,12 @@ public final class Writes {
       boolean ordered,
       Call call,
       WriteListener<InsertResult> listener) {
-    sets.apply(namespace)
-        .writer(call.transaction())
-        .submit(
-            new Insert(namespace, documents, ordered, context(call)), call.memoryOnly(), listener);
+    DataSet set = sets.apply(namespace);
+    var environment =
+        new Insert.Environment(
+            set.writer(call.transaction()), ports.workers(), set.maxBytesAtOnce());
+    new Insert(environment, namespace, documents, ordered, context(call), listener)
+        .start(call.memoryOnly());
   }
 
   /** Updates documents. An update of many documents never runs in memory only. */

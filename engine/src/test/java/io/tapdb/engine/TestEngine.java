@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
@@ -33,6 +34,7 @@ import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.Transactions;
+import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.FinalChecks;
@@ -73,6 +75,11 @@ public final class TestEngine {
 
   /** An entry as it was logged. */
   public record Logged(OpTime opTime, byte[] entry) {}
+
+  /** Takes effect at the next {@link #restart}. */
+  public WriteAccounts accounts =
+      WriteAccounts.ofHeap(
+          1 << 30, MemoryAccount.root("transactions", 68 << 20), MemoryAccount.root("reserve", 0));
 
   public final HeapStableStore base = new HeapStableStore();
   public final List<Logged> log = new ArrayList<>();
@@ -174,7 +181,7 @@ public final class TestEngine {
     try {
       engine =
           Engine.open(
-              new EngineSettings(store, TRANSACTIONS, catalog),
+              new EngineSettings(store, TRANSACTIONS, catalog, accounts),
               new EnginePorts(
                   base,
                   new HeapSpillStore(),

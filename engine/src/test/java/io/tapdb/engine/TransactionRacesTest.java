@@ -108,7 +108,7 @@ class TransactionRacesTest {
             () -> transactions.commit(open, takesTooLong, true, noting(new ArrayList<>())))
         .isSameAs(WouldBlock.INSTANCE);
     assertThat(open.isOpen()).isFalse();
-    assertThat(transactions.heldBytes()).isZero();
+    assertThat(transactions.memory().used()).isZero();
   }
 
   private static <R> WriteListener<R> noting(List<R> answers) {
@@ -177,7 +177,7 @@ class TransactionRacesTest {
     insertMegabytes(36);
     begin();
     assertFails(ErrorCode.TRANSACTION_TOO_LARGE, () -> change("{}"));
-    assertThat(transactions.heldBytes()).isZero();
+    assertThat(transactions.memory().used()).isZero();
   }
 
   @Test

@@ -188,7 +188,7 @@ class TransactionsTest {
 
     /** After a crash, and on another member, there are the same documents. */
     private void checkCopies() {
-      assertThat(engine.engine().transactions().heldBytes()).isZero();
+      assertThat(engine.engine().transactions().memory().used()).isZero();
       TestEngine follower = new TestEngine();
       follower.follow();
       follower.apply(
@@ -253,7 +253,7 @@ class TransactionsTest {
     assertThat(bytes).isLessThan(100 << 20);
     engine.in(null).follow();
     assertThat(all).noneMatch(Transaction::isOpen);
-    assertThat(engine.engine().transactions().heldBytes()).isZero();
+    assertThat(engine.engine().transactions().memory().used()).isZero();
     assertThatThrownBy(all.getFirst()::checkOpen).isInstanceOf(TapdbException.class);
   }
 }

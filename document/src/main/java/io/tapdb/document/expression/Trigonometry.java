@@ -94,7 +94,7 @@ final class Trigonometry {
             return Value.of(ofDouble.applyAsDouble(Numbers.toDouble(x)));
           }
           // one decimal takes as long as thousands of doubles
-          variables.operation().checkForInterrupt();
+          variables.meter().checkNow();
           return Value.of(ofDecimal.apply(x.decimal128()));
         });
   }
@@ -112,7 +112,7 @@ final class Trigonometry {
     if (!Numeric.anyDecimal(y, x)) {
       return Value.of(Math.atan2(Numbers.toDouble(y), Numbers.toDouble(x)));
     }
-    variables.operation().checkForInterrupt();
+    variables.meter().checkNow();
     return Value.of(DecimalTrigonometry.atan2(signedDecimal(y), signedDecimal(x)));
   }
 

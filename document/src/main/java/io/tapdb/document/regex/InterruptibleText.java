@@ -85,7 +85,7 @@ final class InterruptibleText implements CharSequence {
   private void look() {
     if (++looks >= LOOKS_BETWEEN_CHECKS) {
       looks = 0;
-      operation.checkForInterrupt();
+      operation.meter().checkNow();
       if (++checks > maxChecks(length)) {
         throw new TapdbException(
             QueryErrorCode.REGEX_GAVE_UP,

@@ -8,6 +8,7 @@ import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.IndexKind;
+import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.index.KeySource;
 import io.tapdb.engine.index.PartialFilter;
@@ -93,8 +94,8 @@ public record IndexDefinition(
 
   private record Renamed(List<IndexField> fields, KeySource source) implements KeySource {
     @Override
-    public IndexKeys of(Doc document) {
-      return source.of(document);
+    public IndexKeys of(Doc document, KeyMeter meter) {
+      return source.of(document, meter);
     }
   }
 
@@ -108,8 +109,8 @@ public record IndexDefinition(
     }
 
     @Override
-    public IndexKeys of(Doc document) {
-      IndexKeys.Builder keys = new IndexKeys.Builder(FIELDS, collation);
+    public IndexKeys of(Doc document, KeyMeter meter) {
+      IndexKeys.Builder keys = new IndexKeys.Builder(FIELDS, collation, meter);
       keys.add(document.get("_id"));
       return keys.build(0);
     }

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.index.PartialFilter;
 import java.util.List;
 
@@ -33,20 +34,16 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
    * @throws TapdbException when the document cannot be in this index
    */
   public IndexKeys keysOf(Doc document) {
-    return keysOf(document, false);
+    return keysOf(document, KeyMeter.NONE);
   }
 
-  /**
-   * The same, perhaps with a limit on their size.
-   *
-   * @param limited false for what is committed already, perhaps by a release without that limit
-   */
-  public IndexKeys keysOf(Doc document, boolean limited) {
+  /** The same, with each key counted. */
+  public IndexKeys keysOf(Doc document, KeyMeter meter) {
     PartialFilter partial = definition.partial();
     if (partial != null && !partial.filter().matches(document)) {
       return IndexKeys.NONE;
     }
-    return limited ? definition.keys().limited(document) : definition.keys().of(document);
+    return definition.keys().of(document, meter);
   }
 
   /** Whether both versions certainly have the same keys, decided without computing them. */

@@ -12,8 +12,19 @@ import io.tapdb.engine.store.Snapshot;
  *
  * @param snapshot the data; closed with this object
  * @param catalog the catalog at the same timestamp
+ * @param writeMemory where writes that are planned on it are charged
  */
-public record ReadView(Snapshot snapshot, Catalog catalog) implements AutoCloseable {
+public record ReadView(Snapshot snapshot, Catalog catalog, WriteMemory writeMemory)
+    implements AutoCloseable {
+  public ReadView(Snapshot snapshot, Catalog catalog) {
+    this(snapshot, catalog, WriteMemory.NONE);
+  }
+
+  /** The same for planning a write; only one of the two is to be closed. */
+  public ReadView charging(WriteMemory memory) {
+    return new ReadView(snapshot, catalog, memory);
+  }
+
   public long timestamp() {
     return snapshot.timestamp();
   }

@@ -29,7 +29,7 @@ public record FillIndexes(
     UUID collection, List<Integer> tables, long afterRecordId, boolean mayFail)
     implements WriteTask<FillIndexes.Progress> {
   private static final int CHUNK_RECORDS = 500;
-  private static final int CHUNK_BYTES = 1 << 20;
+  private static final int CHUNK_BYTES = 2 << 20;
 
   /**
    * The progress of filling.
@@ -55,7 +55,7 @@ public record FillIndexes(
         fills.add(plan.beginFill(present, i));
       }
     }
-    Progress progress = collect(view, present, fills);
+    Progress progress = collect(view, present, plan, fills);
     if (progress.done()) {
       // merges the runs of keys now, rather than in the first query
       tables.forEach(table -> view.snapshot().scan(table, KeyRange.ALL, false).close());
@@ -65,7 +65,8 @@ public record FillIndexes(
     return new Planned<>(plan.build(), progress);
   }
 
-  private Progress collect(ReadView view, CollectionEntry present, List<IndexFill> fills) {
+  private Progress collect(
+      ReadView view, CollectionEntry present, PlanBuilder plan, List<IndexFill> fills) {
     long last = afterRecordId;
     int records = 0;
     long bytes = 0;
@@ -74,10 +75,7 @@ public record FillIndexes(
       while (records < CHUNK_RECORDS && bytes < CHUNK_BYTES && cursor.next()) {
         last = Tables.recordId(cursor.key());
         Doc document = new Doc(cursor.value());
-        bytes += document.length();
-        for (IndexFill fill : fills) {
-          bytes += fill.add(last, document, mayFail);
-        }
+        bytes += document.length() + plan.collect(fills, last, document, mayFail);
         records++;
       }
     }

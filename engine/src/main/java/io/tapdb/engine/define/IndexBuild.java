@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.write.CommitLane;
+import io.tapdb.engine.write.StoppableTask;
 import io.tapdb.engine.write.WriteListener;
 import java.util.List;
 import java.util.UUID;
@@ -77,7 +78,7 @@ public final class IndexBuild {
       return;
     }
     lane.submit(
-        new FillIndexes(collection, tables, recordId, true),
+        new StoppableTask<>(new FillIndexes(collection, tables, recordId, true), operation),
         false,
         WriteListener.of(
             (filled, at) -> {

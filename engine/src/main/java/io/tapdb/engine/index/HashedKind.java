@@ -77,7 +77,7 @@ public final class HashedKind implements IndexKind {
   private record Keys(List<IndexField> fields, int hashed, boolean sparse, Collation collation)
       implements KeySource {
     @Override
-    public IndexKeys of(Doc document) {
+    public IndexKeys of(Doc document, KeyMeter meter) {
       Value[] values = new Value[fields.size()];
       for (int i = 0; i < values.length; i++) {
         FieldPath path = fields.get(i).path();
@@ -94,7 +94,7 @@ public final class HashedKind implements IndexKind {
         return IndexKeys.NONE;
       }
       values[hashed] = HashedKey.inIndex(collation.comparable(values[hashed]));
-      IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation);
+      IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation, meter);
       keys.add(values);
       return keys.build(0);
     }

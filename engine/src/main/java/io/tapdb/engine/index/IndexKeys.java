@@ -3,6 +3,7 @@ package io.tapdb.engine.index;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
@@ -35,16 +36,14 @@ public record IndexKeys(List<Key> keys, long multikey) {
 
     private final List<IndexField> fields;
     private final Collation collation;
+    private final KeyMeter meter;
     private final KeyWriter writer = new KeyWriter();
     private final List<Key> keys = new ArrayList<>(1);
     private long bytes;
 
-    public Builder(List<IndexField> fields) {
-      this(fields, Collation.SIMPLE);
-    }
-
     /** A builder that applies a collation to the fields that hold their values. */
-    public Builder(List<IndexField> fields, Collation collation) {
+    public Builder(List<IndexField> fields, Collation collation, KeyMeter meter) {
+      this.meter = meter;
       this.fields = fields;
       this.collation = collation;
     }
@@ -57,7 +56,8 @@ public record IndexKeys(List<Key> keys, long multikey) {
         Collation order = field.form() == IndexField.Form.VALUE ? collation : Collation.SIMPLE;
         order.write(writer, values[i], field.descending());
       }
-      keys.add(new Key(writer.end().toByteArray(), writer.types()));
+      meter.add(writer.end().size());
+      keys.add(new Key(writer.toByteArray(), writer.types()));
       bytes += writer.size();
     }
 
@@ -89,7 +89,12 @@ public record IndexKeys(List<Key> keys, long multikey) {
     }
 
     private void removeDuplicates() {
-      keys.sort((a, b) -> Arrays.compareUnsigned(a.bytes(), b.bytes()));
+      WorkMeter work = meter.work();
+      keys.sort(
+          (a, b) -> {
+            work.count(1 + Math.min(a.bytes().length, b.bytes().length) / Long.BYTES);
+            return Arrays.compareUnsigned(a.bytes(), b.bytes());
+          });
       int kept = 0;
       for (Key key : keys) {
         if (kept == 0 || !Arrays.equals(key.bytes(), keys.get(kept - 1).bytes())) {

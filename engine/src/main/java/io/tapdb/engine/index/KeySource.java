@@ -14,12 +14,7 @@ public interface KeySource {
    *
    * @throws TapdbException when the document cannot be in this index
    */
-  IndexKeys of(Doc document);
-
-  /** The same for a document that may still be refused because its keys are too large. */
-  default IndexKeys limited(Doc document) {
-    return of(document);
-  }
+  IndexKeys of(Doc document, KeyMeter meter);
 
   /** Whether both versions certainly have the same keys, decided without computing them. */
   default boolean sameKeys(Doc before, Doc after) {

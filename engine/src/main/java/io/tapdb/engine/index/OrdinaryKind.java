@@ -44,17 +44,8 @@ public final class OrdinaryKind implements IndexKind {
   private record Keys(List<IndexField> fields, boolean sparse, Collation collation)
       implements KeySource {
     @Override
-    public IndexKeys of(Doc document) {
-      return of(document, false);
-    }
-
-    @Override
-    public IndexKeys limited(Doc document) {
-      return of(document, true);
-    }
-
-    private IndexKeys of(Doc document, boolean limited) {
-      IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation);
+    public IndexKeys of(Doc document, KeyMeter meter) {
+      IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation, meter);
       long multikey =
           FieldValues.expand(
               fields,
@@ -63,7 +54,8 @@ public final class OrdinaryKind implements IndexKind {
                 if (!sparse || !FieldValues.areMissing(values)) {
                   keys.add(values);
                 }
-                if (limited) {
+                meter.work().count(values.length);
+                if (meter.mayRefuse()) {
                   keys.checkBytes();
                 }
               });

@@ -4,6 +4,7 @@ package io.tapdb.engine.index;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
@@ -65,12 +66,12 @@ public record WildcardKeys(
   }
 
   @Override
-  public IndexKeys of(Doc document) {
+  public IndexKeys of(Doc document, KeyMeter meter) {
     Value[] values = new Value[fields.size()];
     for (int i = 0; i < values.length; i++) {
       values[i] = isOrdinary(i) ? ordinary(fields.get(i).path(), document) : Value.MIN_KEY;
     }
-    Walk walk = new Walk(values);
+    Walk walk = new Walk(values, meter);
     walk.fields("", document);
     if (walk.count == 0 && position > 0) {
       walk.keys.add(values);
@@ -92,12 +93,15 @@ public record WildcardKeys(
 
   /** Collects the keys of one document. */
   private final class Walk {
-    private final IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation);
+    private final IndexKeys.Builder keys;
+    private final WorkMeter work;
     private final Value[] values;
     private int count;
     private long multikey;
 
-    Walk(Value[] values) {
+    Walk(Value[] values, KeyMeter meter) {
+      this.keys = new IndexKeys.Builder(fields, collation, meter);
+      this.work = meter.work();
       this.values = values;
     }
 
@@ -105,6 +109,7 @@ public record WildcardKeys(
       FieldCursor field = document.fields();
       while (field.next()) {
         String name = field.name();
+        work.pass(prefix.length());
 
         // no query can name a field with a dot
         String path = name.indexOf('.') < 0 ? prefix + name : null;

@@ -74,16 +74,21 @@ final class Capped {
   boolean trim(int most) {
     KeyRange all = KeyRange.ALL;
     try (EntryCursor oldest = view.snapshot().scan(collection.recordTable(), all, false)) {
-      for (int i = 0; i < most && isOver() && oldest.next(); i++) {
+      for (int i = 0; i < most && isOver() && !plan.isFull() && oldest.next(); i++) {
         remove(Tables.recordId(oldest.key()), new Doc(oldest.value()));
       }
     }
     return isOver();
   }
 
-  private boolean isOver() {
+  boolean isOver() {
     long most = collection.cappedDocuments();
     return bytes > collection.cappedBytes() || (most > 0 && records > most);
+  }
+
+  /** A large document can displace a million small ones; later plans remove the rest of them. */
+  private boolean mustRemove() {
+    return isOver() && !plan.isOverfull();
   }
 
   private void removeOldest() {
@@ -92,12 +97,12 @@ final class Capped {
     }
     KeyRange rest = new KeyRange(Tables.recordKey(lastRemoved + 1), null);
     try (EntryCursor oldest = view.snapshot().scan(collection.recordTable(), rest, false)) {
-      while (isOver() && oldest.next()) {
+      while (mustRemove() && oldest.next()) {
         lastRemoved = Tables.recordId(oldest.key());
         remove(lastRemoved, new Doc(oldest.value()));
       }
     }
-    while (isOver() && added.size() > 1) {
+    while (mustRemove() && added.size() > 1) {
       Added oldest = added.remove();
       remove(oldest.recordId(), oldest.document());
     }

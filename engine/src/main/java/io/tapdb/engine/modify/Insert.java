@@ -13,90 +13,231 @@ import io.tapdb.engine.request.WriteError;
 import io.tapdb.engine.session.SessionState;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.StoppableTask;
+import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
+import io.tapdb.engine.write.Writer;
+import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 
-/** Inserts documents, creating the collection if necessary. */
-public final class Insert implements WriteTask<InsertResult> {
+/**
+ * Inserts documents, creating the collection if necessary. They are committed in parts, so that no
+ * plan holds much memory and no commit takes long; most requests are one part.
+ */
+public final class Insert {
+  /**
+   * The outcome of one part.
+   *
+   * @param next the document that the next part begins with; beyond the last if there is none
+   * @param overCap whether it has left too many documents in a capped collection
+   */
+  private record Part(InsertResult result, int next, boolean overCap) {}
+
+  /**
+   * Where the parts are planned and committed.
+   *
+   * @param workers where the parts after the first are planned
+   * @param maxBytesAtOnce the size of the largest write that the log takes
+   */
+  public record Environment(Writer lane, Executor workers, long maxBytesAtOnce) {}
+
+  private final Environment environment;
   private final Namespace namespace;
-  private final List<Doc> documents = new ArrayList<>();
-  private final List<WriteError> refused = new ArrayList<>();
+  private final List<Doc> given;
   private final boolean ordered;
   private final UUID newCollection;
   private final WriteContext context;
+  private final long timestamp;
+  private final WriteListener<InsertResult> listener;
+  private final List<WriteError> errors = new ArrayList<>();
+  private final List<Integer> repeated = new ArrayList<>();
+  private int inserted;
+
+  /** The first document that no committed part has dealt with. */
+  private int pending;
+
+  /** What the last part was committed at; null before the first. */
+  private OpTime last;
 
   /**
-   * Creates the request: documents get their ids here, so that they keep them however often the
-   * request is planned.
+   * An insert that has not begun.
    *
    * @param given the documents from the client
    * @param ordered whether the first failure ends it
    */
-  public Insert(Namespace namespace, List<Doc> given, boolean ordered, WriteContext context) {
+  public Insert(
+      Environment environment,
+      Namespace namespace,
+      List<Doc> given,
+      boolean ordered,
+      WriteContext context,
+      WriteListener<InsertResult> listener) {
     this.namespace = namespace;
+    this.given = given;
     this.ordered = ordered;
     this.context = context;
+    this.environment = environment;
+    this.listener = listener;
     this.newCollection = context.uuids().get();
-    long timestamp =
+    this.timestamp =
         context.validation().keepsEmptyTimestamps() ? 0 : context.updating().timestamp();
-    for (int i = 0; i < given.size(); i++) {
-      try {
-        documents.add(
-            DocumentRules.forInsert(given.get(i), context.ids(), timestamp, WriteContext.LIMITS));
-      } catch (TapdbException refusal) {
-        refused.add(new WriteError(i, refusal));
-        documents.add(null);
-        if (ordered) {
-          break;
-        }
-      }
+  }
+
+  /** Plans the first part on this thread; see {@link Writer#submit}. */
+  public void start(boolean memoryOnly) {
+    submit(new PartTask(0), memoryOnly);
+  }
+
+  private void submit(WriteTask<Part> task, boolean memoryOnly) {
+    environment.lane().submit(task, memoryOnly, WriteListener.of(this::committed, this::failed));
+  }
+
+  private void committed(Part part, OpTime at) {
+    if (hasLogged() && at.term() != last.term()) {
+      // the parts before may have been rolled back
+      listener.failed(steppedDown());
+      return;
+    }
+    last = at;
+    pending = part.next();
+    inserted += part.result().inserted();
+    errors.addAll(part.result().errors());
+    repeated.addAll(part.result().repeated());
+    if (pending >= given.size() && !part.overCap()) {
+      finish();
+      return;
+    }
+    listener.partCommitted();
+    // not on the lane, which must not wait for the disk
+    environment.workers().execute(() -> goOn(part.overCap()));
+  }
+
+  /** Whether a part is in the oplog; those of a transaction and of local data are not. */
+  private boolean hasLogged() {
+    return last != null && !last.equals(OpTime.NULL);
+  }
+
+  private void finish() {
+    listener.committed(new InsertResult(inserted, errors, repeated), last);
+  }
+
+  private void goOn(boolean overCap) {
+    try {
+      submit(overCap ? trimming(pending) : new PartTask(pending), false);
+    } catch (RuntimeException broken) {
+      failed(broken);
+    } catch (StackOverflowError deep) {
+      failed(new IllegalStateException("planning a write overflowed the stack", deep));
     }
   }
 
-  @Override
-  public Operation operation() {
-    return context.operation();
+  private WriteTask<Part> trimming(int next) {
+    return new StoppableTask<>(
+        view -> {
+          WriteTask.Planned<Boolean> trim = new TrimCapped(namespace).plan(view);
+          return new WriteTask.Planned<>(
+              trim.writes(), new Part(new InsertResult(0, List.of()), next, trim.answer()));
+        },
+        context.operation());
   }
 
-  @Override
-  public Planned<InsertResult> plan(ReadView view) {
-    PlanBuilder plan = new PlanBuilder(view);
-    List<WriteError> errors = new ArrayList<>(refused);
-    if (refused.size() == documents.size()) {
-      return new Planned<>(plan.build(), new InsertResult(0, List.copyOf(errors)));
-    }
-    SessionState session = context.session(view, plan);
-    List<Integer> repeated = session == null ? List.of() : new ArrayList<>();
-    InsertTarget target = new InsertTarget(namespace, newCollection, view, plan, context);
-    int inserted = 0;
-    for (int i = 0; i < documents.size(); i++) {
-      Doc document = documents.get(i);
-      if (document == null) {
-        continue;
+  private void failed(RuntimeException failure) {
+    if (!hasLogged() || !(failure instanceof TapdbException refused)) {
+      listener.failed(failure);
+    } else if (isLackOfRoom(refused)) {
+      // the client has to learn which documents are there
+      int end = ordered ? Math.min(pending + 1, given.size()) : given.size();
+      for (int i = pending; i < end; i++) {
+        errors.add(new WriteError(i, refused));
       }
-      try {
+      finish();
+    } else {
+      // that code would tell a client that nothing was written
+      listener.failed(refused.code() == ErrorCode.NOT_WRITABLE_PRIMARY ? steppedDown() : refused);
+    }
+  }
+
+  private static boolean isLackOfRoom(TapdbException failure) {
+    return failure.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT
+        || failure.code() == ErrorCode.OUT_OF_DISK_SPACE
+        || failure.code() == ErrorCode.TRANSACTION_TOO_LARGE;
+  }
+
+  private static TapdbException steppedDown() {
+    return new TapdbException(
+        ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
+        "only some of the documents may have been inserted: this node has stepped down meanwhile");
+  }
+
+  /** Inserts the documents from one on, as far as they fit into a plan. */
+  private final class PartTask implements WriteTask<Part> {
+    private final int first;
+
+    /** The documents with their ids, which they keep however often they are planned. */
+    private final List<Doc> prepared = new ArrayList<>();
+
+    PartTask(int first) {
+      this.first = first;
+    }
+
+    @Override
+    public Operation operation() {
+      return context.operation();
+    }
+
+    @Override
+    public Planned<Part> plan(ReadView view) {
+      PlanBuilder plan = new PlanBuilder(view);
+      SessionState session = context.session(view, plan);
+      InsertTarget target = new InsertTarget(namespace, newCollection, view, plan, context);
+      List<WriteError> refused = new ArrayList<>();
+      List<Integer> executed = new ArrayList<>();
+      int count = 0;
+      int next = first;
+      for (; next < given.size() && hasRoom(plan, given.get(next)); next++) {
         context.operation().checkForInterrupt();
-        if (session == null || isNew(session, i, plan, repeated)) {
-          target.insert(document);
+        try {
+          Doc document = prepare(next);
+          if (session == null || isNew(session, next, plan, executed)) {
+            target.insert(document);
+          }
+          count++;
+        } catch (TapdbException failure) {
+          context.operation().checkForInterrupt();
+          if (failsWholeRequest(failure)) {
+            throw failure;
+          }
+          refused.add(new WriteError(next, failure));
+          next = ordered ? given.size() : next;
         }
-        inserted++;
-      } catch (TapdbException failure) {
-        if (failsWholeRequest(failure)) {
-          throw failure;
-        }
-        if (ordered) {
-          // the others are about later documents, which are not reached
-          errors.clear();
-          errors.add(new WriteError(i, failure));
-          break;
-        }
-        errors.add(new WriteError(i, failure));
       }
+      InsertResult result = new InsertResult(count, refused, executed);
+      return new Planned<>(
+          plan.build(), new Part(result, next, count > 0 && target.isOverItsCap()));
     }
-    errors.sort((a, b) -> Integer.compare(a.index(), b.index()));
-    return new Planned<>(plan.build(), new InsertResult(inserted, List.copyOf(errors), repeated));
+
+    /** Half of what the log takes is left for deletes from a capped collection, and for frames. */
+    private boolean hasRoom(PlanBuilder plan, Doc document) {
+      return plan.bytes() == 0
+          || (!plan.isFull()
+              && plan.bytes() + document.length() <= environment.maxBytesAtOnce() / 2);
+    }
+
+    private Doc prepare(int index) {
+      if (index - first == prepared.size()) {
+        prepared.add(null);
+      }
+      if (prepared.get(index - first) == null) {
+        prepared.set(
+            index - first,
+            DocumentRules.forInsert(
+                given.get(index), context.ids(), timestamp, WriteContext.LIMITS));
+      }
+      return prepared.get(index - first);
+    }
   }
 
   /**

@@ -54,6 +54,11 @@ public final class InsertTarget {
     }
   }
 
+  /** Whether the collection is capped, and this plan could not remove enough from it. */
+  boolean isOverItsCap() {
+    return capped != null && capped.isOver();
+  }
+
   private void prepare() {
     collection = view.find(namespace);
     if (collection == null) {

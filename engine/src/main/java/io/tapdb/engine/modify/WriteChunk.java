@@ -80,6 +80,7 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
           taken = i;
           break;
         }
+        context.operation().meter().step();
         long recordId = recordIds[i];
         byte[] record = view.snapshot().record(collection.recordTable(), recordId);
         if (record == null || !query.filter().matches(new Doc(record))) {

@@ -25,7 +25,8 @@ public final class CurrentOperation implements Operation {
 
   @Override
   public void checkForInterrupt() {
-    current.checkForInterrupt();
+    // through its meter, which may limit the work
+    current.meter().checkNow();
   }
 
   @Override

@@ -215,6 +215,16 @@ public final class VersionStore implements AutoCloseable {
   }
 
   /**
+   * Like {@link #hasRoom}, for a write that leaves the last two memtables to smaller ones. While it
+   * is false, something is due to be flushed or spilled.
+   */
+  public boolean hasRoomForLarge() {
+    long due = settings.spillBytes() + settings.memtableBytes();
+    return unflushedBytes()
+        < Math.max(due, settings.maxUnflushedBytes() - 2 * settings.memtableBytes());
+  }
+
+  /**
    * Like {@link #hasRoom}, while a full disk prevents flushing and spilling. Everything must fit
    * into memory again after a restart, which may seal memtables at other entries, so room for one
    * memtable is left free.

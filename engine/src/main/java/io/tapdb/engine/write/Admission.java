@@ -65,6 +65,11 @@ final class Admission {
     return !closed && !held && hasRoom();
   }
 
+  /** Whether a large write is treated like any other, rather than set aside until a flush. */
+  boolean takesLarge() {
+    return closed || diskFull || store.hasRoomForLarge();
+  }
+
   private boolean hasRoom() {
     return diskFull ? store.hasRoomOnFullDisk() : store.hasRoom();
   }

@@ -16,9 +16,9 @@ import java.util.Set;
  * Used by the lane only, except for {@link #parked}.
  */
 final class Claims {
-  private sealed interface Claim {}
+  sealed interface Claim {}
 
-  private record ClaimedRecord(int table, long recordId) implements Claim {}
+  record ClaimedRecord(int table, long recordId) implements Claim {}
 
   private record ClaimedValue(int table, ByteBuffer prefix) implements Claim {}
 
@@ -49,7 +49,8 @@ final class Claims {
     return null;
   }
 
-  private static List<Claim> claims(WritePlan.Step step) {
+  /** The stored records that a step changes, and the unique values that it adds. */
+  static List<Claim> claims(WritePlan.Step step) {
     return switch (step) {
       case WritePlan.DocumentStep document -> {
         DocumentWrite write = document.write();

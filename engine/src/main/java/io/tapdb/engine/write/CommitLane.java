@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
@@ -21,6 +22,10 @@ import java.util.function.Consumer;
  * return ({@link LaneQueue}). While there is no room in the log or in memory ({@link Admission}),
  * nothing is processed and the plans wait; {@link #resume} must be called when there may be room
  * again.
+ *
+ * <p><b>Nothing long.</b> Writes of many documents come in parts ({@link PlanBuilder#isFull}), and
+ * costly ones are never planned here ({@link Turns}). Large ones wait aside when memory is short
+ * ({@link WaitingWrites}).
  *
  * <p>{@link WriteProcessor} commits this node's own writes, {@link EntryApplier} applies entries
  * from another node.
@@ -42,6 +47,9 @@ public final class CommitLane implements Writer {
   private final Executor planners;
   private final Consumer<Throwable> onFault;
   private final Transactions transactions;
+  private final Turns turns;
+  private final WaitingWrites waiting;
+  private final WriteAccounts accounts;
 
   /**
    * The environment of a lane.
@@ -50,19 +58,22 @@ public final class CommitLane implements Writer {
    * @param planners where large plans are recomputed and entries of others prepared
    * @param onFault called with broken invariants
    * @param transactions limits and rules of transactions
+   * @param accounts limits of memory
    */
   public record Environment(
       InstantSource clock,
       Executor planners,
       Consumer<Throwable> onFault,
-      Transactions.Settings transactions) {}
+      Transactions.Settings transactions,
+      WriteAccounts accounts) {}
 
   /** Creates a lane for a store with its catalogs and its journal; it accepts no writes yet. */
   public CommitLane(
       VersionStore store, CatalogHistory catalogs, Journal journal, Environment environment) {
     this.store = store;
     this.catalogs = catalogs;
-    this.planners = environment.planners();
+    this.planners = work -> environment.planners().execute(() -> guarded(work));
+    this.accounts = environment.accounts();
     this.onFault = environment.onFault();
     this.opTimes = new OpTimes(environment.clock(), store.published());
     TransactionRules rules = environment.transactions().rules();
@@ -70,9 +81,11 @@ public final class CommitLane implements Writer {
     this.planCommitter = new PlanCommitter(store, journal, opTimes, applier, rules);
     this.admission = new Admission(store, journal, leadership);
     this.queue = new LaneQueue(admission);
+    this.turns = new Turns(this::enqueue, planners);
+    this.waiting = new WaitingWrites(this::enqueue, store, admission, accounts.maxKeyBytes());
     this.transactions = new Transactions(this, store, catalogs, journal, environment);
     this.writeProcessor =
-        new WriteProcessor(store, catalogs, planCommitter, admission, transactions);
+        new WriteProcessor(this, store, catalogs, planCommitter, admission, planners);
     this.entryApplier = new EntryApplier(store, catalogs, applier, opTimes);
   }
 
@@ -99,27 +112,30 @@ public final class CommitLane implements Writer {
       Transaction transaction,
       WriteGate gate,
       WriteListener<R> listener) {
-    WriteTask.Planned<R> planned;
-    boolean readMuch;
+    PlanMemory memory = waiting.memoryFor(task.operation());
+    WriteJob<R> job = WriteJob.of(task, transaction, gate, memory, listener);
     try (ReadView view = view(gate)) {
       if (memoryOnly) {
         view.snapshot().memoryOnly();
       }
-      planned = task.plan(view);
-      readMuch = view.snapshot().hasReadMuch();
-      if (planned.writes().isEmpty()) {
-        listener.committed(
-            planned.answer(),
+      job.plan(view);
+      if (job.planned.writes().isEmpty()) {
+        job.committed(
             planCommitter.durabilityTarget(new OpTime(view.timestamp(), store.published().term())));
         return;
       }
     } catch (TapdbException refused) {
-      listener.failed(refused);
+      job.failed(refused);
       return;
+    } catch (PlanMemory.NoRoom shortage) {
+      task.operation().planned();
+      waiting.awaitMemory(job, shortage);
+      return;
+    } catch (RuntimeException | StackOverflowError thrown) {
+      memory.close();
+      throw thrown;
     }
     task.operation().planned();
-    WriteJob<R> job = WriteJob.of(task, transaction, gate, planned, listener);
-    job.readMuch = readMuch;
     enqueue(job);
   }
 
@@ -131,6 +147,14 @@ public final class CommitLane implements Writer {
   /** Runs some work on the lane, between two writes. */
   public void runBetweenWrites(Runnable work) {
     enqueue(new LaneItem.Errand(work));
+  }
+
+  Turns turns() {
+    return turns;
+  }
+
+  WaitingWrites waiting() {
+    return waiting;
   }
 
   /** The present gate. */
@@ -166,11 +190,12 @@ public final class CommitLane implements Writer {
    */
   public <R> void lead(long term, WriteTask<R> first, WriteListener<R> listener) {
     long ask = leadership.requestOpen();
-    WriteTask.Planned<R> planned;
+    PlanMemory memory = waiting.memoryFor(first.operation());
+    WriteJob<R> job = WriteJob.opening(WriteGate.open(term), ask, first, memory, listener);
     try (ReadView view = catalogs.readView(store.open())) {
-      planned = first.plan(view);
+      job.plan(view);
     }
-    enqueue(WriteJob.opening(WriteGate.open(term), ask, first, planned, listener));
+    enqueue(job);
   }
 
   /**
@@ -190,6 +215,7 @@ public final class CommitLane implements Writer {
 
   private void shut(WriteGate gate) {
     leadership.close(gate);
+    runBetweenWrites(waiting::resumeAnyway);
     runBetweenWrites(transactions::endOutdated);
     resume();
   }
@@ -228,7 +254,7 @@ public final class CommitLane implements Writer {
     if (entries.isEmpty()) {
       throw new IllegalArgumentException("no entries to apply");
     }
-    enqueue(new OplogBatch(entries, transactions.rules(), timer, listener));
+    enqueue(new OplogBatch(entries, transactions.rules(), accounts.reserve(), timer, listener));
   }
 
   @Override
@@ -241,11 +267,12 @@ public final class CommitLane implements Writer {
     if (queue.resume()) {
       drain();
     }
+    waiting.resume();
   }
 
-  /** Whether the lane has stopped because there is no room. */
+  /** Whether writes wait because there is no room. */
   public boolean isStalled() {
-    return queue.isStalled();
+    return queue.isStalled() || waiting.waitForFlush();
   }
 
   /**
@@ -289,6 +316,8 @@ public final class CommitLane implements Writer {
   /** Ends waiting writes whose requests have been killed. */
   public void failKilledWrites() {
     queue.failKilledWrites();
+    waiting.failKilledWrites();
+    turns.failKilledWrites();
     transactions.checkWaiting();
   }
 
@@ -305,7 +334,7 @@ public final class CommitLane implements Writer {
       while (item != null) {
         boolean done = true;
         switch (item) {
-          case WriteJob<?> job -> run(job);
+          case WriteJob<?> job -> writeProcessor.run(job);
           case TransactionStatement<?> statement -> transactions.run(statement);
           case LaneItem.Errand errand -> errand.work().run();
           case OplogBatch batch -> {
@@ -320,25 +349,6 @@ public final class CommitLane implements Writer {
     } catch (Throwable fault) {
       onFault.accept(fault);
     }
-  }
-
-  private void run(WriteJob<?> job) {
-    switch (writeProcessor.run(job)) {
-      case ENDED, PARKED -> {}
-      case LATER -> requeue(job);
-      case OUTSIDE -> planners.execute(() -> guarded(() -> planOutside(job)));
-    }
-  }
-
-  private void planOutside(WriteJob<?> job) {
-    if (writeProcessor.plan(job)) {
-      requeue(job);
-    }
-  }
-
-  private void requeue(WriteJob<?> job) {
-    job.returnClaim();
-    enqueue(job);
   }
 
   private void guarded(Runnable work) {
@@ -358,8 +368,7 @@ public final class CommitLane implements Writer {
     if (leadership.gate().isOpen()) {
       throw new IllegalStateException("a primary cannot apply entries from another node");
     }
-    return entryApplier.step(
-        batch, work -> planners.execute(() -> guarded(work)), () -> endPause(batch));
+    return entryApplier.step(batch, planners, () -> endPause(batch));
   }
 
   /** Continues on the thread that was the last to finish its part of a batch. */
@@ -380,8 +389,10 @@ public final class CommitLane implements Writer {
 
   /** Runs a task immediately without logging it; in recovery, when nothing else uses the lane. */
   public <R> R runNow(WriteTask<R> task) {
-    try (ReadView view = catalogs.readView(store.open())) {
-      WriteTask.Planned<R> planned = task.plan(view);
+    try (Reservation reserve = accounts.reserve().open();
+        ReadView view = catalogs.readView(store.open())) {
+      WriteTask.Planned<R> planned =
+          task.plan(view.charging(new AppliedMemory(reserve, accounts.maxKeyBytes())));
       RecordIdAssignment.assign(planned.writes(), store);
       planCommitter.make(planned.writes(), leadership.gate().term());
       return planned.answer();

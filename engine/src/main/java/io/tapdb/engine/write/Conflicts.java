@@ -27,8 +27,10 @@ final class Conflicts {
    * Looks for a change that the plan did not see.
    *
    * @param now the current catalog
+   * @param turn the one in which the plan was made, or null. What it covers is not looked up: after
+   *     a flush the store would report it as changed, and a slow write could never succeed
    */
-  boolean hasConflict(WritePlan plan, Catalog now) {
+  boolean hasConflict(WritePlan plan, Catalog now, Turn turn) {
     if ((plan.changesDefinitions() || plan.link() != null)
         && now.version() != plan.catalogVersion()) {
       return true;
@@ -51,11 +53,15 @@ final class Conflicts {
       }
     }
     boolean quiet = store.published().timestamp() == plan.timestamp();
-    if (!quiet && plan.session() != null && changed(plan.session(), plan)) {
+    if (!quiet
+        && plan.session() != null
+        && (turn == null || !turn.covers(plan.session()))
+        && changed(plan.session(), plan)) {
       return true;
     }
     CollectionEntry checked = null;
     for (WritePlan.Step step : plan.steps()) {
+      boolean safe = quiet || (turn != null && turn.covers(step));
       if (step instanceof WritePlan.DocumentStep document) {
         CollectionEntry collection = document.write().collection();
         if (!quiet && collection != checked && !plan.changesDefinitions()) {
@@ -64,11 +70,13 @@ final class Conflicts {
           }
           checked = collection;
         }
-        if ((!quiet && changed(document.write(), plan.timestamp()))
+        if ((!safe && changed(document.write(), plan.timestamp()))
             || hasFilledKey(document.write())) {
           return true;
         }
-      } else if (!quiet && step instanceof WritePlan.FillStep fill && changed(fill, plan, now)) {
+      } else if (!quiet
+          && step instanceof WritePlan.FillStep fill
+          && (isOutdated(fill, now) || (!safe && changed(fill, plan)))) {
         return true;
       } else if (!quiet
           && step instanceof WritePlan.RemovalStep removal
@@ -86,6 +94,13 @@ final class Conflicts {
   private static boolean isOutdated(CollectionEntry planned, Catalog now) {
     CollectionEntry present = now.find(planned.uuid());
     return present == null || present.version() != planned.version();
+  }
+
+  private static boolean isOutdated(WritePlan.FillStep fill, Catalog now) {
+    CollectionEntry collection = now.find(fill.collection().uuid());
+    return collection == null
+        || fill.index() >= collection.indexes().size()
+        || collection.indexes().get(fill.index()).table() != fill.table();
   }
 
   /** Whether others have written what a write relies on since that timestamp. */
@@ -132,13 +147,7 @@ final class Conflicts {
    * Whether keys to fill in are outdated. If the record has changed since, the write that changed
    * it has also updated the index.
    */
-  private boolean changed(WritePlan.FillStep fill, WritePlan plan, Catalog now) {
-    CollectionEntry collection = now.find(fill.collection().uuid());
-    if (collection == null
-        || fill.index() >= collection.indexes().size()
-        || collection.indexes().get(fill.index()).table() != fill.table()) {
-      return true;
-    }
+  private boolean changed(WritePlan.FillStep fill, WritePlan plan) {
     for (long recordId : fill.recordIds()) {
       if (store.recordChangedSince(fill.collection().recordTable(), recordId, plan.timestamp())) {
         return true;

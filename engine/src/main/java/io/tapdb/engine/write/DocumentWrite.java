@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.catalog.WriteMemory;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.OrdinaryKind;
 import io.tapdb.engine.store.Birth;
@@ -19,55 +21,70 @@ import java.util.List;
  * <p>A new document has no record id until it is committed, unless it comes from the log.
  */
 final class DocumentWrite {
+  /** The heap that a write needs besides its documents, its keys and its log entry. */
+  static final int WRITE_BYTES = 400;
+
+  /** What the check of a unique key needs besides a copy of its bytes. */
+  private static final int UNIQUE_BYTES = 160;
+
   private final CollectionEntry collection;
   private final Doc before;
   private Doc after;
   private final List<KeyChange> keys = new ArrayList<>();
   private final long[] multikey;
   private long recordId;
-  private int bytes;
+  private long bytes;
+  private long keyBytes = DocumentKeys.KEY_BYTES;
+  private long uniqueBytes;
   private boolean expired;
   private ParsedLogEntry passedOver;
   private long born;
 
   private DocumentWrite(
-      CollectionEntry collection, long recordId, Doc before, Doc after, boolean limited) {
+      CollectionEntry collection,
+      long recordId,
+      Doc before,
+      Doc after,
+      WriteMemory memory,
+      boolean limited) {
     this.collection = collection;
     this.before = before;
     this.after = after;
     this.multikey = new long[collection.indexes().size()];
+    this.bytes = after == null ? 0 : after.length();
+    DocumentKeys stored = new DocumentKeys(before, memory, false);
+    DocumentKeys unchecked = new DocumentKeys(before, memory, limited);
+    DocumentKeys now = new DocumentKeys(after, memory, limited);
     for (int i = 0; i < multikey.length; i++) {
-      index(i, collection.indexes().get(i), limited);
+      IndexEntry index = collection.indexes().get(i);
+      if (before == null || after == null || !index.hasSameKeys(before, after)) {
+        int first = keys.size();
+        // only a finished index is known to have admitted the old version
+        compare(i, index.building() ? unchecked : stored, now);
+        count(first, index, memory);
+      }
     }
-    bytes = after == null ? 0 : after.length();
-    for (KeyChange key : keys) {
-      bytes += key.bytes();
-    }
+    now.checkWithOtherIndexes(collection);
     if (recordId != 0) {
       assign(recordId);
     }
   }
 
-  static DocumentWrite insert(CollectionEntry collection, long recordId, Doc document) {
-    return new DocumentWrite(collection, recordId, null, document, true);
-  }
-
-  static DocumentWrite update(CollectionEntry collection, long recordId, Doc before, Doc after) {
-    return new DocumentWrite(collection, recordId, before, after, true);
-  }
-
-  static DocumentWrite delete(CollectionEntry collection, long recordId, Doc before) {
-    return new DocumentWrite(collection, recordId, before, null, true);
+  /** A write that limits may refuse; one of the versions may be null. */
+  static DocumentWrite planned(
+      CollectionEntry collection, long recordId, Doc before, Doc after, WriteMemory memory) {
+    return new DocumentWrite(collection, recordId, before, after, memory, true);
   }
 
   /** A write from the log, which no limit may refuse; one of the versions may be null. */
-  static DocumentWrite logged(CollectionEntry collection, long recordId, Doc before, Doc after) {
-    return new DocumentWrite(collection, recordId, before, after, false);
+  static DocumentWrite logged(
+      CollectionEntry collection, long recordId, Doc before, Doc after, WriteMemory memory) {
+    return new DocumentWrite(collection, recordId, before, after, memory, false);
   }
 
   /** An entry about a record of a collection in memory that this member does not hold. */
   static DocumentWrite passingOver(CollectionEntry collection, ParsedLogEntry entry) {
-    DocumentWrite nothing = logged(collection, entry.recordId(), null, null);
+    DocumentWrite nothing = logged(collection, entry.recordId(), null, null, WriteMemory.NONE);
     nothing.passedOver = entry;
     return nothing.bornIn(entry.born());
   }
@@ -78,35 +95,49 @@ final class DocumentWrite {
   }
 
   /** The same change with the index keys of another definition of the collection. */
-  DocumentWrite derivedFor(CollectionEntry present) {
-    return new DocumentWrite(present, recordId, before, after, true).bornIn(born);
+  DocumentWrite derivedFor(CollectionEntry present, WriteMemory memory) {
+    return planned(present, recordId, before, after, memory).bornIn(born);
   }
 
-  private void index(int number, IndexEntry index, boolean limited) {
-    if (before != null && after != null && index.hasSameKeys(before, after)) {
-      return;
-    }
-    List<IndexKeys.Key> old = before == null ? List.of() : oldKeys(index, limited).keys();
-    List<IndexKeys.Key> now = List.of();
-    if (after != null) {
-      IndexKeys taken = index.keysOf(after, limited);
-      now = taken.keys();
-      multikey[number] = taken.multikey() & ~index.multikey();
-    }
-    IndexKeysChange.between(old, now, index, keys);
+  private void compare(int number, DocumentKeys ofBefore, DocumentKeys ofAfter) {
+    IndexEntry index = collection.indexes().get(number);
+    IndexKeys old = before == null ? IndexKeys.NONE : oldKeys(number, ofBefore);
+    IndexKeys now = after == null ? IndexKeys.NONE : ofAfter.in(collection, number);
+    multikey[number] = now.multikey() & ~index.multikey();
+    IndexKeysChange.between(old.keys(), now.keys(), index, keys);
   }
 
-  /** Only a finished index is known to have admitted the old version. */
-  private IndexKeys oldKeys(IndexEntry index, boolean limited) {
-    if (!index.building() || index.definition().kind() instanceof OrdinaryKind) {
-      // members of older releases have this kind, and could not apply a write without old keys
-      return index.keysOf(before, limited && index.building());
-    }
+  private IndexKeys oldKeys(int number, DocumentKeys ofBefore) {
+    IndexEntry index = collection.indexes().get(number);
     try {
-      return index.keysOf(before, true);
+      return ofBefore.in(collection, number);
     } catch (TapdbException notAdmitted) {
+      // Members of older releases have the ordinary kind, and could not apply a write without old
+      // keys. No member could tell from the log that this one has run into its limit of memory.
+      if (!index.building()
+          || index.definition().kind() instanceof OrdinaryKind
+          || notAdmitted.code() == ErrorCode.TRANSACTION_TOO_LARGE_FOR_CACHE) {
+        throw notAdmitted;
+      }
+      // unless the request has been stopped
+      ofBefore.work().checkNow();
       // the build has not come to it yet, and can succeed once it is gone
       return IndexKeys.NONE;
+    }
+  }
+
+  /** Adds up the keys from that one on, which are those of one index. */
+  private void count(int first, IndexEntry index, WriteMemory memory) {
+    long size = 0;
+    for (int i = first; i < keys.size(); i++) {
+      size += keys.get(i).bytes();
+    }
+    long count = (long) keys.size() - first;
+    bytes += size;
+    keyBytes += size + count * DocumentKeys.KEY_BYTES;
+    if (index.definition().refusesDuplicates()) {
+      memory.take(size + count * UNIQUE_BYTES);
+      uniqueBytes += size + count * UNIQUE_BYTES;
     }
   }
 
@@ -174,13 +205,24 @@ final class DocumentWrite {
   }
 
   /** Approximate size of the new versions in bytes. */
-  int bytes() {
+  long bytes() {
     return bytes;
+  }
+
+  /** The heap that the keys of the record and of its indexes take; also a measure of the work. */
+  long keyBytes() {
+    return keyBytes;
+  }
+
+  /** The heap that it holds, with what it will add to the memtable. */
+  long heapBytes() {
+    long documents = (before == null ? 0L : before.length()) + (after == null ? 0 : after.length());
+    return WRITE_BYTES + documents + keyBytes + uniqueBytes;
   }
 
   /** Size in bytes of both versions and of the changed keys. */
   long handledBytes() {
-    return (long) bytes + (before == null ? 0 : before.length());
+    return bytes + (before == null ? 0 : before.length());
   }
 
   /** The change in the number of documents. */

@@ -36,6 +36,7 @@ final class EntryWrites {
     }
     DocumentWrite write = write(entry, collection);
     write.expired(entry.isExpiry());
+    view.writeMemory().keep(write.heapBytes());
     // the old primary has planned all changes of record 0 in one entry on the same version
     if (entry.recordId() != 0) {
       newest.put(new Place(collection.recordTable(), entry.recordId()), write);
@@ -51,7 +52,8 @@ final class EntryWrites {
     if (before == null && !entry.isInsert() && collection.namespace().isAdminSystem()) {
       before = before(collection.recordTable(), 0);
     }
-    return DocumentWrite.logged(collection, entry.recordId(), before, after(entry, before))
+    return DocumentWrite.logged(
+            collection, entry.recordId(), before, after(entry, before), view.writeMemory())
         .bornIn(entry.born());
   }
 

@@ -22,37 +22,34 @@ public final class IndexFill {
   private final int number;
   private final IndexEntry index;
   private final UniqueCheck unique;
-  private final MemoryRules memory;
+
   private final LongStream.Builder recordIds = LongStream.builder();
   private final List<KeyChange> uniqueKeys = new ArrayList<>();
   private final KeyRun.Builder otherKeys = new KeyRun.Builder();
   private long multikey;
+  private long keyBytes;
 
-  IndexFill(CollectionEntry collection, int number, UniqueCheck unique, MemoryRules memory) {
+  IndexFill(CollectionEntry collection, int number, UniqueCheck unique) {
     this.collection = collection;
     this.number = number;
     this.index = collection.indexes().get(number);
     this.unique = unique;
-    this.memory = memory;
   }
 
   /**
    * Adds the keys of a record.
    *
-   * @param limited whether the build may still fail because the keys are too large
-   * @return the size of the keys in bytes
+   * @return the heap that the keys take
    * @throws io.tapdb.document.TapdbException for a duplicate key
    */
-  public long add(long recordId, Doc document, boolean limited) {
-    if (limited) {
-      memory.checkFill(collection);
-    }
-    IndexKeys taken = index.keysOf(document, limited);
+  long add(long recordId, Doc document, DocumentKeys keys) {
+    IndexKeys taken = keys.in(collection, number);
     long bytes = 0;
     for (IndexKeys.Key key : taken.keys()) {
       KeyChange change = KeyChange.add(index.table(), key.bytes(), key.types(), index.unique());
       change.assign(recordId);
-      bytes += change.bytes();
+      keys.work().pass(change.bytes());
+      bytes += (index.unique() ? 2L : 1L) * (change.bytes() + DocumentKeys.KEY_BYTES);
       if (index.unique()) {
         unique.admitFill(collection, recordId, document, change);
         uniqueKeys.add(change);
@@ -62,7 +59,12 @@ public final class IndexFill {
     }
     recordIds.add(recordId);
     multikey |= taken.multikey();
+    keyBytes += bytes;
     return bytes;
+  }
+
+  CollectionEntry collection() {
+    return collection;
   }
 
   WritePlan.FillStep step() {
@@ -72,6 +74,7 @@ public final class IndexFill {
         recordIds.build().toArray(),
         uniqueKeys,
         otherKeys.build(),
-        multikey & ~index.multikey());
+        multikey & ~index.multikey(),
+        keyBytes);
   }
 }

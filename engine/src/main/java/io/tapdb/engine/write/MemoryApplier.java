@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.Trait;
+import io.tapdb.engine.catalog.WriteMemory;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
@@ -157,7 +158,8 @@ public final class MemoryApplier {
     upToDate(part)
         .forEach(
             (id, document) ->
-                applier.refill(DocumentWrite.logged(collection, id, null, document), now));
+                applier.refill(
+                    DocumentWrite.logged(collection, id, null, document, WriteMemory.NONE), now));
     HeldRecords.put(store, collection.recordTable(), part.upTo(), now);
     store.publish(now);
     need = null;

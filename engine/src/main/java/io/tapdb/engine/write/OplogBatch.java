@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.MemoryAccount;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Entries from another node on their way through the lane, split into runs that become visible at
- * once: consecutive document entries make one run, each DDL operation is one.
+ * once: consecutive document entries make one run, each DDL operation is one. A run ends early when
+ * its documents and keys take much memory, which their entries do not show; the lane then waits for
+ * room in the memtables before the next one.
  *
  * <p>Several threads compute a run in parallel, each for its own records, and one applies it in
  * order. Only the lane uses this class, except for {@link #prepare} and what it runs.
@@ -24,14 +29,22 @@ final class OplogBatch implements LaneItem {
 
   private static final int HANDS = 4;
 
+  /** How much a run may hold besides its first entry or transaction. */
+  private static final long RUN_BYTES = 32 << 20;
+
   private final List<ParsedLogEntry> entries;
   private final WriteListener<OpTime> listener;
   private final DocumentWrite[] writes;
   private final EntryTimer timer;
+  private final MemoryAccount reserve;
+
+  /** Where the run ends: before the first entry that one of the threads has left out. */
+  private final AtomicInteger end = new AtomicInteger();
 
   /** The time that each entry has taken so far; each cell is used by one thread at a time. */
   private final long[] took;
 
+  private Reservation held = Reservation.UNCOUNTED;
   private TapdbException failure;
   private int from;
   private int to;
@@ -42,10 +55,12 @@ final class OplogBatch implements LaneItem {
   OplogBatch(
       List<ParsedLogEntry> given,
       TransactionRules rules,
+      MemoryAccount reserve,
       EntryTimer timer,
       WriteListener<OpTime> listener) {
     this.entries = unfolded(given, rules);
     this.timer = timer;
+    this.reserve = reserve;
     this.took = new long[this.entries.size()];
     this.listener = listener;
     this.writes = new DocumentWrite[this.entries.size()];
@@ -124,6 +139,8 @@ final class OplogBatch implements LaneItem {
     while (to < entries.size() && !entries.get(to).standsAlone()) {
       to++;
     }
+    end.set(to);
+    held = reserve.open();
     int parts = to - from < MIN_DIVIDED ? 1 : HANDS;
     AtomicInteger working = new AtomicInteger(parts);
     for (int i = 1; i < parts; i++) {
@@ -141,23 +158,35 @@ final class OplogBatch implements LaneItem {
   }
 
   private void work(VersionStore store, CatalogHistory catalogs, int part, int parts) {
-    try (ReadView view = catalogs.readView(store.open())) {
+    AppliedMemory memory = new AppliedMemory(held, Long.MAX_VALUE);
+    // the operations of a transaction have one optime, and must stay in one run
+    int firstOfOpTime = from;
+    try (ReadView view = catalogs.readView(store.open()).charging(memory)) {
       EntryWrites worked = new EntryWrites(view);
       long begun = timer.nanos();
-      for (int i = from; i < to; i++) {
+      for (int i = from; i < end.get(); i++) {
         ParsedLogEntry entry = entries.get(i);
+        if (!entry.opTime().equals(entries.get(firstOfOpTime).opTime())) {
+          firstOfOpTime = i;
+          memory.stopAt(RUN_BYTES / parts);
+        }
         if (entry.isDocument() && (parts == 1 || entry.part(parts) == part)) {
+          memory.take(DocumentWrite.WRITE_BYTES);
           writes[i] = worked.next(entry);
           long now = timer.nanos();
           took[i] = now - begun;
           begun = now;
         }
       }
+    } catch (AppliedMemory.Enough enough) {
+      end.accumulateAndGet(firstOfOpTime, Math::min);
     }
   }
 
   /** Applies the run, and returns its last optime. */
   OpTime put(Applier applier) {
+    Arrays.fill(writes, end.get(), to, null);
+    to = end.get();
     OpTime last = OpTime.NULL;
     long begun = timer.nanos();
     for (; from < to; from++) {
@@ -179,6 +208,7 @@ final class OplogBatch implements LaneItem {
       }
     }
     applier.rememberSession(last);
+    held.close();
     return last;
   }
 }

@@ -12,10 +12,12 @@ import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.WriteMemory;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.store.CollectionTotals;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -30,14 +32,17 @@ public final class PlanBuilder {
   private static final long CHUNK_BYTES = 4 << 20;
   private static final long CHUNK_HANDLED_BYTES = 16 << 20;
 
-  /** A batch of inserts is one plan, and its keys can be far larger than its documents. */
-  private static final long MAX_INSERTED_BYTES = 256 << 20;
+  /** Some 20,000 keys, which the lane commits in some tens of milliseconds. */
+  private static final long CHUNK_KEY_BYTES = 4 << 20;
+
+  private static final long OVERFULL_KEY_BYTES = 4 * CHUNK_KEY_BYTES;
 
   private final ReadView view;
   private final Author author;
   private final WritePlan plan;
   private final UniqueCheck unique;
   private final MemoryRules memory;
+  private final WriteMemory charged;
   private Catalog catalog;
 
   /** The mark for the next document entry, or null. */
@@ -58,9 +63,10 @@ public final class PlanBuilder {
   public PlanBuilder(ReadView view, Author author) {
     this.view = view;
     this.author = author;
+    this.charged = view.writeMemory();
     this.catalog = view.catalog();
     this.plan = new WritePlan(view.timestamp(), view.catalog().version());
-    this.unique = new UniqueCheck(view.snapshot());
+    this.unique = new UniqueCheck(view.snapshot(), charged.work());
     this.memory = new MemoryRules(view);
   }
 
@@ -79,7 +85,14 @@ public final class PlanBuilder {
    * large documents log little, but hold much.
    */
   public boolean isFull() {
-    return plan.bytes() >= CHUNK_BYTES || plan.handledBytes() >= CHUNK_HANDLED_BYTES;
+    return plan.bytes() >= CHUNK_BYTES
+        || plan.handledBytes() >= CHUNK_HANDLED_BYTES
+        || plan.keyBytes() >= CHUNK_KEY_BYTES;
+  }
+
+  /** Whether even changes that had better be committed with the others must be left for later. */
+  public boolean isOverfull() {
+    return plan.keyBytes() >= OVERFULL_KEY_BYTES;
   }
 
   /**
@@ -156,22 +169,15 @@ public final class PlanBuilder {
    */
   public void insert(CollectionEntry collection, long recordId, Doc document, long born) {
     AuthorRules.checkDocument(author, catalog, collection, null, document);
-    if (plan.handledBytes() > MAX_INSERTED_BYTES) {
-      throw new TapdbException(
-          ErrorCode.CANNOT_BUILD_INDEX_KEYS,
-          "the documents of one insert and their index keys exceed "
-              + (MAX_INSERTED_BYTES >> 20)
-              + " MiB; insert fewer at once");
-    }
+
     memory.checkDocument(collection, null, document);
-    requireTimeForKeys(collection, null, document);
-    DocumentWrite write = DocumentWrite.insert(collection, recordId, document).bornIn(born);
+    DocumentWrite write = derive(collection, recordId, null, document).bornIn(born);
     unique.admit(write);
     StatementMark mark = takeMark();
     byte[] entry =
         LogEntryEncoder.insert(
             collection.namespace(), collection.uuidValue(), document, mark, born);
-    plan.add(new WritePlan.DocumentStep(write, entry, mark));
+    add(write, entry, mark);
   }
 
   /**
@@ -183,8 +189,7 @@ public final class PlanBuilder {
   public void update(CollectionEntry collection, long recordId, Doc before, Doc after, Doc diff) {
     AuthorRules.checkDocument(author, catalog, collection, before, after);
     memory.checkDocument(collection, before, after);
-    requireTimeForKeys(collection, before, after);
-    DocumentWrite write = DocumentWrite.update(collection, recordId, before, after);
+    DocumentWrite write = derive(collection, recordId, before, after);
     unique.admit(write);
     Doc change =
         diff == null
@@ -194,7 +199,7 @@ public final class PlanBuilder {
     byte[] entry =
         LogEntryEncoder.update(
             collection.namespace(), collection.uuidValue(), after.get("_id"), change, mark);
-    plan.add(new WritePlan.DocumentStep(write, entry, mark));
+    add(write, entry, mark);
   }
 
   /** Deletes a document. */
@@ -211,15 +216,38 @@ public final class PlanBuilder {
       Author by, CollectionEntry collection, long recordId, Doc before, boolean expired) {
     AuthorRules.checkDocument(by, catalog, collection, before, null);
     memory.checkDocument(collection, before, null);
-    requireTimeForKeys(collection, before, null);
-    DocumentWrite write = DocumentWrite.delete(collection, recordId, before);
+    DocumentWrite write = derive(collection, recordId, before, null);
     write.expired(expired);
     unique.admit(write);
     StatementMark mark = takeMark();
     byte[] entry =
         LogEntryEncoder.delete(
             collection.namespace(), collection.uuidValue(), before.get("_id"), mark, expired);
+    add(write, entry, mark);
+  }
+
+  /** Charges a change with its log entry, and computes its keys. */
+  private DocumentWrite derive(CollectionEntry collection, long recordId, Doc before, Doc after) {
+    requireTimeForKeys(collection, before, after);
+    requireRoomForKeys();
+    long bytes = (before == null ? 0 : before.length()) + (after == null ? 0 : 2L * after.length());
+    // gives back what a refused document has left
+    charged.keep(0);
+    charged.take(DocumentWrite.WRITE_BYTES + bytes);
+    charged.work().pass(bytes);
+    return DocumentWrite.planned(collection, recordId, before, after, charged);
+  }
+
+  private void add(DocumentWrite write, byte[] entry, StatementMark mark) {
+    charged.keep(write.heapBytes() + entry.length);
     plan.add(new WritePlan.DocumentStep(write, entry, mark));
+  }
+
+  /** Only what cannot be cut comes this far, such as a transaction that a link brings. */
+  private void requireRoomForKeys() {
+    if (isOverfull() && plan.keyBytes() > charged.maxKeyBytes()) {
+      throw Refusals.tooManyKeys("documents that are written together", charged.maxKeyBytes());
+    }
   }
 
   /** Sends a write from an event loop to a worker if it changes keys that take long to compute. */
@@ -241,6 +269,7 @@ public final class PlanBuilder {
    * @throws TapdbException if the collection was dropped, renamed or capped, or for a duplicate key
    */
   void repeat(WritePlan.DocumentStep step, boolean derives) {
+    charged.work().step();
     DocumentWrite write = step.write();
     CollectionEntry planned = write.collection();
     CollectionEntry present = catalog.find(planned.uuid());
@@ -255,7 +284,9 @@ public final class PlanBuilder {
       if (write.after() != null && !Validator.isSame(planned.options(), present.options())) {
         throw CommitTransaction.conflict("the validator of " + present.namespace() + " changed");
       }
-      write = write.derivedFor(present);
+      requireRoomForKeys();
+      write = write.derivedFor(present, charged);
+      charged.keep(write.heapBytes());
       unique.admit(write);
     } else if (lastBuildsUnique) {
       // filled keys get no new timestamp, so the statement may have missed one
@@ -288,6 +319,8 @@ public final class PlanBuilder {
 
   /** Logs everything so far as one entry, which commits a transaction. */
   public void logTogether(StatementMark mark) {
+    charged.work().pass(plan.bytes());
+    charged.keep(plan.bytes());
     plan.logTogether(mark);
   }
 
@@ -322,7 +355,32 @@ public final class PlanBuilder {
    * @param index its number in the collection
    */
   public IndexFill beginFill(CollectionEntry collection, int index) {
-    return new IndexFill(collection, index, unique, memory);
+    return new IndexFill(collection, index, unique);
+  }
+
+  /**
+   * Collects the keys of a record for indexes of its collection that are being built.
+   *
+   * @param mayFail whether the build may still fail because the keys are too large
+   * @return the heap that the keys take
+   * @throws TapdbException for a duplicate key
+   */
+  public long collect(List<IndexFill> fills, long recordId, Doc document, boolean mayFail) {
+    if (fills.isEmpty()) {
+      return 0;
+    }
+    CollectionEntry collection = fills.getFirst().collection();
+    if (mayFail) {
+      memory.checkFill(collection);
+    }
+    DocumentKeys keys = new DocumentKeys(document, charged, mayFail);
+    long bytes = 0;
+    for (IndexFill fill : fills) {
+      bytes += fill.add(recordId, document, keys);
+    }
+    keys.checkWithOtherIndexes(collection);
+    charged.keep(bytes);
+    return bytes;
   }
 
   /** Adds the keys that have been collected. */

@@ -21,6 +21,18 @@ final class Refusals {
             + " once, or give the node a larger --oplogSize");
   }
 
+  static TapdbException tooManyKeys(String whose, long maxBytes) {
+    return new TapdbException(
+        ErrorCode.TRANSACTION_TOO_LARGE_FOR_CACHE,
+        "the keys of "
+            + whose
+            + " may take at most "
+            + maxBytes
+            + " bytes of memory, each key its length and "
+            + DocumentKeys.KEY_BYTES
+            + " bytes; index fewer or shorter values, or start the members with a larger --memoryMB");
+  }
+
   static TapdbException diskFull() {
     return new TapdbException(
         ErrorCode.OUT_OF_DISK_SPACE,

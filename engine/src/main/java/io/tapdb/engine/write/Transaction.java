@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CatalogHistory;
@@ -64,6 +65,7 @@ public final class Transaction {
   private final Start start;
   private final WriteGate gate;
   private final long endMillis;
+  private final Reservation memory;
   private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
   private final List<WritePlan.Step> steps = new ArrayList<>();
   private final OwnLayer own = new OwnLayer();
@@ -78,7 +80,13 @@ public final class Transaction {
   private boolean fixed;
 
   Transaction(
-      VersionStore store, CatalogHistory catalogs, WriteGate gate, Start start, long nowMillis) {
+      VersionStore store,
+      CatalogHistory catalogs,
+      WriteGate gate,
+      Start start,
+      long nowMillis,
+      Reservation memory) {
+    this.memory = memory;
     this.store = store;
     this.catalogs = catalogs;
     this.gate = gate;
@@ -207,6 +215,13 @@ public final class Transaction {
     return heapBytes;
   }
 
+  /** Sets what is charged for the present statement; false if there is no room for it. */
+  boolean reserve(long statementBytes) {
+    long more = heapBytes + statementBytes - memory.bytes();
+    memory.shrink(Math.max(0, -more));
+    return memory.tryGrow(Math.max(0, more));
+  }
+
   /** The heap that the writes of a statement will use: every version stays until the end. */
   long heapBytesOf(WritePlan plan) {
     long size = plan.bytes();
@@ -324,6 +339,7 @@ public final class Transaction {
     synchronized (this) {
       hold.close();
     }
+    memory.close();
     start.onEnd().accept(how);
     return true;
   }

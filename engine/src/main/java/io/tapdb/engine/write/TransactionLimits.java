@@ -6,7 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CollectionEntry;
 
 /** What one transaction may contain, and how large it may become. */
-record TransactionLimits(Transactions.Settings settings, Journal journal) {
+record TransactionLimits(Transactions.Settings settings, Journal journal, long allBytes) {
   /**
    * Checks whether a transaction may contain these writes, whatever others do.
    *
@@ -31,12 +31,12 @@ record TransactionLimits(Transactions.Settings settings, Journal journal) {
               + " bytes, which this node can log at once. Actual size is "
               + size);
     }
-    if (transaction.heapBytes() + heapBytes > settings.allBytes()) {
+    if (transaction.heapBytes() + heapBytes > allBytes) {
       throw new TapdbException(
           ErrorCode.TRANSACTION_TOO_LARGE,
           "the documents that the transaction changes need more than the "
-              + settings.allBytes()
-              + " bytes of memory that transactions may hold; split it, or use a larger heap");
+              + allBytes
+              + " bytes of memory that transactions may hold; split it, or use a larger --memoryMB");
     }
   }
 

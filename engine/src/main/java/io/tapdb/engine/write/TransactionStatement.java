@@ -3,6 +3,7 @@ package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.oplog.OpTime;
 import java.util.concurrent.Executor;
@@ -20,11 +21,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class TransactionStatement<R> implements LaneItem {
   private static final int ATTEMPTS_OUTSIDE = 3;
+  private static final int ATTEMPTS_WITHOUT_WIDE_TURN = 6;
 
   private final Transactions transactions;
   private final Transaction transaction;
   private final WriteTask<R> task;
   private final WriteListener<R> listener;
+  private final PlanMemory memory;
 
   /** Set by the thread that ends it, or works on it. */
   private final AtomicBoolean taken = new AtomicBoolean();
@@ -32,7 +35,7 @@ final class TransactionStatement<R> implements LaneItem {
   private WriteTask.Planned<R> planned;
   private long comparedAt;
   private int attempts;
-  private boolean readMuch;
+  private boolean isCostly;
   private boolean timed;
   private boolean planOnLane;
   private volatile boolean waits;
@@ -47,6 +50,7 @@ final class TransactionStatement<R> implements LaneItem {
     this.transaction = transaction;
     this.task = task;
     this.listener = listener;
+    this.memory = transactions.memoryFor(task.operation());
   }
 
   Transaction transaction() {
@@ -69,13 +73,17 @@ final class TransactionStatement<R> implements LaneItem {
       if (attempts > 1) {
         transaction.renew();
       }
-      if (!make(memoryOnly)) {
+      if (!make(memoryOnly, -1)) {
         return;
       }
       same = compare(memoryOnly);
     } catch (TapdbException refused) {
       fail(refused);
       return;
+    } catch (RuntimeException | StackOverflowError thrown) {
+      memory.close();
+      transaction.reserve(0);
+      throw thrown;
     }
     task.operation().planned();
     if (same) {
@@ -90,21 +98,35 @@ final class TransactionStatement<R> implements LaneItem {
     transactions.submit(this);
   }
 
-  /** Plans the write; false if there is nothing to write, and the listener has been called. */
-  private boolean make(boolean memoryOnly) {
+  /**
+   * Plans the write; false if there is nothing to write, and the listener has been called.
+   *
+   * @param checks the limit of its work, as for {@link WorkMeter#limit}; negative for none
+   */
+  private boolean make(boolean memoryOnly, int checks) {
     transaction.checkOpen();
     try (ReadView view = transaction.view()) {
       if (memoryOnly) {
         view.snapshot().memoryOnly();
       }
-      planned = task.plan(view);
-      readMuch = view.snapshot().hasReadMuch();
+      memory.clear();
+      memory.work().limit(checks);
+      planned = task.plan(view.charging(memory));
+      memory.keep(0);
+      isCostly |= view.snapshot().hasReadMuch();
+    } catch (PlanMemory.NoRoom shortage) {
+      // it cannot wait: the writes that hold the memory may be waiting for its transaction
+      throw new TapdbException(ErrorCode.TEMPORARILY_UNAVAILABLE, shortage.getMessage());
+    } finally {
+      memory.work().removeLimit();
     }
     if (!planned.writes().isEmpty()) {
       transactions.check(planned.writes(), transaction);
       return true;
     }
     transaction.fix();
+    transaction.reserve(0);
+    memory.close();
     listener.committed(planned.answer(), OpTime.NULL);
     return false;
   }
@@ -122,7 +144,7 @@ final class TransactionStatement<R> implements LaneItem {
     } else if (attempts < ATTEMPTS_OUTSIDE) {
       begin(memoryOnly);
     } else {
-      // nothing changes while the lane plans it
+      // the lane sees to it that its documents do not change while it is planned
       planOnLane = true;
       submit();
     }
@@ -149,7 +171,7 @@ final class TransactionStatement<R> implements LaneItem {
     } catch (RuntimeException failed) {
       fail(failed);
     } catch (StackOverflowError deep) {
-      fail(new IllegalStateException("planning a write overflowed the stack", deep));
+      fail(WriteProcessor.overflow(deep));
     }
   }
 
@@ -168,18 +190,32 @@ final class TransactionStatement<R> implements LaneItem {
       return true;
     }
     planOnLane = false;
-    if ((readMuch || !plan().isSmall()) && attempts < ATTEMPTS_OUTSIDE) {
-      workers.execute(() -> guarded(() -> retry(false)));
-      return false;
+    if (!isCostly && plan().isSmall()) {
+      try {
+        return makeOnLane();
+      } catch (WouldBlock tooLong) {
+        isCostly = true;
+      } catch (RuntimeException failed) {
+        fail(failed);
+        return false;
+      } catch (StackOverflowError deep) {
+        fail(WriteProcessor.overflow(deep));
+        return false;
+      }
     }
-    boolean[] made = new boolean[1];
-    guarded(
-        () -> {
-          transaction.renew();
-          comparedAt = transaction.timestamp();
-          made[0] = make(false);
-        });
-    return made[0];
+    if (attempts < ATTEMPTS_OUTSIDE) {
+      workers.execute(() -> guarded(() -> retry(false)));
+    } else {
+      transactions.planInTurn(
+          this, attempts >= ATTEMPTS_WITHOUT_WIDE_TURN, () -> guarded(() -> begin(false)));
+    }
+    return false;
+  }
+
+  private boolean makeOnLane() {
+    transaction.renew();
+    comparedAt = transaction.timestamp();
+    return make(false, WriteProcessor.CHECKS_ON_LANE);
   }
 
   /** The timestamp of the state that its documents were last compared with. */
@@ -215,6 +251,7 @@ final class TransactionStatement<R> implements LaneItem {
 
   /** Adds the writes to the transaction, after they have been claimed. */
   void finish() {
+    memory.close();
     if (transactions.add(planned.writes(), transaction)) {
       listener.committed(planned.answer(), OpTime.NULL);
     } else {
@@ -240,6 +277,7 @@ final class TransactionStatement<R> implements LaneItem {
 
   /** Ends the statement, and with it the transaction. */
   void fail(RuntimeException why) {
+    memory.close();
     transactions.end(transaction, TransactionEnd.of(why));
     listener.failed(why);
   }

@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WouldBlock;
@@ -18,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The open transactions of a lane. What they write stays with them until the commit; the lane only
@@ -29,10 +29,9 @@ public final class Transactions {
   /**
    * Limits and rules.
    *
-   * @param allBytes the heap that all of them may use together
    * @param eachBytes the size of the largest log entry of one
    */
-  public record Settings(long allBytes, long eachBytes, TransactionRules rules) {
+  public record Settings(long eachBytes, TransactionRules rules) {
     /** Larger log entries could not be sent to other members. */
     private static final long MAX_EACH_BYTES = 48 << 20;
 
@@ -42,7 +41,7 @@ public final class Transactions {
     /** Limits for a heap of that size. */
     public static Settings ofHeap(long heapBytes, TransactionRules rules) {
       long each = Math.clamp(heapBytes / 16, MIN_EACH_BYTES, MAX_EACH_BYTES);
-      return new Settings(Math.max(heapBytes / 8, 4 * MIN_EACH_BYTES), each, rules);
+      return new Settings(each, rules);
     }
   }
 
@@ -59,7 +58,7 @@ public final class Transactions {
   /** In the order of their beginning, so that a simulated run repeats; iterated as a copy. */
   private final Set<Transaction> open = Collections.synchronizedSet(new LinkedHashSet<>());
 
-  private final AtomicLong heldBytes = new AtomicLong();
+  private final MemoryAccount memory;
 
   Transactions(
       CommitLane lane,
@@ -71,7 +70,8 @@ public final class Transactions {
     this.store = store;
     this.catalogs = catalogs;
     this.settings = environment.transactions();
-    this.limits = new TransactionLimits(settings, journal);
+    this.memory = environment.accounts().transactions();
+    this.limits = new TransactionLimits(settings, journal, memory.limit());
     this.conflicts = new Conflicts(store);
     this.clock = environment.clock();
     this.workers = environment.planners();
@@ -85,7 +85,8 @@ public final class Transactions {
   public Transaction begin(Transaction.Start start) {
     WriteGate gate = lane.gate();
     gate.check();
-    Transaction begun = new Transaction(store, catalogs, gate, start, clock.millis());
+    Transaction begun =
+        new Transaction(store, catalogs, gate, start, clock.millis(), memory.open());
     open.add(begun);
     if (lane.gate() != gate) {
       // those that were open when the gate closed have been ended already
@@ -182,9 +183,7 @@ public final class Transactions {
   private void end(Transaction transaction, TransactionEnd how, boolean byCommit) {
     if (transaction.end(how, byCommit)) {
       open.remove(transaction);
-      synchronized (transaction) {
-        heldBytes.addAndGet(-transaction.heapBytes());
-      }
+
       lane.runBetweenWrites(() -> release(transaction));
     }
   }
@@ -230,9 +229,9 @@ public final class Transactions {
     return settings.rules();
   }
 
-  /** The heap that the writes of all open transactions use. */
-  public long heldBytes() {
-    return heldBytes.get();
+  /** The account of what all open transactions have written. */
+  public MemoryAccount memory() {
+    return memory;
   }
 
   /**
@@ -258,26 +257,23 @@ public final class Transactions {
   }
 
   /**
-   * Checks whether a transaction may contain these writes.
+   * Checks whether a transaction may contain these writes, and charges them in place of those of an
+   * earlier attempt.
    *
    * @throws TapdbException when it may not, or becomes too large
    */
   void check(WritePlan plan, Transaction transaction) {
     long needed = transaction.heapBytesOf(plan);
     limits.check(plan, needed, transaction);
-    if (!hasRoom(needed) && !makeRoom(needed, transaction)) {
+    if (!transaction.reserve(needed) && !makeRoom(needed, transaction)) {
       throw new TapdbException(
           ErrorCode.TEMPORARILY_UNAVAILABLE,
           "the open transactions hold "
-              + heldBytes.get()
+              + memory.used()
               + " bytes of memory, and together they may hold "
-              + settings.allBytes()
-              + "; run the transaction again later");
+              + memory.limit()
+              + ", or less while other requests need much; run the transaction again later");
     }
-  }
-
-  private boolean hasRoom(long bytes) {
-    return heldBytes.get() + bytes <= settings.allBytes();
   }
 
   /** Ends others that have been open too long, the oldest first; false if that is not enough. */
@@ -288,10 +284,17 @@ public final class Transactions {
             .filter(each -> each != asking && each.heapBytes() > 0 && now >= each.endMillis())
             .sorted(Comparator.comparingLong(Transaction::endMillis))
             .toList();
-    for (int i = 0; i < overdue.size() && !hasRoom(bytes); i++) {
-      end(overdue.get(i), TransactionEnd.LIFETIME);
+    for (Transaction each : overdue) {
+      end(each, TransactionEnd.LIFETIME);
+      if (asking.reserve(bytes)) {
+        return true;
+      }
     }
-    return hasRoom(bytes);
+    return false;
+  }
+
+  PlanMemory memoryFor(Operation operation) {
+    return lane.waiting().memoryFor(operation);
   }
 
   void submit(TransactionStatement<?> statement) {
@@ -304,9 +307,9 @@ public final class Transactions {
       if (!transaction.isOpen()) {
         return false;
       }
-      long before = transaction.heapBytes();
+
       transaction.add(plan);
-      heldBytes.addAndGet(transaction.heapBytes() - before);
+
       return true;
     }
   }
@@ -328,18 +331,10 @@ public final class Transactions {
           transaction.gate() == lane.gate() ? transaction.ended() : WriteGate.replacedError());
       return;
     }
-    if (!statement.prepare(workers)) {
+    if (!statement.prepare(workers) || meetsOthers(statement)) {
       return;
     }
-    Transaction holder = holder(statement.plan(), transaction);
-    if (holder != null) {
-      if (statement.mayWait()) {
-        claims.await(holder, statement);
-        statement.park();
-      } else {
-        statement.fail(TransactionStatement.conflict());
-      }
-    } else if (hasChanged(statement.plan(), statement.comparedAt())) {
+    if (hasChanged(statement.plan(), statement.comparedAt())) {
       workers.execute(statement::compareAgain);
     } else {
       claims.add(statement.plan(), transaction);
@@ -348,6 +343,33 @@ public final class Transactions {
       } else {
         workers.execute(statement::finish);
       }
+    }
+  }
+
+  /** Makes a statement wait, or fails it, if another transaction or a turn has its documents. */
+  private boolean meetsOthers(TransactionStatement<?> statement) {
+    Transaction holder = holder(statement.plan(), statement.transaction());
+    Turn turn = holder == null ? lane.turns().inTheWayOf(statement, statement.plan()) : null;
+    if (holder == null && turn == null) {
+      return false;
+    }
+    if (!statement.mayWait()) {
+      statement.fail(TransactionStatement.conflict());
+      return true;
+    }
+    if (holder != null) {
+      claims.await(holder, statement);
+    } else {
+      lane.turns().await(turn, statement);
+    }
+    statement.park();
+    return true;
+  }
+
+  /** Has a worker plan a statement again while others keep off its documents; see {@link Turn}. */
+  void planInTurn(TransactionStatement<?> statement, boolean wide, Runnable planning) {
+    if (!meetsOthers(statement)) {
+      lane.turns().begin(new Turn(statement, statement.plan(), wide), planning);
     }
   }
 

@@ -3,6 +3,7 @@ package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.KeyReader;
@@ -27,10 +28,12 @@ final class UniqueCheck {
   private record Taken(int table, ByteBuffer prefix) {}
 
   private final Snapshot snapshot;
+  private final WorkMeter work;
   private final Set<Taken> added = new HashSet<>();
   private final Set<Taken> removed = new HashSet<>();
 
-  UniqueCheck(Snapshot snapshot) {
+  UniqueCheck(Snapshot snapshot, WorkMeter work) {
+    this.work = work;
     this.snapshot = snapshot;
   }
 
@@ -48,6 +51,7 @@ final class UniqueCheck {
     }
     // a refused write removes nothing; one write never removes and adds the same key
     for (KeyChange key : write.keys()) {
+      work.count(write.collection().indexes().size());
       if (key.value() == null && holds(write.collection(), key)) {
         Taken gone = taken(key);
         added.remove(gone);
@@ -69,19 +73,20 @@ final class UniqueCheck {
   }
 
   /**
-   * Whether the record has that key and can release it. In a unique index being built it may have
-   * none yet, and the same key may belong to another record.
+   * Whether the record has that key as a unique one and can release it. In a unique index being
+   * built it may have none yet, and the same key may belong to another record.
    */
   private boolean holds(CollectionEntry collection, KeyChange key) {
     for (IndexEntry index : collection.indexes()) {
-      if (index.table() == key.table() && index.building() && index.unique()) {
-        return snapshot.hasPrefix(key.table(), key.key());
+      if (index.table() == key.table() && index.definition().refusesDuplicates()) {
+        return !(index.building() && index.unique()) || snapshot.hasPrefix(key.table(), key.key());
       }
     }
-    return true;
+    return false;
   }
 
-  private static Taken taken(KeyChange key) {
+  private Taken taken(KeyChange key) {
+    work.step();
     return new Taken(key.table(), ByteBuffer.wrap(key.prefix()));
   }
 

@@ -2,12 +2,15 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.oplog.OpTime;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A plan on its way through the lane. */
 final class WriteJob<R> implements LaneItem {
   final WriteTask<R> task;
-  final WriteListener<R> listener;
+  private final WriteListener<R> listener;
+  final PlanMemory memory;
 
   /** The gate that admitted it; for a job that begins a term, the one it will open. */
   final WriteGate gate;
@@ -20,10 +23,16 @@ final class WriteJob<R> implements LaneItem {
 
   WriteTask.Planned<R> planned;
 
-  /** Whether planning took many reads. */
-  boolean readMuch;
+  /** Whether planning has read or computed too much to be repeated on the lane. */
+  boolean isCostly;
 
   int attempts;
+
+  /** How often it was set aside until a flush. */
+  int flushes;
+
+  /** The turn in which its plan was made, or null. */
+  Turn turn;
 
   /** Whether it has to be planned again in any case. */
   boolean outdated;
@@ -36,18 +45,18 @@ final class WriteJob<R> implements LaneItem {
       Transaction transaction,
       WriteGate gate,
       long ask,
-      WriteTask.Planned<R> planned,
+      PlanMemory memory,
       WriteListener<R> end) {
     this.task = task;
     this.transaction = transaction;
     this.gate = gate;
     this.openRequest = ask;
-    this.planned = planned;
+    this.memory = memory;
     this.listener = end;
   }
 
   /**
-   * A job.
+   * A job that has no plan yet.
    *
    * @param transaction the one that it commits, or null
    */
@@ -55,19 +64,42 @@ final class WriteJob<R> implements LaneItem {
       WriteTask<R> task,
       Transaction transaction,
       WriteGate gate,
-      WriteTask.Planned<R> planned,
+      PlanMemory memory,
       WriteListener<R> listener) {
-    return new WriteJob<>(task, transaction, gate, 0, planned, listener);
+    return new WriteJob<>(task, transaction, gate, 0, memory, listener);
   }
 
   /** The first job of a term. */
   static <R> WriteJob<R> opening(
-      WriteGate gate,
-      long ask,
-      WriteTask<R> task,
-      WriteTask.Planned<R> planned,
-      WriteListener<R> listener) {
-    return new WriteJob<>(task, null, gate, ask, planned, listener);
+      WriteGate gate, long ask, WriteTask<R> task, PlanMemory memory, WriteListener<R> listener) {
+    return new WriteJob<>(task, null, gate, ask, memory, listener);
+  }
+
+  /** Plans it on that view, in place of the plan that it had. */
+  void plan(ReadView view) {
+    memory.clear();
+    planned = task.plan(view.charging(memory));
+    memory.keep(0);
+    isCostly |= view.snapshot().hasReadMuch();
+    outdated = false;
+  }
+
+  /** Frees a plan that is of no use, until a worker makes the next. */
+  void discardPlan() {
+    planned = new WriteTask.Planned<>(new WritePlan(0, 0), null);
+    memory.clear();
+    isCostly = true;
+    outdated = true;
+  }
+
+  void committed(OpTime at) {
+    memory.close();
+    listener.committed(planned.answer(), at);
+  }
+
+  void failed(RuntimeException why) {
+    memory.close();
+    listener.failed(why);
   }
 
   /** Whether it opens the gate it goes through. */
@@ -94,7 +126,7 @@ final class WriteJob<R> implements LaneItem {
       task.operation().checkForInterrupt();
     } catch (TapdbException stopped) {
       if (claim()) {
-        listener.failed(stopped);
+        failed(stopped);
       }
     }
   }

@@ -20,7 +20,10 @@ public interface WriteListener<R> {
    */
   void committed(R answer, OpTime at);
 
-  /** Nothing was written. */
+  /** A part of the write has been committed, and stays even if the rest fails. */
+  default void partCommitted() {}
+
+  /** Nothing was written, except for the parts that have been reported. */
   void failed(RuntimeException failure);
 
   /** A listener made of two callbacks. */

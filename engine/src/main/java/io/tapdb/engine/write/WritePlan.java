@@ -46,6 +46,7 @@ public final class WritePlan {
    * Keys of existing records for an index that is being built; each member fills its own indexes.
    *
    * @param index its number in the collection
+   * @param keyBytes the heap that the keys take
    */
   @SuppressWarnings("ArrayRecordComponent")
   record FillStep(
@@ -54,7 +55,8 @@ public final class WritePlan {
       long[] recordIds,
       List<KeyChange> uniqueKeys,
       KeyRun otherKeys,
-      long multikey)
+      long multikey,
+      long keyBytes)
       implements Step {
     @Override
     public byte[] entry() {
@@ -76,6 +78,7 @@ public final class WritePlan {
 
   private static final int SMALL_BYTES = 64 * 1024;
   private static final int SMALL_STEPS = 8;
+  private static final int LARGE_BYTES = 1 << 20;
 
   private final long timestamp;
   private final long catalogVersion;
@@ -91,6 +94,9 @@ public final class WritePlan {
 
   /** Size in bytes of the documents and index keys read or created. */
   private long handled;
+
+  /** The heap that its keys take; see {@link DocumentWrite#keyBytes}. */
+  private long keyBytes;
 
   private boolean definitions;
 
@@ -109,8 +115,12 @@ public final class WritePlan {
     definitions |= step instanceof DefinitionStep;
     if (step instanceof DocumentStep document) {
       handled += document.write().handledBytes();
+      keyBytes += document.write().keyBytes();
     }
-    filled += step instanceof FillStep fill ? fill.recordIds().length : 0;
+    if (step instanceof FillStep fill) {
+      filled += fill.recordIds().length;
+      keyBytes += fill.keyBytes();
+    }
   }
 
   /** Logs all steps as one entry, which commits a transaction. */
@@ -240,8 +250,19 @@ public final class WritePlan {
     return handled;
   }
 
+  long keyBytes() {
+    return keyBytes;
+  }
+
+  /** Whether it adds so much to the memtable that it gives way to others when room is short. */
+  boolean isLarge() {
+    return handled + keyBytes >= LARGE_BYTES;
+  }
+
   /** Whether planning is so cheap that the lane may repeat it. */
   boolean isSmall() {
-    return steps.size() + filled <= SMALL_STEPS && bytes <= SMALL_BYTES && handled <= SMALL_BYTES;
+    return steps.size() + filled <= SMALL_STEPS
+        && bytes <= SMALL_BYTES
+        && handled + keyBytes <= SMALL_BYTES;
   }
 }

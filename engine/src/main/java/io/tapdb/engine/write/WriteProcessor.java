@@ -2,141 +2,211 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
+import java.util.concurrent.Executor;
 
 /**
- * Commits the writes of this node one at a time. Used by the lane only, except for {@link #plan}.
+ * Commits the writes of this node one at a time. Used by the lane only.
  *
  * <p>A plan that is no longer valid is made again: a small one immediately, on the lane, where
- * nothing can interfere; a large one first outside the lane, and on it only after repeated
- * conflicts.
+ * nothing can interfere, as long as that takes a few milliseconds; any other on a worker, and after
+ * repeated conflicts in a {@link Turn}.
  */
 final class WriteProcessor {
-  private static final int ATTEMPTS_OUTSIDE = 5;
+  /** How long a plan on the lane may take, in the checks of a {@link WorkMeter}. */
+  static final int CHECKS_ON_LANE = 4;
 
-  /** The outcome of one attempt. */
-  enum Outcome {
-    /** It was committed or has failed; its listener has been called. */
-    ENDED,
-    /** It has grown, and there is no room now: it must be submitted again. */
-    LATER,
-    /** It must be planned again outside the lane, and then submitted again. */
-    OUTSIDE,
-    /** It waits for the end of a transaction. */
-    PARKED
-  }
+  private static final int ATTEMPTS_WITHOUT_TURN = 1;
+  private static final int ATTEMPTS_WITHOUT_WIDE_TURN = 5;
 
+  private final CommitLane lane;
   private final VersionStore store;
   private final CatalogHistory catalogs;
   private final PlanCommitter commits;
   private final Admission admission;
   private final Conflicts conflicts;
   private final Transactions transactions;
+  private final Turns turns;
+  private final WaitingWrites waiting;
+  private final Executor planners;
 
   WriteProcessor(
+      CommitLane lane,
       VersionStore store,
       CatalogHistory catalogs,
       PlanCommitter commits,
       Admission admission,
-      Transactions transactions) {
-    this.transactions = transactions;
+      Executor planners) {
+    this.lane = lane;
+    this.transactions = lane.transactions();
+    this.turns = lane.turns();
+    this.waiting = lane.waiting();
     this.store = store;
     this.catalogs = catalogs;
     this.commits = commits;
     this.admission = admission;
+    this.planners = planners;
     this.conflicts = new Conflicts(store);
   }
 
-  /** Commits the write at the head of the queue. */
-  <R> Outcome run(WriteJob<R> job) {
+  /** Commits the write at the head of the queue, fails it, or sees to it that it comes again. */
+  void run(WriteJob<?> job) {
     if (!job.claim()) {
-      return Outcome.ENDED;
+      return;
     }
     TapdbException refusal = admission.refusal(job);
     if (refusal != null) {
-      return fail(job, refusal);
-    }
-    if (!admission.open(job)) {
-      return fail(job, WriteGate.replacedError());
-    }
-    if (job.outdated || conflicts.hasConflict(job.planned.writes(), catalogs.newest())) {
-      job.outdated = false;
-      return runAgain(job);
-    }
-    return make(job);
-  }
-
-  private static Outcome fail(WriteJob<?> job, TapdbException why) {
-    job.listener.failed(why);
-    return Outcome.ENDED;
-  }
-
-  private <R> Outcome make(WriteJob<R> job) {
-    Transaction holder = transactions.holderFor(job);
-    if (holder != null) {
-      if (job.transaction != null) {
-        // in a unique index that is newer than its statements; what holds claims never waits
-        return fail(job, TransactionStatement.conflict());
+      job.failed(refusal);
+    } else if (!admission.open(job)) {
+      job.failed(WriteGate.replacedError());
+    } else if (!waiting.awaitsFlush(job)) {
+      if (job.outdated
+          || conflicts.hasConflict(job.planned.writes(), catalogs.newest(), job.turn)) {
+        runAgain(job);
+      } else {
+        make(job);
       }
-      transactions.await(holder, job);
-      job.task.blocked();
-      job.outdated = true;
-      job.returnClaim();
-      return Outcome.PARKED;
+    }
+  }
+
+  private void make(WriteJob<?> job) {
+    if (meetsTransaction(job) || meetsTurn(job)) {
+      return;
     }
     try {
       RecordIdAssignment.assign(job.planned.writes(), store);
     } catch (TapdbException unsound) {
-      return fail(job, unsound);
+      job.failed(unsound);
+      return;
     }
     OpTime last = commits.make(job.planned.writes(), job.gate.term());
     OpTime awaited;
     try {
       awaited = commits.durabilityTarget(last);
     } catch (TapdbException notDurable) {
-      return fail(job, notDurable);
+      job.failed(notDurable);
+      return;
     }
-    job.listener.committed(job.planned.answer(), awaited);
-    return Outcome.ENDED;
+    job.committed(awaited);
   }
 
-  private <R> Outcome runAgain(WriteJob<R> job) {
-    job.attempts++;
-    boolean small = !job.readMuch && job.planned.writes().isSmall();
-    if (!small && job.attempts <= ATTEMPTS_OUTSIDE) {
-      return Outcome.OUTSIDE;
+  /** Makes a job wait if a transaction has written what it writes. */
+  private boolean meetsTransaction(WriteJob<?> job) {
+    Transaction holder = transactions.holderFor(job);
+    if (holder == null) {
+      return false;
     }
-    if (!plan(job)) {
-      return Outcome.ENDED;
+    if (job.transaction != null) {
+      // in a unique index that is newer than its statements; two must not wait for each other
+      job.failed(TransactionStatement.conflict());
+      return true;
     }
-    // it may have grown
-    Journal.Room room = admission.room(job);
-    if (room == Journal.Room.LATER) {
-      return Outcome.LATER;
+    transactions.await(holder, job);
+    job.task.blocked();
+    job.outdated = true;
+    job.returnClaim();
+    return true;
+  }
+
+  /** Makes a job wait if another one has a turn for what it writes. */
+  private boolean meetsTurn(WriteJob<?> job) {
+    Turn turn = turns.inTheWayOf(job, job.planned.writes());
+    if (turn != null) {
+      turns.await(turn, job);
+      job.returnClaim();
     }
-    TapdbException refusal = admission.refusal(job, room);
-    return refusal == null ? make(job) : fail(job, refusal);
+    return turn != null;
+  }
+
+  private void runAgain(WriteJob<?> job) {
+    job.outdated = true;
+    if (job.isCostly || !job.planned.writes().isSmall()) {
+      runOnWorker(job);
+    } else if (planOnLane(job)) {
+      // it may have grown
+      Journal.Room room = admission.room(job);
+      TapdbException refusal = admission.refusal(job, room);
+      if (room == Journal.Room.LATER) {
+        requeue(job);
+      } else if (refusal != null) {
+        job.failed(refusal);
+      } else {
+        make(job);
+      }
+    }
+  }
+
+  /** Plans a job again; false if it has failed, waits, or has been passed to a worker. */
+  private boolean planOnLane(WriteJob<?> job) {
+    RuntimeException failure;
+    job.memory.work().limit(CHECKS_ON_LANE);
+    try {
+      failure = plan(job);
+    } finally {
+      job.memory.work().removeLimit();
+    }
+    if (failure instanceof WouldBlock) {
+      job.isCostly = true;
+      runOnWorker(job);
+    } else if (failure != null) {
+      fail(job, failure);
+    }
+    return failure == null;
+  }
+
+  private void runOnWorker(WriteJob<?> job) {
+    if (job.attempts < ATTEMPTS_WITHOUT_TURN) {
+      job.attempts++;
+      planners.execute(() -> planOnWorker(job));
+    } else if (!meetsTurn(job) && (job.transaction != null || !meetsTransaction(job))) {
+      job.turn = new Turn(job, job.planned.writes(), job.attempts++ >= ATTEMPTS_WITHOUT_WIDE_TURN);
+      turns.begin(job.turn, () -> planOnWorker(job));
+    }
+  }
+
+  private void planOnWorker(WriteJob<?> job) {
+    job.discardPlan();
+    RuntimeException failure = plan(job);
+    if (failure == null) {
+      requeue(job);
+    } else {
+      fail(job, failure);
+    }
+  }
+
+  private void requeue(WriteJob<?> job) {
+    job.returnClaim();
+    lane.enqueue(job);
+  }
+
+  private void fail(WriteJob<?> job, RuntimeException failure) {
+    if (failure instanceof PlanMemory.NoRoom shortage) {
+      waiting.awaitMemory(job, shortage);
+    } else {
+      job.failed(failure);
+    }
   }
 
   /**
-   * Plans a job again; false if that failed. Planning changes nothing, so any exception concerns
-   * only this write.
+   * Plans a job again, and returns why that failed, or null. Planning changes nothing, so any
+   * exception concerns only this write.
    */
-  <R> boolean plan(WriteJob<R> job) {
-    RuntimeException failure;
+  private RuntimeException plan(WriteJob<?> job) {
     try (ReadView view = catalogs.readView(store.open())) {
-      job.planned = job.task.plan(view);
-      job.readMuch = view.snapshot().hasReadMuch();
-      return true;
+      job.plan(view);
+      return null;
     } catch (RuntimeException failed) {
-      failure = failed;
+      return failed;
     } catch (StackOverflowError deep) {
-      failure = new IllegalStateException("planning a write overflowed the stack", deep);
+      return overflow(deep);
     }
-    job.listener.failed(failure);
-    return false;
+  }
+
+  static RuntimeException overflow(StackOverflowError deep) {
+    return new IllegalStateException("planning a write overflowed the stack", deep);
   }
 }

@@ -12,7 +12,6 @@ import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.catalog.IndexEntry;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Documents whose index keys are far larger than they are. */
@@ -53,14 +52,6 @@ class KeyLimitsTest {
   void whatIsCommittedKeepsItsKeysWhateverTheirSize() {
     assertThat(IndexEntry.of(Json.parse(INDEX), 1, false).keysOf(withKeys(1, 70)).keys())
         .hasSize(70);
-  }
-
-  @Test
-  @Tag("soak")
-  void aBatchOfInsertsEndsWhenItsKeysAreTooLarge() {
-    engine.createIndex(INDEX);
-    List<Doc> batch = IntStream.range(0, 8).mapToObj(id -> withKeys(id, 52)).toList();
-    assertThat(engine.insert(batch).errors().toString()).contains("insert fewer at once");
   }
 
   @Test

@@ -120,7 +120,8 @@ final class LaneScene {
                 () -> Instant.ofEpochMilli(millis),
                 planners::add,
                 faults::add,
-                Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND)));
+                Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND),
+                WriteAccounts.ofHeap(1 << 28)));
     lane.lead(3);
   }
 
@@ -202,6 +203,13 @@ final class LaneScene {
       }
     }
     return found;
+  }
+
+  /** Runs the work that waits for a worker, and what comes of it. */
+  void runPlanners() {
+    while (!planners.isEmpty()) {
+      planners.remove().run();
+    }
   }
 
   /** Flushes everything. */

@@ -27,6 +27,7 @@ import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.Journal;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.Transactions;
+import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WritePlan;
 import io.tapdb.oplog.OpTime;
@@ -89,15 +90,17 @@ public class PointUpdatePlan {
                 clock,
                 Runnable::run,
                 PointUpdatePlan::fail,
-                Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND)));
+                Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND),
+                WriteAccounts.ofHeap(1 << 28)));
     lane.lead(1);
     context = context(null);
     List<Doc> documents = new ArrayList<>();
     for (int id = 0; id < DOCUMENTS; id++) {
       documents.add(Samples.document(id, random));
     }
+    var inserting = new Insert.Environment(lane, Runnable::run, Long.MAX_VALUE);
     for (Doc each : documents) {
-      lane.submit(new Insert(COLLECTION, List.of(each), true, context), false, done());
+      new Insert(inserting, COLLECTION, List.of(each), true, context, done()).start(false);
     }
   }
 

@@ -15,6 +15,7 @@ import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.write.TransactionRules;
+import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -51,10 +52,9 @@ public final class NodeData {
   private final UseCount uses = new UseCount();
   private final MemberFiles files;
   private final DirectoryId directoryId;
-  private final TransactionRules rules;
+  private final EngineSettings engineSettings;
   private final RequiredLevels levels;
   private final MemoryTables memory;
-  private final CatalogMemory catalogMemory;
   private volatile Opened now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
@@ -90,9 +90,14 @@ public final class NodeData {
     this.settings = settings;
     this.files = files;
     this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
-    this.rules = rules;
-    this.memory = new MemoryTables(settings.heapBytes() / 8);
-    this.catalogMemory = CatalogMemory.ofHeap(accounts.node(), settings.heapBytes());
+    long heap = settings.heapBytes();
+    this.engineSettings =
+        EngineSettings.ofHeap(
+            heap,
+            rules,
+            CatalogMemory.ofHeap(accounts.node(), heap),
+            WriteAccounts.ofHeap(heap, accounts.transactions(), accounts.reserve()));
+    this.memory = new MemoryTables(heap / 8);
     this.levels = new RequiredLevels(ports.stores().mark());
   }
 
@@ -125,11 +130,7 @@ public final class NodeData {
         stores.stableStore().flushed(),
         ports.oplogDisk(),
         !files.readOnlyBackup().isEmpty());
-    Engine engine =
-        Engine.open(
-            EngineSettings.ofHeap(settings.heapBytes(), rules).withCatalog(catalogMemory),
-            stores,
-            memory);
+    Engine engine = Engine.open(engineSettings, stores, memory);
     Oplog oplog = Oplog.open(ports.oplogDisk(), settings.oplog(), engine.flushed());
     past = StartupFacts.read(files, settings.isMember());
     whole =

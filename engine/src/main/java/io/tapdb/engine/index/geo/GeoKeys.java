@@ -4,6 +4,7 @@ package io.tapdb.engine.index.geo;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
@@ -14,6 +15,7 @@ import io.tapdb.document.geo.Locations;
 import io.tapdb.engine.index.FieldValues;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.index.KeySource;
 import java.util.ArrayList;
@@ -64,8 +66,8 @@ public final class GeoKeys implements KeySource {
   }
 
   @Override
-  public IndexKeys of(Doc document) {
-    Combinations combinations = new Combinations();
+  public IndexKeys of(Doc document, KeyMeter meter) {
+    Combinations combinations = new Combinations(meter);
     for (int i = 0; i < fields.size(); i++) {
       if (isGeospatial(i)) {
         combinations.addCells(i, document);
@@ -77,15 +79,22 @@ public final class GeoKeys implements KeySource {
   /** The keys of one document in the making. */
   private final class Combinations {
     private final Map<Integer, List<Value>> cells = new HashMap<>();
-    private final IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation);
+    private final IndexKeys.Builder keys;
+    private final WorkMeter work;
     private final Value[] key = new Value[fields.size()];
     private boolean hasShape;
     private long multikey;
+
+    Combinations(KeyMeter meter) {
+      this.keys = new IndexKeys.Builder(fields, collation, meter);
+      this.work = meter.work();
+    }
 
     void addCells(int field, Doc document) {
       List<Value> found = new ArrayList<>(1);
       boolean extended = false;
       for (Value shape : Locations.at(fields.get(field).path(), document)) {
+        work.step();
         try {
           extended |= grid.addKeys(shape, cell -> found.add(Value.of(cell)));
         } catch (TapdbException invalid) {

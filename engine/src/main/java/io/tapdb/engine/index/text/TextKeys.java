@@ -7,10 +7,12 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.text.TextFields;
 import io.tapdb.document.text.TextLanguage;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.index.KeySource;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,13 +62,13 @@ public final class TextKeys implements KeySource {
   }
 
   @Override
-  public IndexKeys of(Doc document) {
+  public IndexKeys of(Doc document, KeyMeter meter) {
     Value[] key = new Value[fields.size()];
     for (int i = 0; i < ordinary.size(); i++) {
       key[i < termAt ? i : i + 2] = single(ordinary.get(i).path(), document);
     }
     Map<String, Double> scores = text.scores(document);
-    IndexKeys.Builder keys = new IndexKeys.Builder(fields);
+    IndexKeys.Builder keys = new IndexKeys.Builder(fields, Collation.SIMPLE, meter);
     scores.forEach(
         (term, score) -> {
           key[termAt] = Value.of(term);

@@ -57,7 +57,7 @@ public record TransactionStatus(
   }
 
   private static void writeHeld(Transactions engine, DocWriter into) {
-    into.put("heldBytes", engine.heldBytes()).put("waitingWrites", (long) engine.waiting());
+    into.put("heldBytes", engine.memory().used()).put("waitingWrites", (long) engine.waiting());
   }
 
   /** The sessions with an open transaction and without a request. */

@@ -144,6 +144,11 @@ public final class BulkWriteCommand extends Command {
         }
 
         @Override
+        public void partCommitted() {
+          invocation.noteWritten();
+        }
+
+        @Override
         public void failed(RuntimeException failure) {
           Run.this.failed(step, failure);
         }

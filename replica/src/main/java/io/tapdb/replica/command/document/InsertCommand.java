@@ -76,6 +76,11 @@ public final class InsertCommand extends Command {
               }
 
               @Override
+              public void partCommitted() {
+                invocation.noteWritten();
+              }
+
+              @Override
               public void failed(RuntimeException failure) {
                 invocation.fail(failure);
               }

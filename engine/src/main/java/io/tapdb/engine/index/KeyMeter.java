@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.index;
+
+import io.tapdb.document.WorkMeter;
+
+/** Is told of each key of a document before it is allocated, and may refuse it by an exception. */
+public interface KeyMeter {
+  /** For a document that is stored, and whose keys are not kept. */
+  KeyMeter NONE = length -> {};
+
+  void add(int length);
+
+  /** Whether the document may still be refused; not if it is committed, perhaps by any release. */
+  default boolean mayRefuse() {
+    return false;
+  }
+
+  /** Counts the work besides adding keys. */
+  default WorkMeter work() {
+    return WorkMeter.NONE;
+  }
+}

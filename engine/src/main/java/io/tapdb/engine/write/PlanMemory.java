@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.write;
+
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Operation;
+import io.tapdb.document.Reservation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
+import io.tapdb.engine.catalog.WriteMemory;
+
+/**
+ * The part of an operation's reservation that the plan of one write holds, from planning until it
+ * is committed or planned again. It is taken in whole steps and the first step is free, so a small
+ * write touches no shared counter.
+ */
+final class PlanMemory implements WriteMemory, AutoCloseable {
+  /** Ends planning. It is no {@link TapdbException}, so no task takes it for a document's fault. */
+  static final class NoRoom extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    final TapdbException refusal;
+
+    /** Whether other plans held memory, which they will give back soon. */
+    final boolean isDueToPlans;
+
+    NoRoom(TapdbException refusal, boolean isDueToPlans) {
+      super(refusal.getMessage(), null, false, false);
+      this.refusal = refusal;
+      this.isDueToPlans = isDueToPlans;
+    }
+  }
+
+  private final Reservation reservation;
+  private final WorkMeter work;
+  private final long maxKeyBytes;
+  private final WaitingWrites others;
+  private long kept;
+  private long working;
+  private long taken;
+
+  /** Whether another write may be waiting for the end of this one. */
+  private boolean isAwaited;
+
+  PlanMemory(Operation operation, long maxKeyBytes, WaitingWrites others) {
+    this.reservation = operation.memory();
+    this.work = operation.meter();
+    this.maxKeyBytes = maxKeyBytes;
+    this.others = others;
+  }
+
+  @Override
+  public void take(long bytes) {
+    // A stored document has to remain deletable, whatever its keys need. Only one that has got as
+    // much as a new document may have goes on beyond the limits, so there are few at a time.
+    boolean anyway = working >= maxKeyBytes;
+    working += bytes;
+    if (kept + working - taken >= MemoryClaim.STEP_BYTES) {
+      resize(anyway);
+    }
+  }
+
+  @Override
+  public void keep(long bytes) {
+    kept += bytes;
+    working = 0;
+    resize(true);
+  }
+
+  private void resize(boolean anyway) {
+    long needed = kept + working;
+    long more = needed - needed % MemoryClaim.STEP_BYTES - taken;
+    if (more == 0) {
+      return;
+    }
+    if (more < 0) {
+      reservation.shrink(-more);
+    } else if (anyway) {
+      reservation.growAnyway(more);
+    } else {
+      grow(more);
+    }
+    taken += more;
+    others.addToPlans(more);
+    isAwaited = true;
+  }
+
+  private void grow(long more) {
+    try {
+      reservation.grow(more, "the documents and index keys of a write");
+    } catch (TapdbException refusal) {
+      isAwaited = true;
+      throw new NoRoom(refusal, others.heldByPlans() > taken);
+    }
+  }
+
+  @Override
+  public long maxKeyBytes() {
+    return maxKeyBytes;
+  }
+
+  @Override
+  public WorkMeter work() {
+    return work;
+  }
+
+  /** Gives everything back, because the write is planned again. */
+  void clear() {
+    kept = 0;
+    keep(0);
+  }
+
+  @Override
+  public void close() {
+    clear();
+    if (isAwaited) {
+      isAwaited = false;
+      others.wakeNext();
+    }
+  }
+}

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.write;
+
+import io.tapdb.document.Operation;
+import io.tapdb.engine.store.VersionStore;
+import io.tapdb.oplog.OpTime;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Large writes that wait beside the lane, so that small ones pass them: for the memory that other
+ * plans hold, or for a flush. Thread-safe.
+ */
+final class WaitingWrites {
+  /** After so many flushes a write takes its place in the queue, however busy small ones are. */
+  private static final int MAX_FLUSHES = 8;
+
+  private final Consumer<LaneItem> lane;
+  private final VersionStore store;
+  private final Admission admission;
+  private final long maxKeyBytes;
+  private final AtomicLong heldByPlans = new AtomicLong();
+  private final Deque<WriteJob<?>> forMemory = new ArrayDeque<>();
+  private final List<WriteJob<?>> forFlush = new ArrayList<>();
+
+  /** What was flushed when the first of {@link #forFlush} came; null while there is none. */
+  private volatile OpTime flushed;
+
+  WaitingWrites(
+      Consumer<LaneItem> lane, VersionStore store, Admission admission, long maxKeyBytes) {
+    this.lane = lane;
+    this.store = store;
+    this.admission = admission;
+    this.maxKeyBytes = maxKeyBytes;
+  }
+
+  /** The memory for the plans of one write; to be closed. */
+  PlanMemory memoryFor(Operation operation) {
+    return new PlanMemory(operation, maxKeyBytes, this);
+  }
+
+  long heldByPlans() {
+    return heldByPlans.get();
+  }
+
+  void addToPlans(long bytes) {
+    heldByPlans.addAndGet(bytes);
+  }
+
+  /** Submits a job again when another plan has given its memory back; fails it if none can. */
+  void awaitMemory(WriteJob<?> job, PlanMemory.NoRoom shortage) {
+    // the others may be waiting for the transaction that a job commits
+    if (!shortage.isDueToPlans || job.transaction != null) {
+      job.failed(shortage.refusal);
+      return;
+    }
+    job.discardPlan();
+    job.returnClaim();
+    synchronized (this) {
+      if (heldByPlans() > 0) {
+        forMemory.add(job);
+        return;
+      }
+    }
+    lane.accept(job);
+  }
+
+  /** Submits the job that has waited longest for memory; its end wakes the one after it. */
+  void wakeNext() {
+    WriteJob<?> next;
+    synchronized (this) {
+      forMemory.removeIf(WriteJob::isTaken);
+      next = forMemory.poll();
+    }
+    if (next != null) {
+      lane.accept(next);
+    }
+  }
+
+  /** Sets a job aside if it is large and the room that is left is for small ones; lane only. */
+  boolean awaitsFlush(WriteJob<?> job) {
+    if (!job.planned.writes().isLarge() || job.flushes >= MAX_FLUSHES || admission.takesLarge()) {
+      return false;
+    }
+    job.flushes++;
+    job.returnClaim();
+    synchronized (this) {
+      flushed = forFlush.isEmpty() ? store.flushed() : flushed;
+      forFlush.add(job);
+    }
+    resume();
+    return true;
+  }
+
+  boolean waitForFlush() {
+    return flushed != null;
+  }
+
+  /** Submits those that wait for a flush again, if there was one or there is room. */
+  void resume() {
+    OpTime before = flushed;
+    if (before != null && (admission.takesLarge() || !before.equals(store.flushed()))) {
+      resumeAnyway();
+    }
+  }
+
+  void resumeAnyway() {
+    List<WriteJob<?>> all;
+    synchronized (this) {
+      all = List.copyOf(forFlush);
+      forFlush.clear();
+      flushed = null;
+    }
+    all.forEach(lane);
+  }
+
+  /** Ends those whose requests have been killed. */
+  void failKilledWrites() {
+    List<WriteJob<?>> all;
+    synchronized (this) {
+      all = new ArrayList<>(forMemory);
+      all.addAll(forFlush);
+    }
+    all.forEach(WriteJob::endIfStopped);
+  }
+}

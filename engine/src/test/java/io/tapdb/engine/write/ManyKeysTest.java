@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.write;
+
+import static io.tapdb.document.QueryFixture.failsWith;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.MemoryAccount;
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.Writes;
+import io.tapdb.engine.request.InsertResult;
+import io.tapdb.engine.request.WriteError;
+import io.tapdb.engine.session.RetryableWrite;
+import io.tapdb.engine.session.SessionId;
+import io.tapdb.engine.store.StoreSettings;
+import io.tapdb.engine.write.LaneScene.End;
+import io.tapdb.oplog.OpTime;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The keys of all indexes are limited together, and writes of many keys come in parts. */
+class ManyKeysTest {
+  private static final StoreSettings ROOMY =
+      new StoreSettings(1 << 26, 1 << 27, 1 << 29, 1 << 20, 1000);
+  private static final SessionId SESSION = SessionId.of(new UUID(1, 1));
+  private static final String TEXT = "x".repeat(100_000);
+
+  private final Queue<Runnable> workers = new ArrayDeque<>();
+  private final TestEngine engine = new TestEngine(ROOMY, workers);
+
+  /** A document with a key of 100 KB for each element, in each index. */
+  private static Doc withKeys(int id, int elements) {
+    DocWriter array = DocWriter.array();
+    IntStream.range(0, elements).forEach(i -> array.add(Value.of(i)));
+    return new DocWriter().put("_id", id).put("s", TEXT).put("a", array.buildArray()).build();
+  }
+
+  /** With one index, every two of them fill a part. */
+  private static List<Doc> batch(int... ids) {
+    return IntStream.of(ids).mapToObj(id -> withKeys(id, 21)).toList();
+  }
+
+  private static String index(int number) {
+    return "{key: {a: 1, s: 1, f" + number + ": 1}}";
+  }
+
+  private static void limitKeys(TestEngine of, long bytes) {
+    of.accounts = new WriteAccounts(bytes, of.accounts.transactions(), of.accounts.reserve());
+    of.restart();
+  }
+
+  private End<InsertResult> begin(List<Doc> documents, boolean ordered, Operation request) {
+    End<InsertResult> end = new End<>();
+    engine
+        .engine()
+        .writes()
+        .insert(TestEngine.COLL, documents, ordered, new Writes.Call(request, false), end);
+    return end;
+  }
+
+  private void runWorkers() {
+    while (!workers.isEmpty()) {
+      workers.remove().run();
+    }
+  }
+
+  @Test
+  void aDocumentIsRefusedForItsKeysInAllIndexes() {
+    limitKeys(engine, 1 << 20);
+    IntStream.range(0, 3).forEach(i -> engine.createIndex(index(i)));
+    InsertResult result = engine.insert(List.of(withKeys(1, 3), withKeys(2, 4)));
+    assertThat(result.inserted()).isEqualTo(1);
+    assertThat(result.errors().getFirst().error().code().code()).isEqualTo(388);
+    failsWith(
+        388, "at most 1048576 bytes", () -> engine.update("{}", "{$push: {a: 9}}", false, false));
+    failsWith(388, "all its indexes", () -> engine.createIndex(index(3)));
+  }
+
+  @Test
+  void keysCannotGrowBeyondTheLimitIndexByIndex() {
+    limitKeys(engine, 1 << 20);
+    engine.createIndex(index(0));
+    engine.createIndex("{key: {b: 1, s: 1}}");
+    engine.insert(List.of(withKeys(1, 6)));
+    failsWith(
+        388,
+        "all its indexes",
+        () -> engine.update("{}", "{$set: {b: [1, 2, 3, 4, 5]}}", false, false));
+  }
+
+  @Test
+  void whatWasAcceptedIsAppliedRecoveredAndDeletedWithALowerLimit() {
+    engine.createIndex(index(0));
+    engine.insert(batch(1));
+    TestEngine follower = new TestEngine(ROOMY, Runnable::run);
+    follower.follow();
+    limitKeys(follower, 1 << 20);
+    follower.applyAll(engine.log);
+    assertThat(follower.find("{a: 7}")).hasSize(1);
+    limitKeys(engine, 1 << 20);
+    assertThat(engine.delete("{a: 7}", false)).isEqualTo(1);
+  }
+
+  @Test
+  void aSecondaryAppliesManyKeysInSeveralRuns() {
+    engine.createIndex(index(0));
+    int defined = engine.log.size();
+    engine.insert(batch(IntStream.range(0, 18).toArray()));
+    Queue<Runnable> hands = new ArrayDeque<>();
+    TestEngine follower =
+        new TestEngine(new StoreSettings(1 << 20, 1 << 20, 1 << 22, 1 << 20, 1000), hands);
+    follower.follow();
+    follower.applyAll(engine.log.subList(0, defined));
+    End<OpTime> applied = new End<>();
+    follower.apply(engine.log.subList(defined, engine.log.size()), applied);
+    assertThat(applied.calls).as("it waits for room").isZero();
+    assertThat(follower.find("{_id: 17}")).isEmpty();
+    follower.flushAll();
+    assertThat(applied.answer).isEqualTo(engine.log.getLast().opTime());
+    assertThat(follower.accounts.reserve().used()).isZero();
+  }
+
+  @Test
+  void othersWriteBetweenThePartsOfAnInsert() {
+    engine.createIndex(index(0));
+    MemoryAccount operations = MemoryAccount.root("operations", 8 << 20);
+    End<InsertResult> end = begin(batch(1, 2, 3, 1, 4, 5), false, new TestRequest(operations));
+    assertThat(engine.insert("{_id: 4}").inserted()).isEqualTo(1);
+    runWorkers();
+    assertThat(end.answer.inserted()).isEqualTo(4);
+    assertThat(end.answer.errors()).map(WriteError::index).containsExactly(3, 4);
+    assertThat(operations.used()).isZero();
+  }
+
+  @Test
+  void anOrderedInsertEndsAtAnErrorInALaterPart() {
+    engine.createIndex(index(0));
+    InsertResult result = engine.insert(batch(1, 2, 3, 1, 4));
+    assertThat(result.inserted()).isEqualTo(3);
+    assertThat(result.errors()).map(WriteError::index).containsExactly(3);
+  }
+
+  @Test
+  void aRetriedInsertSkipsThePartsThatWereCommitted() {
+    engine.createIndex(index(0));
+    engine.retryable(new RetryableWrite(SESSION, 1, 0));
+    engine.insert(batch(1, 2));
+    InsertResult again = engine.insert(batch(1, 2, 3, 4, 5));
+    assertThat(again).isEqualTo(new InsertResult(5, List.of(), List.of(0, 1)));
+  }
+
+  @Test
+  void theClientLearnsWhichPartsFoundNoRoom() {
+    engine.createIndex(index(0));
+    End<InsertResult> end = begin(batch(1, 2, 3, 4), false, new TestRequest());
+    engine.logFull(true);
+    runWorkers();
+    assertThat(end.answer.inserted()).isEqualTo(2);
+    assertThat(end.answer.errors()).map(WriteError::index).containsExactly(2, 3);
+  }
+
+  @Test
+  void aStepDownBetweenPartsDoesNotClaimThatNothingWasWritten() {
+    engine.createIndex(index(0));
+    End<InsertResult> refused = begin(batch(1, 2, 3), true, new TestRequest());
+    engine.follow();
+    runWorkers();
+    assertThat(refused.code()).isEqualTo(11602);
+    engine.lead(2);
+    End<InsertResult> inTwoTerms = begin(batch(4, 5, 6), true, new TestRequest());
+    engine.follow();
+    engine.lead(3);
+    runWorkers();
+    assertThat(inTwoTerms.code()).isEqualTo(11602);
+  }
+
+  @Test
+  void computingKeysCanBeInterrupted() {
+    engine.createIndex(index(0));
+    MemoryAccount operations = MemoryAccount.root("operations", 1 << 30);
+    TestRequest request = new TestRequest(operations);
+    request.killAfter(10);
+    assertThat(begin(List.of(withKeys(1, 600)), true, request).code()).isEqualTo(11601);
+    assertThat(operations.used()).isZero();
+  }
+
+  @Test
+  void aTransactionHasItsPartsOnTheAccountUntilItEnds() {
+    engine.createIndex(index(0));
+    Transaction open = engine.begin(SESSION, 1);
+    assertThat(engine.in(open).insert(batch(1, 2, 3)).inserted()).isEqualTo(3);
+    assertThat(engine.accounts.transactions().used()).isGreaterThan(6_000_000);
+    assertThat(engine.in(null).commit(open)).isEqualTo(3);
+    assertThat(engine.accounts.transactions().used()).isZero();
+  }
+
+  @Test
+  void aDocumentDisplacesManyKeysOfACappedCollectionInParts() {
+    engine.create("{capped: true, size: 1200000}");
+    engine.createIndex(index(0));
+    engine.insert(batch(IntStream.range(0, 11).toArray()));
+    engine.insert(List.of(new DocWriter().put("_id", 99).put("t", "x".repeat(1_150_000)).build()));
+    assertThat(engine.find("{_id: {$lt: 99}}")).isEmpty();
+    assertThat(engine.find("{_id: 99}")).hasSize(1);
+  }
+}
