@@ -199,7 +199,7 @@ class DeletedEntriesTest {
   void closingInTheMiddleOfCompactionsLosesNothing() throws IOException {
     write(TABLE, 0, ROWS, true);
     for (int round = 1; round <= 5; round++) {
-      write(TABLE, 0, round * 100, false);
+      write(TABLE, 0, round * 100L, false);
       Compaction running = store.compact(List.of(TABLE, OTHER, TABLE));
       Compaction waiting = store.compact(List.of(TABLE));
       close();
