@@ -73,10 +73,14 @@ public final class IndexBuild {
   private void fillAfter(long recordId) {
     try {
       operation.checkForInterrupt();
-    } catch (TapdbException stopped) {
-      giveUp(stopped);
-      return;
+      submitChunk(recordId);
+    } catch (RuntimeException failed) {
+      // planning changes nothing, so even a bug concerns only this build
+      giveUp(failed);
     }
+  }
+
+  private void submitChunk(long recordId) {
     lane.submit(
         new StoppableTask<>(new FillIndexes(collection, tables, recordId, true), operation),
         false,
