@@ -41,11 +41,7 @@ public final class StoreAccounts {
     set(versions, engine.versions());
     set(collectionsInMemory, engine.tablesOnHeap());
     set(blockCache, engine.offHeap());
-    long others =
-        versions.bytes()
-            + collectionsInMemory.bytes()
-            + memory.clients().used()
-            + memory.reserve().used();
+    long others = memory.node().used() - recordCache.bytes() - blockCache.bytes();
     long step = Math.max(1, heapBytes / STEPS);
     engine.limitRecordCache(Math.max(1, (heapBytes / 4 * 3 - others) / step) * step);
     set(recordCache, engine.recordCache());
