@@ -103,6 +103,15 @@ final class DataSet implements AutoCloseable {
 
   /** The data and catalog that a request wants to read; to be closed. */
   ReadView readView(ReadAt at) {
+    return readView(at, false);
+  }
+
+  /**
+   * The same for a request that may have to stay in memory.
+   *
+   * @throws io.tapdb.document.WouldBlock if it has to, and the catalog of that state is not there
+   */
+  ReadView readView(ReadAt at, boolean memoryOnly) {
     if (at.transaction() != null) {
       checkReplicated();
       return at.transaction().readView();
@@ -124,7 +133,7 @@ final class DataSet implements AutoCloseable {
               + new OpTime(timestamp, 0).increment());
     }
     at.pinTo(snapshot.timestamp());
-    return catalogs.readView(snapshot);
+    return catalogs.readView(memoryOnly ? snapshot.memoryOnly() : snapshot);
   }
 
   /** Opens a new read view each time. */

@@ -53,7 +53,7 @@ public final class Reads {
   public QueryCursor find(FindRequest request, boolean memoryOnly, Operation operation) {
     DataSet set = sets.apply(request.namespace());
     Supplier<ReadView> views = set.readViews(request.options().at());
-    ReadView first = views.get();
+    ReadView first = set.readView(request.options().at(), memoryOnly);
     ResolvedView view = ResolvedView.of(first.catalog(), request.namespace());
     if (view != null) {
       first.close();

@@ -2,8 +2,9 @@
 package io.tapdb.engine.catalog;
 
 import io.tapdb.document.Reservation;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.store.Snapshot;
-import java.lang.ref.WeakReference;
+import java.lang.ref.SoftReference;
 import java.util.Map;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -26,15 +27,18 @@ public final class CatalogHistory implements AutoCloseable {
 
   private record Links(Link newest, PSortedMap<Long, Link> earlier) {}
 
+  /** A catalog that was read from an old snapshot, for as long as the heap has room for it. */
+  private record Reread(long timestamp, SoftReference<Catalog> catalog) {
+    Catalog of(Snapshot snapshot) {
+      return timestamp == snapshot.timestamp() ? catalog.get() : null;
+    }
+  }
+
   private final long maxEarlierBytes;
   private final Reservation currentBytes;
   private final Reservation earlierBytes;
   private volatile Links links;
-
-  /** The catalog that was last read from an old snapshot, while somebody uses it. */
-  private WeakReference<Catalog> lastRead = new WeakReference<>(null);
-
-  private long lastReadAt;
+  private volatile Reread reread = new Reread(0, new SoftReference<>(null));
 
   /** Begins with the catalog in the store, without a limit. */
   public CatalogHistory(Snapshot snapshot) {
@@ -56,23 +60,35 @@ public final class CatalogHistory implements AutoCloseable {
     return links.newest().catalog();
   }
 
-  /** The snapshot together with its catalog. */
+  /**
+   * The snapshot together with its catalog. If that fails, the snapshot is closed.
+   *
+   * @throws WouldBlock if the catalog has to be read, and the snapshot reads only from memory
+   */
   public ReadView readView(Snapshot snapshot) {
     Links now = links;
     if (Long.compareUnsigned(now.newest().timestamp(), snapshot.timestamp()) <= 0) {
       return new ReadView(snapshot, now.newest().catalog());
     }
     Map.Entry<Long, Link> kept = now.earlier().floorEntry(snapshot.timestamp());
-    return new ReadView(snapshot, kept == null ? read(snapshot) : kept.getValue().catalog());
+    Catalog known = kept == null ? reread.of(snapshot) : kept.getValue().catalog();
+    try {
+      if (known == null && snapshot.isMemoryOnly()) {
+        throw WouldBlock.INSTANCE;
+      }
+      return new ReadView(snapshot, known == null ? read(snapshot) : known);
+    } catch (RuntimeException failed) {
+      snapshot.close();
+      throw failed;
+    }
   }
 
   /** One at a time, so that many readers of one old snapshot do not build a catalog each. */
   private synchronized Catalog read(Snapshot snapshot) {
-    Catalog catalog = lastReadAt == snapshot.timestamp() ? lastRead.get() : null;
+    Catalog catalog = reread.of(snapshot);
     if (catalog == null) {
       catalog = newest().read(snapshot);
-      lastRead = new WeakReference<>(catalog);
-      lastReadAt = snapshot.timestamp();
+      reread = new Reread(snapshot.timestamp(), new SoftReference<>(catalog));
     }
     return catalog;
   }

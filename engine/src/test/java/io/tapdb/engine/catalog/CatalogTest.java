@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Uuids;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Json;
 import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.HeapStableStore;
@@ -227,6 +228,22 @@ class CatalogTest {
       assertThat(view.find(new Namespace("test", "c0")).uuid()).isEqualTo(ONE);
       assertThat(view.find(new Namespace("test", "c100"))).isNull();
     }
+  }
+
+  @Test
+  void aCatalogThatIsNoLongerKeptIsReadOnceAndNotByAReaderThatMustNotWait() {
+    change(ONE, "{create: 'c'}");
+    long early = store.published().timestamp();
+    for (int i = 1; i <= 100; i++) {
+      change(ONE, "{renameCollection: 'test.c', to: 'test.c" + i + "'}");
+    }
+    assertThatThrownBy(() -> history.readView(store.openAt(early).memoryOnly()))
+        .isSameAs(WouldBlock.INSTANCE);
+    try (ReadView first = history.readView(store.openAt(early));
+        ReadView second = history.readView(store.openAt(early).memoryOnly())) {
+      assertThat(second.catalog()).isSameAs(first.catalog());
+    }
+    assertThat(store.isUnused()).isTrue();
   }
 
   @Test
