@@ -7,8 +7,8 @@ import io.tapdb.document.collation.Collation;
 
 /** Estimates of the heap that the entries of a catalog take. */
 final class HeapSizes {
-  /** With its nodes in the maps, its index on {@code _id}, and what the store keeps of both. */
-  private static final int COLLECTION_BYTES = 720;
+  /** With its nodes in the maps, its index on {@code _id}, and its counters in the store. */
+  private static final int COLLECTION_BYTES = 520;
 
   private static final int INDEX_BYTES = 256;
   private static final int VIEW_BYTES = 256;

@@ -77,6 +77,20 @@ class CatalogMemoryTest {
   }
 
   @Test
+  void aHundredThousandCollectionsWithAnIndexEachFitTheSmallestDefaultHeap() {
+    engine.restartWith(memory);
+    create("tenant12345.invoices2026", "{}");
+    long collection = memory.current().used();
+    engine.create("{}");
+    long before = memory.current().used();
+    engine.createIndex("{key: {customer: 1}, name: 'customer_1'}");
+    long index = memory.current().used() - before;
+    // what the serial collector leaves of 512 MiB
+    assertThat(100_000 * (collection + index))
+        .isLessThan(CatalogMemory.ofHeap(node, 494L << 20).current().limit());
+  }
+
+  @Test
   void aSecondaryAppliesWhatItWouldRefuse() {
     engine.create(validator(2 * LIMIT));
     TestEngine follower = new TestEngine();

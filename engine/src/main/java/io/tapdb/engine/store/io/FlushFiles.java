@@ -29,6 +29,9 @@ final class FlushFiles {
   /** How much of a greatest key is remembered: enough to detect where a table grows. */
   private static final int END_BYTES = 128;
 
+  /** Beyond so many tables, it is remembered only of those that get more than the edge's bytes. */
+  private static final int MAX_ENDS = 4096;
+
   private record Held(byte[] key, byte[] value) {
     int bytes() {
       return key.length + (value == null ? 0 : value.length);
@@ -121,10 +124,12 @@ final class FlushFiles {
       files.endFile();
     }
     byte[] greatest = held.getLast().key();
-    ends.merge(
-        table,
-        greatest.length > END_BYTES ? Arrays.copyOf(greatest, END_BYTES) : greatest,
-        (before, last) -> Arrays.compareUnsigned(before, last) > 0 ? before : last);
+    if (tableBytes > 0 || ends.size() < MAX_ENDS || ends.containsKey(table)) {
+      ends.merge(
+          table,
+          greatest.length > END_BYTES ? Arrays.copyOf(greatest, END_BYTES) : greatest,
+          (before, last) -> Arrays.compareUnsigned(before, last) > 0 ? before : last);
+    }
     for (Held each : held) {
       files.put(each.key(), each.value());
     }
