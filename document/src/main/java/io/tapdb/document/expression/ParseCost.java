@@ -42,6 +42,12 @@ public final class ParseCost {
   private static final Set<String> PATTERNS =
       Set.of("$regex", "regex", "pattern", "patternProperties", "$search");
 
+  /** The operators that take a list of values, whose documents stay as they are. */
+  private static final Set<String> LISTS = Set.of("$in", "$nin", "$each");
+
+  /** In an expression, such a document is copied as a constant. */
+  private static final int LISTED_FACTOR = 4;
+
   /** The operators of updates that store their operands as they are. */
   private static final Set<String> STORING = Set.of("$set", "$setOnInsert", "$min", "$max");
 
@@ -124,7 +130,7 @@ public final class ParseCost {
   private static long ofValue(Value value) {
     return switch (value.type()) {
       case BsonTypes.DOCUMENT -> ofFields(value.doc(), true);
-      case BsonTypes.ARRAY -> ofElements(value.doc());
+      case BsonTypes.ARRAY -> ofElements(value.doc(), false);
       case BsonTypes.REGEX -> ofPattern(value);
       case BsonTypes.STRING ->
           value.bytes()[value.offset() + Integer.BYTES] == '$'
@@ -134,11 +140,13 @@ public final class ParseCost {
     };
   }
 
-  private static long ofElements(Doc array) {
+  private static long ofElements(Doc array, boolean listed) {
     long sum = 0;
     FieldCursor element = array.fields();
     while (element.next()) {
-      sum += ELEMENT_BYTES + ofValue(element.value());
+      Value value = element.value();
+      boolean plain = listed && value.isDocument() && !ExpressionText.mentions(value, "$");
+      sum += ELEMENT_BYTES + (plain ? (long) LISTED_FACTOR * value.length() : ofValue(value));
     }
     return sum;
   }
@@ -154,6 +162,9 @@ public final class ParseCost {
   }
 
   private static long ofOperand(String name, Value operand) {
+    if (operand.isArray() && LISTS.contains(name)) {
+      return ofElements(operand.doc(), true);
+    }
     boolean stays =
         name.equals("$literal")
             || (name.equals("$documents") && !ExpressionText.mentions(operand, "$"));

@@ -25,12 +25,16 @@ record WildcardChoices(
   /** Each choice is one more plan to try. */
   private static final int MAX_PATHS = 16;
 
+  /** Each plan tests all conditions, so a wide filter gets fewer: this many tests in all. */
+  private static final int MAX_TESTS = 2048;
+
   List<IndexChoice> all() {
     List<IndexChoice> choices = new ArrayList<>();
     Set<String> tried = new HashSet<>();
+    int most = Math.clamp(MAX_TESTS / (predicates.conditions().size() + 1), 1, MAX_PATHS);
     for (Predicates.Predicate predicate : predicates.all()) {
       FieldPath path = predicate.path();
-      if (choices.size() < MAX_PATHS && isUsable(predicate) && tried.add(path.text())) {
+      if (choices.size() < most && isUsable(predicate) && tried.add(path.text())) {
         List<Predicates.Predicate> on = predicates.on(path);
         on.removeIf(each -> !isUsable(each) || each.origin() == Predicates.Origin.EXISTS);
         choices.add(on.isEmpty() ? atOrBelow(path) : at(path, on));

@@ -58,6 +58,7 @@ class QueryChargesTest {
       textBlock =
           """
           {$match: {a: {$in: [@]}}} | # | 40000
+          {$match: {a: {$in: [1, 2, @]}}} | {x: #, y: 1, z: 2} | 20000
           {$match: {a: {$nin: [@]}}} | 1# | 40000
           {$match: {b: {$all: [@]}}} | # | 20000
           {$match: {$or: [@]}} | {a: #} | 10000
@@ -95,6 +96,26 @@ class QueryChargesTest {
     IntStream.range(0, 5).forEach(i -> engine.createIndex("{key: {a: 1, f" + i + ": 1}}"));
     assertThat(failsWith(146, "$in", () -> begin(request, new CountingOperation(1 << 20))))
         .contains("plan of a query");
+  }
+
+  @Test
+  void documentsInAListOfValuesAreNotTakenForFilters() {
+    AggregateRequest request = pipeline("{$match: {a: {$in: [@]}}}", "{x: #, y: 1, z: 2}", 3000);
+    try (QueryCursor cursor = begin(request, new CountingOperation(1 << 20))) {
+      assertThat(cursor.heldBytes()).isPositive();
+    }
+  }
+
+  @Test
+  void aWideFilterIsNotTriedOnEachPathOfAWildcardIndex() {
+    AggregateRequest request = pipeline("{$match: {@}}", "f#: #", 1100);
+    engine.insert(request.pipeline().doc().documents().getFirst().get("$match").doc().toString());
+    CountingOperation scanned = new CountingOperation();
+    begin(request, scanned).close();
+    engine.createIndex("{key: {'$**': 1}}");
+    CountingOperation indexed = new CountingOperation();
+    begin(request, indexed).close();
+    assertThat(indexed.checks()).isLessThan(2 * scanned.checks());
   }
 
   @Test
