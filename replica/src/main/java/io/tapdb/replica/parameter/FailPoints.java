@@ -271,7 +271,7 @@ public final class FailPoints {
       Map<Integer, byte[]> kept = new HashMap<>();
       for (int block = 0; ; block++) {
         operation.checkForInterrupt();
-        kept.put(block / 8, new byte[16 << 10]);
+        kept.put(block % 8 == 0 ? kept.size() : 0, new byte[16 << 10]);
       }
     }
   }
