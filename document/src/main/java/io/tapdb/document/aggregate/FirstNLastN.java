@@ -8,6 +8,7 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.ValueLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -34,22 +35,27 @@ final class FirstNLastN implements ValueAccumulator.ValueFold {
 
   private static final int OVERHEAD = 48;
 
+  private record Kept(Value value, long number) {}
+
   private final Kind kind;
   private final long count;
-  private final Collation collation;
-  private final Queue<Value> values;
+  private final Comparator<Kept> bestFirst;
+  private final Queue<Kept> values;
+  private long seen;
   private long bytes;
 
   private FirstNLastN(Kind kind, long count, Collation collation) {
     this.kind = kind;
-    this.collation = collation;
     this.count = count;
-    // the value to be dropped when there are more than n comes first
+    this.bestFirst =
+        Comparator.comparing(Kept::value, kind == Kind.MAX ? collation.reversed() : collation);
+    // the value to be dropped when there are more than n comes first; among equal ones, such as 1
+    // and 1.0, the earliest, so that a window can leave out the values that would be dropped
     this.values =
         switch (kind) {
           case FIRST, LAST -> new ArrayDeque<>();
-          case MIN -> new PriorityQueue<>(collation.reversed());
-          case MAX -> new PriorityQueue<>(collation);
+          case MIN, MAX ->
+              new PriorityQueue<>(bestFirst.reversed().thenComparingLong(Kept::number));
         };
   }
 
@@ -70,10 +76,10 @@ final class FirstNLastN implements ValueAccumulator.ValueFold {
     }
     long before = bytes;
     Value present = value.isMissing() ? Value.NULL : ValueLimits.checkNesting(value).detached();
-    values.add(present);
+    values.add(new Kept(present, seen++));
     bytes += present.length() + OVERHEAD;
     if (values.size() > count) {
-      bytes -= values.remove().length() + OVERHEAD;
+      bytes -= values.remove().value().length() + OVERHEAD;
     }
     ValueLimits.checkBytes(bytes);
     return bytes - before;
@@ -85,10 +91,10 @@ final class FirstNLastN implements ValueAccumulator.ValueFold {
 
   @Override
   public Value result() {
-    List<Value> ordered = new ArrayList<>(values);
+    List<Kept> ordered = new ArrayList<>(values);
     if (isSorted()) {
-      ordered.sort(kind == Kind.MIN ? collation : collation.reversed());
+      ordered.sort(bestFirst.thenComparingLong(Kept::number));
     }
-    return Value.arrayOf(ordered);
+    return Value.arrayOf(ordered.stream().map(Kept::value).toList());
   }
 }
