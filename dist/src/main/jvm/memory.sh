@@ -81,6 +81,7 @@ with_wanted_memory() {
   fi
   ((total >= least_memory)) || return 1
   divide_memory "$total"
-  flags+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=${direct}m")
+  # the accounts keep direct memory within its part; the JVM's limit ends the node, so it leaves room for a peak
+  flags+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=$((2 * direct))m")
   flags+=("-Dtapdb.memory.wanted=$wanted_memory" "-Dtapdb.memory.totalMB=$total" "-Dtapdb.memory.cacheMB=$cache")
 }

@@ -55,7 +55,7 @@ class MemoryPlanTest {
     assertThat(run(FLAGS, "--port", "1")).isEmpty();
     assertThat(run(FLAGS, "--memoryMB", "1024", "--auth"))
         .isEqualTo(run(FLAGS, "--memoryMB=1024", "--port", "1"))
-        .contains("-Xmx448m", "-XX:MaxDirectMemorySize=212m", "cacheMB=108");
+        .contains("-Xmx448m", "-XX:MaxDirectMemorySize=424m", "cacheMB=108");
     assertThat(run(FLAGS, "--memoryMB", "75%")).contains("wanted=75%", "totalMB=6000");
   }
 
@@ -68,7 +68,7 @@ class MemoryPlanTest {
   @Test
   void theOtherPartsMakeRoomForAHeapOfTheUsers() throws Exception {
     assertThat(run("TAPDB_JAVA_OPTS='-Xmx64m -Xmx2G -ea'; " + FLAGS, "--memoryMB=4096"))
-        .contains("-Xmx2048m", "-XX:MaxDirectMemorySize=512m", "cacheMB=1088");
+        .contains("-Xmx2048m", "-XX:MaxDirectMemorySize=1024m", "cacheMB=1088");
   }
 
   @ParameterizedTest
