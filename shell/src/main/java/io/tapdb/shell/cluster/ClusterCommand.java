@@ -177,16 +177,22 @@ public final class ClusterCommand implements Runnable {
       boolean wasRunning = set.isRunning();
       LocalMember primary = set.start();
       tell(set, primary, place.directory().toAbsolutePath());
-      if (wasRunning && !given.isEmpty()) {
-        System.out.println(
-            "Members that were running get the parameters at their next start; the command setParameter changes them at once.");
-      }
-      if (wasRunning && !each.memory.isEmpty()) {
-        System.out.println("Members that were running get --memoryMB at their next start.");
+      if (wasRunning) {
+        tellWhatNeedsARestart(each);
       }
       return 0;
     } catch (ClusterFailure | IOException failed) {
       return Connection.failed(failed.getMessage());
+    }
+  }
+
+  private static void tellWhatNeedsARestart(MemberOptions each) {
+    if (!each.parameters.isEmpty()) {
+      System.out.println(
+          "Members that were running get the parameters at their next start; the command setParameter changes them at once.");
+    }
+    if (!each.memory.isEmpty()) {
+      System.out.println("Members that were running get --memoryMB at their next start.");
     }
   }
 
