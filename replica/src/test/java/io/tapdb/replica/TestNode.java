@@ -56,6 +56,7 @@ public final class TestNode implements AutoCloseable {
   private final ManualClock clock = new ManualClock();
   private final TestProcess process;
   private final List<Throwable> faults = new CopyOnWriteArrayList<>();
+  private int expectedInternalErrors;
   private final Connection connection = new Connection(1, "127.0.0.1:50000");
   private final Setup setup;
   private final Random random;
@@ -492,6 +493,11 @@ public final class TestNode implements AutoCloseable {
     }
   }
 
+  /** Says that the test has provoked a bug, which otherwise fails it when the node is closed. */
+  public void expectInternalError() {
+    expectedInternalErrors++;
+  }
+
   /** Stops the node; it must not have reported a fault, and its collections must be valid. */
   @Override
   public void close() {
@@ -502,7 +508,8 @@ public final class TestNode implements AutoCloseable {
     }
     assertThat(faults).isEmpty();
     assertThat(process.events())
+        .filteredOn(event -> event.id() == INTERNAL_ERROR)
         .as("internal errors")
-        .noneMatch(event -> event.id() == INTERNAL_ERROR);
+        .hasSize(expectedInternalErrors);
   }
 }

@@ -89,6 +89,9 @@ class LanguageCornersTest {
     Doc reply = node.run("test", pipeline("'c'", stages + ", {$out: 'o'}"));
     // compiled code may need less stack, and succeed
     assertThat(TestNode.show(reply, reply.has("code") ? "code" : "ok")).isIn("1", "1.0");
+    if (reply.has("code")) {
+      node.expectInternalError();
+    }
   }
 
   @Test
