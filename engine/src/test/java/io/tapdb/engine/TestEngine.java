@@ -54,7 +54,7 @@ import java.util.function.LongFunction;
 
 /** An engine over heap stores, with a list as its log, which can crash and restart. */
 public final class TestEngine {
-  private static final IndexBuildListener UNHEARD =
+  public static final IndexBuildListener UNHEARD =
       new IndexBuildListener() {
         @Override
         public void begun(Namespace namespace, List<String> indexes) {}

@@ -40,6 +40,12 @@ public record FillIndexes(
    */
   public record Progress(long lastRecordId, int records, boolean done) {}
 
+  /** A moment in which others hold all memory must not undo hours of building. */
+  @Override
+  public long assuredBytes() {
+    return 4L * CHUNK_BYTES;
+  }
+
   @Override
   public Planned<Progress> plan(ReadView view) {
     CollectionEntry present = view.catalog().find(collection);

@@ -48,7 +48,6 @@ public final class Insert {
   private final Namespace namespace;
   private final List<Doc> given;
   private final boolean ordered;
-  private final UUID newCollection;
   private final WriteContext context;
   private final long timestamp;
   private final WriteListener<InsertResult> listener;
@@ -81,7 +80,6 @@ public final class Insert {
     this.context = context;
     this.environment = environment;
     this.listener = listener;
-    this.newCollection = context.uuids().get();
     this.timestamp =
         context.validation().keepsEmptyTimestamps() ? 0 : context.updating().timestamp();
   }
@@ -145,7 +143,8 @@ public final class Insert {
   }
 
   private void failed(RuntimeException failure) {
-    if (!hasLogged() || !(failure instanceof TapdbException refused)) {
+    boolean hasStored = namespace.isLocal() ? last != null : hasLogged();
+    if (!hasStored || !(failure instanceof TapdbException refused)) {
       listener.failed(failure);
     } else if (isLackOfRoom(refused)) {
       // the client has to learn which documents are there
@@ -175,6 +174,9 @@ public final class Insert {
   /** Inserts the documents from one on, as far as they fit into a plan. */
   private final class PartTask implements WriteTask<Part> {
     private final int first;
+
+    /** Its own: a collection that an earlier part has created may have been renamed since. */
+    private final UUID newCollection = context.uuids().get();
 
     /** The documents with their ids, which they keep however often they are planned. */
     private final List<Doc> prepared = new ArrayList<>();

@@ -37,6 +37,7 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
   private long kept;
   private long working;
   private long taken;
+  private long assured;
 
   /** Whether another write may be waiting for the end of this one. */
   private boolean isAwaited;
@@ -48,6 +49,11 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
     this.others = others;
   }
 
+  /** Lets the plan take that much without being refused. */
+  void assure(long bytes) {
+    assured = bytes;
+  }
+
   @Override
   public void take(long bytes) {
     // A stored document has to remain deletable, whatever its keys need. Only one that has got as
@@ -55,7 +61,7 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
     boolean anyway = working >= maxKeyBytes;
     working += bytes;
     if (kept + working - taken >= MemoryClaim.STEP_BYTES) {
-      resize(anyway);
+      resize(anyway || kept + working <= assured);
     }
   }
 

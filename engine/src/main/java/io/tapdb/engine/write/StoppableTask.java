@@ -16,4 +16,9 @@ public record StoppableTask<R>(WriteTask<R> task, Operation operation) implement
   public void blocked() {
     task.blocked();
   }
+
+  @Override
+  public long assuredBytes() {
+    return task.assuredBytes();
+  }
 }

@@ -53,6 +53,7 @@ final class WriteJob<R> implements LaneItem {
     this.openRequest = ask;
     this.memory = memory;
     this.listener = end;
+    memory.assure(task.assuredBytes());
   }
 
   /**

@@ -23,6 +23,11 @@ public interface WriteTask<R> {
    */
   default void blocked() {}
 
+  /** The memory that its plan gets even when the node is short of it. */
+  default long assuredBytes() {
+    return 0;
+  }
+
   /** The request behind the task; while the task waits, it is checked for having been killed. */
   default Operation operation() {
     return Operation.UNSTOPPABLE;

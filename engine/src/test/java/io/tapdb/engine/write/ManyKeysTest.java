@@ -5,10 +5,13 @@ import static io.tapdb.document.QueryFixture.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.MemoryAccount;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.CatalogChanges;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.InsertResult;
@@ -137,6 +140,53 @@ class ManyKeysTest {
     assertThat(end.answer.inserted()).isEqualTo(4);
     assertThat(end.answer.errors()).map(WriteError::index).containsExactly(3, 4);
     assertThat(operations.used()).isZero();
+  }
+
+  @Test
+  void aPartThatCreatesTheCollectionAgainLeavesTheRenamedOneAlone() {
+    Namespace renamed = new Namespace("test", "renamed");
+    List<Doc> documents = IntStream.range(0, 50).mapToObj(id -> withKeys(id, 0)).toList();
+    End<InsertResult> end = begin(documents, true, new TestRequest());
+    End<Boolean> rename = new End<>();
+    engine
+        .engine()
+        .catalogChanges()
+        .rename(TestEngine.COLL, renamed, false, Operation.UNSTOPPABLE, rename);
+    runWorkers();
+    assertThat(end.answer.inserted()).isEqualTo(50);
+    assertThat(engine.insertInto(renamed, "{_id: 0}").errors()).as("duplicates").hasSize(1);
+    assertThat(engine.find("{_id: {$in: [0, 49]}}")).hasSize(1);
+  }
+
+  @Test
+  void aBuildGoesOnWhileOthersHaveTakenAllMemory() {
+    engine.insert(batch(1, 2));
+    MemoryAccount operations = MemoryAccount.root("operations", 1 << 10);
+    End<CatalogChanges.Created> end = new End<>();
+    engine
+        .engine()
+        .catalogChanges()
+        .createIndexes(
+            TestEngine.COLL,
+            List.of(Json.parse(index(0))),
+            new TestRequest(operations),
+            TestEngine.UNHEARD,
+            end);
+    runWorkers();
+    assertThat(end.answer).isNotNull();
+    assertThat(operations.used()).isZero();
+  }
+
+  @Test
+  void theClientLearnsWhichPartsOfLocalDataFoundNoRoom() {
+    MemoryAccount operations = MemoryAccount.root("operations", 1 << 30);
+    List<Doc> documents = IntStream.range(0, 80).mapToObj(id -> withKeys(id, 0)).toList();
+    Writes.Call call = new Writes.Call(new TestRequest(operations), false);
+    End<InsertResult> end = new End<>();
+    engine.engine().writes().insert(new Namespace("local", "c"), documents, true, call, end);
+    operations.open().growAnyway(1 << 30);
+    runWorkers();
+    assertThat(end.answer.errors()).map(WriteError::index).containsExactly(end.answer.inserted());
   }
 
   @Test
