@@ -4,6 +4,7 @@ package io.tapdb.acceptance.overload;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import java.util.Set;
 
 /**
  * What matters of a reply.
@@ -21,6 +22,7 @@ record Answer(int code, String message, long cursor, String namespace) {
   /** The node has ended a call without a reply, for lack of room. */
   static final int CALL_REFUSED = -1;
 
+  private static final Set<Integer> LACK_OF_ROOM = Set.of(146, 402, 433);
   private static final int MAX_MESSAGE_LENGTH = 400;
 
   static Answer of(Doc reply) {
@@ -47,6 +49,11 @@ record Answer(int code, String message, long cursor, String namespace) {
   static Answer failure(int code, String message) {
     return new Answer(
         code, message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)), 0, "");
+  }
+
+  /** Whether the request found no room, which it may find when other clients hold less. */
+  boolean isLackOfRoom() {
+    return LACK_OF_ROOM.contains(code);
   }
 
   @Override

@@ -9,11 +9,12 @@ import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** A client that keeps making small writes and looking at the node, and accepts no refusal. */
+/** A client that keeps making small writes and looking at the node, and goes on if refused. */
 final class Bystander implements AutoCloseable {
   /** It waits for neither disk nor secondaries, whose time is not the node's CPU time. */
   private static final Doc WRITE =
@@ -34,6 +35,7 @@ final class Bystander implements AutoCloseable {
   private final Supplier<Times> cpu;
   private final AtomicLong writes = new AtomicLong();
   private final AtomicReference<Times> longestWait = new AtomicReference<>(Times.NONE);
+  private final AtomicReference<String> refusal = new AtomicReference<>();
   private volatile String trouble;
 
   /**
@@ -49,7 +51,9 @@ final class Bystander implements AutoCloseable {
     try {
       while (trouble == null) {
         Times before = cpu.get();
-        run(WRITE);
+        while (!run(WRITE)) {
+          Delays.inject(PACE);
+        }
         longestWait.accumulateAndGet(cpu.get().since(before), Times::max);
         long count = writes.incrementAndGet();
         if (count % WRITES_PER_LOOK == 0) {
@@ -62,11 +66,20 @@ final class Bystander implements AutoCloseable {
     }
   }
 
-  private void run(Doc command) throws IOException {
+  /** Returns false if the node had no room. */
+  private boolean run(Doc command) throws IOException {
     Answer answer = Answer.of(line.run(command));
-    if (answer.code() != 0) {
+    if (answer.isLackOfRoom()) {
+      refusal.compareAndSet(null, answer + " to " + command.firstName());
+    } else if (answer.code() != 0) {
       trouble = answer + " to " + command.firstName();
     }
+    return !answer.isLackOfRoom();
+  }
+
+  /** The first refusal since the last call. */
+  Optional<String> takeRefusal() {
+    return Optional.ofNullable(refusal.getAndSet(null));
   }
 
   /** Waits until that many further writes are answered; throws if any request has failed. */

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -107,6 +108,7 @@ class GeneratedOverloadsTest {
 
   private void play(long seed, Bystander bystander) {
     List<String> roles = roles();
+    long shortages = shortages();
     Round round = new Round(seed, members, primary, bystander);
     try {
       round.run();
@@ -125,7 +127,15 @@ class GeneratedOverloadsTest {
       members.forEach(member -> report.append('\n').append(member.condition()));
       throw new AssertionError(report.append('\n').append(round).toString(), failure);
     }
+    Optional<String> refusal = bystander.takeRefusal();
+    if (refusal.isPresent() || shortages() > shortages) {
+      System.out.printf("seed %d: %s%n%s%n", seed, refusal.orElse("a heap was nearly full"), round);
+    }
     round.answers().forEach(answer -> visitsByCode.merge(answer.code(), 1, Integer::sum));
+  }
+
+  private long shortages() {
+    return members.stream().mapToLong(Operator::shortages).sum();
   }
 
   /** With the term, which shows an election that the same member has won. */

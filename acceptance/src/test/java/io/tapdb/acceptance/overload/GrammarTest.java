@@ -65,6 +65,14 @@ class GrammarTest {
     assertThat(registry("engine.catalog.IndexKinds", "ALL")).allMatch(kinds::contains);
   }
 
+  /** A URI or a path has a slash, and a bare address a colon. */
+  @Test
+  void noRequestNamesAHostOrAPath() {
+    assertThat(RULES.values().stream().flatMap(List::stream))
+        .noneMatch(each -> each.replaceAll("timezone: '[\\w/]+'", "").contains("/"))
+        .noneMatch(each -> each.matches(".*'[\\w.-]+:\\w+'.*"));
+  }
+
   @Test
   void everyRuleIsUsed() {
     assertThat(RULES.keySet()).containsAll(Grammar.REQUESTS.names());

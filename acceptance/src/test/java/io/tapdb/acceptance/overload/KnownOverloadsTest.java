@@ -41,7 +41,7 @@ class KnownOverloadsTest {
   private static final int ATTEMPTS = 3;
 
   /** A result, or the codes of limits; any other would mean that the load is not what it was. */
-  private static final Set<Integer> ACCEPTED = Set.of(0, 50, 146, 241, 402, 10334, 40099);
+  private static final Set<Integer> ACCEPTED = Set.of(0, 50, 146, 241, 388, 402, 433, 10334, 40099);
 
   @TempDir private Path directory;
 
@@ -128,8 +128,10 @@ class KnownOverloadsTest {
       node.awaitIdle();
       node.clearUp();
       node.checkUnharmed();
-      assertThat(visits.stream().flatMap(visit -> visit.answers().stream()))
-          .allMatch(answer -> ACCEPTED.contains(answer.code()));
+      List<Answer> answers = visits.stream().flatMap(visit -> visit.answers().stream()).toList();
+      System.out.printf("%s: %s; shortages so far: %d%n", overload, answers, node.shortages());
+      bystander.takeRefusal().ifPresent(refusal -> System.out.println("bystander: " + refusal));
+      assertThat(answers).allMatch(answer -> ACCEPTED.contains(answer.code()));
       return bystander.longestWait();
     } catch (RuntimeException | AssertionError failure) {
       throw new AssertionError(failure + "\n" + node.condition(), failure);

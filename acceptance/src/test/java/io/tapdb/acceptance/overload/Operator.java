@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,11 +35,21 @@ record Operator(TestCluster set, int member) {
   }
 
   private Doc run(Doc command) {
+    AtomicReference<Doc> reply = new AtomicReference<>();
+    Eventually.until(
+        "room for " + command.firstName(),
+        () -> {
+          reply.set(send(command));
+          return !Answer.of(reply.get()).isLackOfRoom();
+        });
+    Answer answer = Answer.of(reply.get());
+    assertThat(answer.code()).as("%s to %s", answer, command).isZero();
+    return reply.get();
+  }
+
+  private Doc send(Doc command) {
     try (WireLine line = new WireLine(port())) {
-      Doc reply = line.run(command);
-      Answer answer = Answer.of(reply);
-      assertThat(answer.code()).as("%s to %s", answer, command).isZero();
-      return reply;
+      return line.run(command);
     } catch (IOException failed) {
       throw new UncheckedIOException("member " + member + " does not answer " + command, failed);
     }
@@ -83,9 +94,9 @@ record Operator(TestCluster set, int member) {
     Eventually.passes(
         () -> {
           endSessionsAndCursors();
-          Doc memory = run("{serverStatus: 1}").get("memory").doc();
-          assertThat(Numbers.toLong(memory.get("clients").doc().get("usedBytes")))
-              .as("bytes held for clients that are gone: %s", memory)
+          Doc accounts = run("{serverStatus: 1}").get("memory").doc().get("accounts").doc();
+          assertThat(Numbers.toLong(accounts.get("clients").doc().get("usedBytes")))
+              .as("bytes held for clients that are gone: %s", accounts)
               .isLessThan(NEAR_ZERO_BYTES);
         });
   }
@@ -116,6 +127,12 @@ record Operator(TestCluster set, int member) {
     Value internal = run("{serverStatus: 1}").get("asserts").doc().get("internal");
     assertThat(Numbers.toLong(internal)).as("bugs that member %d has met", member).isZero();
     assertThat(loggedErrors()).as("errors in the log of member %d", member).isEmpty();
+  }
+
+  /** How often the heap was nearly full, which shows memory that no account was charged. */
+  long shortages() {
+    Doc memory = run("{serverStatus: 1}").get("memory").doc();
+    return Numbers.toLong(memory.get("backstop").doc().get("shortages"));
   }
 
   /** For the report of a failure. */
