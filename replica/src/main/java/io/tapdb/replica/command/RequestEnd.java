@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -70,6 +72,18 @@ public final class RequestEnd implements Invocation.Consumer {
 
   @Override
   public void ended(Invocation ended, Doc reply, TapdbException failure) {
+    if (reply.length() < MemoryClaim.STEP_BYTES) {
+      send(ended, reply, failure);
+      return;
+    }
+    // threads can pile up at the log with their replies, which no connection has charged yet
+    try (Reservation held = operations.memory().operations().open()) {
+      held.growAnyway(reply.bytes().length);
+      send(ended, reply, failure);
+    }
+  }
+
+  private void send(Invocation ended, Doc reply, TapdbException failure) {
     endTransactionUse(ended, reply, failure);
     CommandTable.Entry entry = commands.find(ended.command());
     boolean writes = entry != null && entry.command().spec().writes();
