@@ -3,6 +3,7 @@ package io.tapdb.engine.output;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -27,6 +28,11 @@ public abstract class OutputRun<R> {
   private static final int PORTION = 500;
   private static final long PORTION_BYTES = 4 << 20;
 
+  /** A prepared row takes this much for its query and its update, beside copies of its bytes. */
+  private static final int ROW_OVERHEAD_BYTES = 2048;
+
+  private static final int COPIES_OF_ROW = 3;
+
   /**
    * The environment of a run.
    *
@@ -49,6 +55,7 @@ public abstract class OutputRun<R> {
   private final Rows rows;
   private final WriteListener<Boolean> listener;
   private List<R> portion = List.of();
+  private long portionCharged;
   private OpTime last = OpTime.NULL;
 
   /**
@@ -144,18 +151,45 @@ public abstract class OutputRun<R> {
         });
   }
 
+  /**
+   * Reads the next portion, a shorter one if memory is short. All of it is charged, because a run
+   * waits without a thread, so any number of them can hold a portion.
+   */
   private List<R> read() {
+    releasePortion();
     List<R> prepared = new ArrayList<>();
     long bytes = 0;
-    while (prepared.size() < PORTION && bytes < PORTION_BYTES) {
+    boolean hasRoom = true;
+    while (hasRoom && prepared.size() < PORTION && bytes < PORTION_BYTES) {
       Doc row = rows.next();
       if (row == null) {
         break;
       }
       bytes += row.length();
+      hasRoom = charge(row, prepared.isEmpty());
       prepared.add(prepare(row));
     }
     return prepared;
+  }
+
+  /** Returns whether there is room to spare for more. Only a first row can be refused. */
+  private boolean charge(Doc row, boolean isFirst) {
+    Reservation memory = environment.operation().memory();
+    long bytes = ROW_OVERHEAD_BYTES + (long) COPIES_OF_ROW * row.length();
+    boolean spare = memory.tryGrowSparingly(bytes);
+    if (!spare && isFirst) {
+      memory.grow(bytes, "a row of $merge or $out");
+    } else if (!spare) {
+      memory.growAnyway(bytes);
+    }
+    portionCharged += bytes;
+    return spare;
+  }
+
+  private void releasePortion() {
+    portion = List.of();
+    environment.operation().memory().shrink(portionCharged);
+    portionCharged = 0;
   }
 
   private void writePortion() {
@@ -179,6 +213,7 @@ public abstract class OutputRun<R> {
     // first, because the open snapshot keeps the store from being closed
     cleanUp();
     rows.close();
+    releasePortion();
     listener.failed(failure);
   }
 }

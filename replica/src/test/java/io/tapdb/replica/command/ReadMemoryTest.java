@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.replica.TestNode;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +63,31 @@ class ReadMemoryTest {
     assertThat(cursors.used()).isBetween(150_000L, 250_000L);
     node.ok(more);
     assertThat(cursors.used() + operations.used()).isZero();
+  }
+
+  @Test
+  void aLongReplyIsChargedUntilItsConnectionHasIt() {
+    node.fill("c", 1, 2, "pad: '" + "x".repeat(600_000) + "'");
+    AtomicLong charged = new AtomicLong();
+    byte[] find = Json.parse("{find: 'c'}").toByteArray();
+    node.node()
+        .dispatcher()
+        .dispatch(node.connection(), "test", find, reply -> charged.set(operations.used()));
+    node.ok("{count: 'c', query: {pad: 1}}");
+    assertThat(charged).hasValueGreaterThan(1_200_000);
+    assertThat(operations.used()).isZero();
+  }
+
+  @Test
+  void rowsToMergeAreChargedAndComeInShorterPortionsIfMemoryIsShort() {
+    node.fill("c", 1, 20, "");
+    String merge = "{aggregate: 'c', pipeline: [{$merge: 'd'}], cursor: {}}";
+    leave(operations, 3000);
+    node.ok(merge);
+    assertThat(node.find("{find: 'd'}")).hasSize(20);
+
+    leave(operations, 1000);
+    assertThat(node.fails(146, merge)).contains("a row of $merge");
   }
 
   private void createViewsThatBranch(int depth) {
