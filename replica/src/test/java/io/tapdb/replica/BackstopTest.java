@@ -11,6 +11,7 @@ import io.tapdb.replica.node.OperationRegistry;
 import io.tapdb.replica.port.Heap;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -119,6 +120,16 @@ class BackstopTest {
 
     node.fails(146, "{getMore: {$numberLong: '" + id + "'}, collection: 'c'}");
     assertThat(status("backstop.ended.cursors")).isEqualTo("1");
+  }
+
+  @Test
+  void aCrowdOfSmallOperationsIsThinnedOut() {
+    List<RunningOperation> crowd = Stream.generate(() -> running(100, 0)).limit(1000).toList();
+
+    backstop.collected(live, true);
+
+    assertThat(crowd).anyMatch(RunningOperation::isStopped);
+    assertThat(operations.refusesNewWork()).isTrue();
   }
 
   @Test

@@ -28,6 +28,9 @@ public final class Backstop {
   /** Ending a smaller holder would hurt its client and help nobody. */
   private static final long MIN_BYTES = 64 << 10;
 
+  /** More operations than this can fill the heap with the little that none is charged for. */
+  private static final int MAX_HARMLESS_OPERATIONS = 200;
+
   private final NodeContext node;
   private final Heap heap;
   private final HeapPressure pressure;
@@ -114,12 +117,14 @@ public final class Backstop {
         holders.add(new Holder(bytes, () -> end(each)));
       }
     }
+    if (holders.size() <= MAX_HARMLESS_OPERATIONS) {
+      holders.removeIf(each -> each.bytes() < MIN_BYTES);
+    }
     for (OpenCursor each : node.cursors().all()) {
-      if (!each.isInUse()) {
+      if (!each.isInUse() && each.heldBytes() >= MIN_BYTES) {
         holders.add(new Holder(each.heldBytes(), () -> end(each)));
       }
     }
-    holders.removeIf(each -> each.bytes() < MIN_BYTES);
     holders.sort(Comparator.comparingLong(Holder::bytes).reversed());
     return holders;
   }
