@@ -34,6 +34,19 @@ public final class MemoryClaim implements AutoCloseable {
     taken = wanted;
   }
 
+  /** Sets the size if there is room to spare, for a computation that can do with less. */
+  public boolean tryResize(long bytes) {
+    long more = bytes - bytes % STEP_BYTES - taken;
+    if (more <= 0) {
+      resize(bytes);
+    } else if (reservation.tryGrowSparingly(more)) {
+      taken += more;
+    } else {
+      return false;
+    }
+    return true;
+  }
+
   /** Sets the size to what a buffer with this much content needs. */
   public void resizeForBuffer(long contentBytes) {
     resize(BUFFER_FACTOR * contentBytes);

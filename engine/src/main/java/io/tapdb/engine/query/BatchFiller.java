@@ -8,7 +8,10 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.QueryCursor;
 import java.util.function.Supplier;
 
-/** Fills batches with documents, and keeps one that did not fit for the next batch. */
+/**
+ * Fills batches with documents, and keeps one that did not fit for the next batch. Batches are
+ * shorter while memory is short.
+ */
 final class BatchFiller {
   /** The overhead of an array element. */
   private static final int ELEMENT_BYTES = 12;
@@ -37,12 +40,15 @@ final class BatchFiller {
         return count;
       }
       int used = array.size() - start;
-      if (count > 0 && used + document.length() + ELEMENT_BYTES > batch.bytes()) {
+      // the buffer exists twice while it grows
+      long needed = 2L * used + document.length();
+      if (count == 0) {
+        claim.resize(needed);
+      } else if (used + document.length() + ELEMENT_BYTES > batch.bytes()
+          || !claim.tryResize(needed)) {
         waiting = document;
         return count;
       }
-      // the buffer exists twice while it grows
-      claim.resize(2L * used + document.length());
       array.add(document);
       count++;
     }

@@ -78,7 +78,8 @@ public final class RequestEnd implements Invocation.Consumer {
     }
     // threads can pile up at the log with their replies, which no connection has charged yet
     try (Reservation held = operations.memory().operations().open()) {
-      held.growAnyway(reply.bytes().length);
+      // the buffer in which the reply was written still exists
+      held.growAnyway(2L * reply.length());
       send(ended, reply, failure);
     }
   }

@@ -67,15 +67,24 @@ class ReadMemoryTest {
 
   @Test
   void aLongReplyIsChargedUntilItsConnectionHasIt() {
-    node.fill("c", 1, 2, "pad: '" + "x".repeat(600_000) + "'");
+    node.fill("c", 1, 1, "pad: '" + "x".repeat(1_200_000) + "'");
     AtomicLong charged = new AtomicLong();
     byte[] find = Json.parse("{find: 'c'}").toByteArray();
     node.node()
         .dispatcher()
         .dispatch(node.connection(), "test", find, reply -> charged.set(operations.used()));
-    node.ok("{count: 'c', query: {pad: 1}}");
+    node.threads().settle();
     assertThat(charged).hasValueGreaterThan(1_200_000);
     assertThat(operations.used()).isZero();
+  }
+
+  @Test
+  void batchesAreShorterIfMemoryIsShort() {
+    node.fill("c", 1, 4, "pad: '" + "x".repeat(240_000) + "'");
+    leave(operations, 100_000);
+    Doc first = node.ok("{find: 'c'}");
+    assertThat(TestNode.at(first, "cursor.firstBatch").doc().size()).isEqualTo(2);
+    assertThat(node.drain("test", first)).hasSize(4);
   }
 
   @Test
