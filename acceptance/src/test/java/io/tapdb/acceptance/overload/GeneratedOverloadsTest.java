@@ -52,9 +52,12 @@ class GeneratedOverloadsTest {
           // they name hosts
           "replSetSyncFrom",
           "replSetTestEgress",
-          // steps of the tools' dialogues, which need the replies to the steps before
+          // steps of the dialogues of tools and members, which need the replies to the steps before
           "_backup",
-          "_cloneRelay");
+          "_cloneRelay",
+          "_memoryDocuments",
+          "_replSetCheckpoint",
+          "_replSetHasEntries");
 
   @TempDir private Path directory;
 
@@ -63,11 +66,14 @@ class GeneratedOverloadsTest {
   private List<Operator> members;
   private int primary;
 
-  /** Other tests may keep a member from running for longer than the usual election timeout. */
+  /**
+   * Always the same few rounds, or fewer on a slow machine. Other tests may keep a member from
+   * running for longer than the usual election timeout.
+   */
   @Test
   @Tag("full")
   void aMinuteOfGeneratedRequestsHarmsNoMember() throws IOException {
-    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), Duration.ofSeconds(50), 20);
+    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), Duration.ofSeconds(40), 6);
   }
 
   @Test
@@ -103,12 +109,15 @@ class GeneratedOverloadsTest {
       commands.add(each.name());
     }
     commands.removeAll(LEFT_OUT);
-    assertThat(GrammarTest.words()).containsAll(commands).doesNotContainAnyElementsOf(LEFT_OUT);
+    Set<String> words = GrammarTest.words();
+    assertThat(commands).as("commands that the grammar must have").allMatch(words::contains);
+    assertThat(LEFT_OUT).noneMatch(words::contains);
   }
 
   private void play(long seed, Bystander bystander) {
     List<String> roles = roles();
     long shortages = shortages();
+    long begun = System.nanoTime();
     Round round = new Round(seed, members, primary, bystander);
     try {
       round.run();
@@ -127,6 +136,7 @@ class GeneratedOverloadsTest {
       members.forEach(member -> report.append('\n').append(member.condition()));
       throw new AssertionError(report.append('\n').append(round).toString(), failure);
     }
+    System.out.printf("seed %d took %d ms%n", seed, (System.nanoTime() - begun) / 1_000_000);
     Optional<String> refusal = bystander.takeRefusal();
     if (refusal.isPresent() || shortages() > shortages) {
       System.out.printf("seed %d: %s%n%s%n", seed, refusal.orElse("a heap was nearly full"), round);

@@ -39,7 +39,9 @@ class GrammarTest {
   private static Collection<?> registry(String type, String name) throws Exception {
     Field field = Class.forName("io.tapdb." + type).getDeclaredField(name);
     field.setAccessible(true);
-    return field.get(null) instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) field.get(null);
+    return field.get(null) instanceof Map<?, ?> map
+        ? map.keySet()
+        : (Collection<?>) field.get(null);
   }
 
   @ParameterizedTest
@@ -60,7 +62,9 @@ class GrammarTest {
                 RULES.get("INDEX").stream().map(index -> index.replaceAll("key: .(.*?)}.*", "$1")),
                 RULES.get("TEXT_KEY").stream())
             .filter(key -> !key.contains("PATH") && !key.contains("~"))
-            .map(key -> IndexKinds.of(Json.parse(new Recipe("<list 1|{" + key + "}>").expanded(999))))
+            .map(
+                key ->
+                    IndexKinds.of(Json.parse(new Recipe("<list 1|{" + key + "}>").expanded(999))))
             .toList();
     assertThat(registry("engine.catalog.IndexKinds", "ALL")).allMatch(kinds::contains);
   }

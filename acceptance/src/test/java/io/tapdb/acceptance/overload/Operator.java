@@ -12,9 +12,12 @@ import io.tapdb.perf.set.TestCluster;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +25,8 @@ import java.util.stream.Stream;
 record Operator(TestCluster set, int member) {
   /** What the requests of the bystander and of the operator may hold. */
   private static final long NEAR_ZERO_BYTES = 1 << 20;
+
+  private static final Pattern ERROR = Pattern.compile("\"s\": \"[EF]\"");
 
   int port() {
     return set.process(member).port();
@@ -31,7 +36,9 @@ record Operator(TestCluster set, int member) {
   Doc run(String json) {
     Doc command = Json.parse(json);
     return run(
-        command.has("$db") ? command : new DocWriter().copyAll(command).put("$db", "admin").build());
+        command.has("$db")
+            ? command
+            : new DocWriter().copyAll(command).put("$db", "admin").build());
   }
 
   private Doc run(Doc command) {
@@ -140,14 +147,25 @@ record Operator(TestCluster set, int member) {
     return "member " + member + (set.isAlive(member) ? " lives " : " has ended ") + loggedErrors();
   }
 
-  /** The beginnings of the first errors in the log. */
+  /** The beginnings of the first errors in the log, which clients may have rotated. */
   private String loggedErrors() {
-    try (Stream<String> lines = Files.lines(set.log(member))) {
-      return lines
-          .filter(line -> line.contains("\"s\":\"E\"") || line.contains("\"s\":\"F\""))
+    Path log = set.log(member);
+    try (Stream<Path> files = Files.list(log.getParent())) {
+      return files
+          .filter(file -> file.toString().startsWith(log.toString()))
+          .flatMap(file -> errorsIn(file).stream())
           .limit(3)
           .map(line -> line.substring(0, Math.min(line.length(), 3000)))
           .collect(Collectors.joining("\n"));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** The last line may end in the middle of a character. */
+  private static List<String> errorsIn(Path log) {
+    try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
+      return lines.filter(ERROR.asPredicate()).toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

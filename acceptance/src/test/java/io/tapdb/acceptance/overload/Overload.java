@@ -109,10 +109,16 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
                   g: {$geoWithin: {$geometry: {type: 'Polygon', coordinates: [
                     [[-1, 0], [80, 0], [80, 80], [-1, 80], [-1, 0]],
                     <list 10000|[[#e-3, 1], [#.5e-3, 1], [#.5e-3, 1.001], [#e-3, 1]]>]}}}""")),
-          of("$all of 100,000", insert("{a: [<list 100000|#>]}"), find("a: {$all: [<list 100000|#>]}")),
+          of(
+              "$all of 100,000",
+              insert("{a: [<list 100000|#>]}"),
+              find("a: {$all: [<list 100000|#>]}")),
           of("a wide filter", WIDE, find("<list 50000|f#: #>")),
           of("a wide $addFields", WIDE, pipeline("c", "{$addFields: {<list 50000|g#: '$f#'>}}")),
-          of("a wide schema", WIDE, find("$jsonSchema: {properties: {<list 50000|f#: {minimum: 0}>}}")),
+          of(
+              "a wide schema",
+              WIDE,
+              find("$jsonSchema: {properties: {<list 50000|f#: {minimum: 0}>}}")),
           of(
               "a wide filter on a wildcard index",
               insert("{<list 5000|f#: #>}") + ", " + indexes(1, "'$**': 1"),
@@ -163,7 +169,9 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
 
   /** One command for each argument. */
   private static String insert(String... documents) {
-    return "{insert: 'c', documents: [" + String.join("]}, {insert: 'c', documents: [", documents) + "]}";
+    return "{insert: 'c', documents: ["
+        + String.join("]}, {insert: 'c', documents: [", documents)
+        + "]}";
   }
 
   private static String find(String conditions) {
@@ -171,7 +179,11 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
   }
 
   private static String pipeline(String collection, String stages) {
-    return "{aggregate: '" + collection + "', pipeline: [" + stages + "], cursor: {}, maxTimeMS: 10000}";
+    return "{aggregate: '"
+        + collection
+        + "', pipeline: ["
+        + stages
+        + "], cursor: {}, maxTimeMS: 10000}";
   }
 
   private static String counted(String collection, String stages) {

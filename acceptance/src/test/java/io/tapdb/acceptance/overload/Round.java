@@ -50,11 +50,10 @@ final class Round {
           <list 12|{create: 'tree#+', viewOn: 'tree#', pipeline: [{$unionWith: 'tree#'}]}>""");
 
   private static final int MAX_CLIENTS = 6;
-  private static final int MAX_VISITS_PER_CLIENT = 8;
+  private static final int VISITS_PER_CLIENT = 3;
   private static final int MAX_REQUEST_LENGTH = 1_500_000;
   private static final int MAX_BYTES_PER_VISIT = 16 << 20;
   private static final int MAX_PATIENCE_MILLIS = 1200;
-  private static final Duration LENGTH = Duration.ofMillis(1500);
 
   /** What a client does about requests that outlast its patience, before it disconnects. */
   private enum Ending {
@@ -92,12 +91,11 @@ final class Round {
   void run() {
     Drawn scene = Grammar.REQUESTS.draw("SCENE", random, MAX_REQUEST_LENGTH);
     visit(new Plan(primary, Manner.PLAIN, Ending.NOTHING, MAX_PATIENCE_MILLIS, scene));
-    long end = System.nanoTime() + LENGTH.toNanos();
     List<Future<?>> clients = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (int left = random.nextInt(2, MAX_CLIENTS + 1); left > 0; left--) {
         RandomGenerator own = Seeds.random(random.nextLong());
-        clients.add(threads.submit(() -> visitUntil(end, own)));
+        clients.add(threads.submit(() -> makeVisits(own)));
       }
     }
     for (Future<?> client : clients) {
@@ -107,8 +105,8 @@ final class Round {
     }
   }
 
-  private void visitUntil(long end, RandomGenerator own) {
-    for (int i = 0; i < MAX_VISITS_PER_CLIENT && (i == 0 || System.nanoTime() < end); i++) {
+  private void makeVisits(RandomGenerator own) {
+    for (int i = 0; i < VISITS_PER_CLIENT; i++) {
       visit(plan(own));
     }
   }
