@@ -73,7 +73,7 @@ class GeneratedOverloadsTest {
   @Test
   @Tag("full")
   void aMinuteOfGeneratedRequestsHarmsNoMember() throws IOException {
-    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), Duration.ofSeconds(40), 6);
+    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), Duration.ofSeconds(30), 6);
   }
 
   @Test

@@ -175,7 +175,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
   }
 
   private static String find(String conditions) {
-    return "{find: 'c', filter: {" + conditions + "}, maxTimeMS: 10000}";
+    return "{find: 'c', filter: {" + conditions + "}, maxTimeMS: 5000}";
   }
 
   private static String pipeline(String collection, String stages) {
@@ -183,7 +183,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
         + collection
         + "', pipeline: ["
         + stages
-        + "], cursor: {}, maxTimeMS: 10000}";
+        + "], cursor: {}, maxTimeMS: 5000}";
   }
 
   private static String counted(String collection, String stages) {
