@@ -105,7 +105,9 @@ public final class NodeProcess implements AutoCloseable {
     }
     warnOfDirectory();
     Limits limits = Limits.ofHeap(Runtime.getRuntime().maxMemory());
-    this.workers = new NodeWorkers(limits.workers(), limits.workerQueue(), this::fault);
+    this.workers =
+        new NodeWorkers(
+            limits.workers(), limits.workerQueue(), Runtime.getRuntime().maxMemory(), this::fault);
     OplogSettings oplog = OplogSettings.ofSize(oplogBytes(options));
     this.port = new PortListener(portSettings(OpenFiles.ofProcess(), limits, oplog));
     this.process = new RealProcess(options, addresses, arguments, log, port, security);

@@ -14,6 +14,9 @@ final class NodeWorkers implements Workers {
   /** By how much a pool grows at most while its threads are held by long tasks. */
   private static final int MAX_GROWTH = 4;
 
+  /** A thread holds the document that it has just read, and a few MiB, before it is charged. */
+  private static final long HEAP_BYTES_PER_THREAD = 32L << 20;
+
   /** The pools of clients are this many times as large as those of the reserve. */
   private static final int CLIENT_THREADS_PER_RESERVED = 4;
 
@@ -24,10 +27,14 @@ final class NodeWorkers implements Workers {
   private final NodeWorkers reserve;
 
   private NodeWorkers(
-      String prefix, int threads, int queue, Consumer<Throwable> onFault, NodeWorkers reserve) {
-    this.requests =
-        new WorkerPool(prefix + "worker-", threads, MAX_GROWTH * threads, queue, onFault);
-    this.brief = new WorkerPool(prefix + "brief-", threads, MAX_GROWTH * threads, queue, onFault);
+      String prefix,
+      int threads,
+      int maxThreads,
+      int queue,
+      Consumer<Throwable> onFault,
+      NodeWorkers reserve) {
+    this.requests = new WorkerPool(prefix + "worker-", threads, maxThreads, queue, onFault);
+    this.brief = new WorkerPool(prefix + "brief-", threads, maxThreads, queue, onFault);
     this.reserve = reserve;
   }
 
@@ -37,13 +44,25 @@ final class NodeWorkers implements Workers {
    * @param threads the usual number in each pool of clients
    * @param queue number of tasks that wait in a pool at which it refuses new requests
    */
-  NodeWorkers(int threads, int queue, Consumer<Throwable> onFault) {
-    this("", threads, queue, onFault, reserveFor(threads, queue, onFault));
+  NodeWorkers(int threads, int queue, long heapBytes, Consumer<Throwable> onFault) {
+    this(
+        "",
+        threads,
+        maxThreads(threads, heapBytes),
+        queue,
+        onFault,
+        reserveFor(threads, queue, onFault));
+  }
+
+  /** The size to which a pool of clients grows. */
+  static int maxThreads(int usual, long heapBytes) {
+    int least = usual + Math.ceilDiv(usual, MAX_GROWTH);
+    return Math.clamp(heapBytes / HEAP_BYTES_PER_THREAD, least, MAX_GROWTH * usual);
   }
 
   private static NodeWorkers reserveFor(int threads, int queue, Consumer<Throwable> onFault) {
     int few = Math.ceilDiv(threads, CLIENT_THREADS_PER_RESERVED);
-    return new NodeWorkers("reserve-", few, queue, onFault, null);
+    return new NodeWorkers("reserve-", few, MAX_GROWTH * few, queue, onFault, null);
   }
 
   @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tasks that do not end keep no other kind of task from a thread. */
 @Timeout(60)
 class NodeWorkersTest {
-  private final Workers workers = new NodeWorkers(2, 100, Throwable::printStackTrace);
+  private final Workers workers = new NodeWorkers(2, 100, 1L << 30, Throwable::printStackTrace);
   private final CompletableFuture<Void> end = new CompletableFuture<>();
 
   @AfterEach
@@ -35,6 +35,13 @@ class NodeWorkersTest {
       workers.tryExecute(end::join);
     }
     runs(workers::tryExecute);
+  }
+
+  @Test
+  void aSmallHeapGetsFewFurtherThreads() {
+    assertThat(NodeWorkers.maxThreads(16, 256L << 20)).isEqualTo(20);
+    assertThat(NodeWorkers.maxThreads(16, 1L << 30)).isEqualTo(32);
+    assertThat(NodeWorkers.maxThreads(16, 1L << 36)).isEqualTo(64);
   }
 
   @Test
