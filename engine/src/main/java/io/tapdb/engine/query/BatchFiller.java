@@ -42,10 +42,10 @@ final class BatchFiller {
       int used = array.size() - start;
       // the buffer exists twice while it grows
       long needed = 2L * used + document.length();
-      if (count == 0) {
+      boolean fits = used + document.length() + ELEMENT_BYTES <= batch.bytes();
+      if (count == 0 || (fits && batch.isLast())) {
         claim.resize(needed);
-      } else if (used + document.length() + ELEMENT_BYTES > batch.bytes()
-          || !claim.tryResize(needed)) {
+      } else if (!fits || !claim.tryResize(needed)) {
         waiting = document;
         return count;
       }

@@ -17,8 +17,18 @@ public interface QueryCursor extends AutoCloseable {
    *
    * @param documents maximum number of documents
    * @param bytes a batch ends before the document that would exceed this, but has at least one
+   * @param isLast whether what it leaves out is lost, so that it must not shrink for lack of memory
    */
-  record Batch(int documents, int bytes) {}
+  record Batch(int documents, int bytes, boolean isLast) {
+    public Batch(int documents, int bytes) {
+      this(documents, bytes, false);
+    }
+
+    /** The same limits for the only batch of a cursor. */
+    public Batch last() {
+      return new Batch(documents, bytes, true);
+    }
+  }
 
   /**
    * Appends the next documents to the open array of a reply.

@@ -57,7 +57,8 @@ public final class CursorReplies {
     long id = 0;
     boolean kept = false;
     try {
-      int count = cursor.fill(reply, batch(invocation, first.documents()), invocation.work());
+      QueryCursor.Batch batch = batch(invocation, first.documents());
+      int count = cursor.fill(reply, first.single() ? batch.last() : batch, invocation.work());
       counters.documentsReturned.add(count);
       if (!first.single() && !cursor.isExhausted()) {
         cursor.detach();

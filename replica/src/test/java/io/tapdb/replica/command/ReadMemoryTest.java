@@ -85,6 +85,8 @@ class ReadMemoryTest {
     Doc first = node.ok("{find: 'c'}");
     assertThat(TestNode.at(first, "cursor.firstBatch").doc().size()).isEqualTo(2);
     assertThat(node.drain("test", first)).hasSize(4);
+    // fewer documents would be a wrong result
+    node.fails(146, "{find: 'c', singleBatch: true}");
   }
 
   @Test
