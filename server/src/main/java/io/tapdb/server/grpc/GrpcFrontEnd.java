@@ -34,8 +34,6 @@ public final class GrpcFrontEnd implements AutoCloseable {
   /** Bytes that a message may add to its document. */
   private static final int ENVELOPE_BYTES = 64 * 1024;
 
-  private static final int WINDOW_BYTES = 4 << 20;
-
   private final HandoverChannel connections;
   private final HealthStatusManager health = new HealthStatusManager();
   private final NettyServerBuilder builder;
@@ -70,7 +68,7 @@ public final class GrpcFrontEnd implements AutoCloseable {
             .workerEventLoopGroup(new StickyEventLoops(port.loops()))
             .directExecutor()
             .maxInboundMessageSize(limits.messageBytes() + ENVELOPE_BYTES)
-            .flowControlWindow(WINDOW_BYTES)
+            .flowControlWindow(PacedFlowController.FIRST_WINDOW_BYTES)
             .maxConcurrentCallsPerConnection(limits.connectionCalls())
             // closes connections of dead peers
             .keepAliveTime(5, TimeUnit.MINUTES)

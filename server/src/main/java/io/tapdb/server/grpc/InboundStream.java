@@ -143,6 +143,11 @@ final class InboundStream {
     return needsLogin;
   }
 
+  /** Bytes that gRPC has consumed. */
+  long consumed() {
+    return taken;
+  }
+
   /** Bytes that have arrived and that gRPC has not consumed. */
   long unread() {
     return received - taken;

@@ -23,13 +23,25 @@ import io.tapdb.server.port.Caller;
  * whole. But every stream begins with credit, so while memory is tight, a socket whose long
  * messages all wait is not read.
  *
+ * <p>That first credit is small, so that all calls of a connection can wait at once. A stream gets
+ * the full window when it has sent some kilobytes and does not have to wait.
+ *
  * <p>Confined to the connection's event loop.
  */
 final class PacedFlowController extends Http2ConnectionAdapter implements Http2LocalFlowController {
+  /** The credit with which a stream begins. */
+  static final int FIRST_WINDOW_BYTES = 64 * 1024;
+
+  private static final int FULL_WINDOW_BYTES = 4 << 20;
+
+  /** How often a paused socket looks whether memory is still tight. */
+  private static final long PAUSE_MILLIS = 250;
+
   /** The most that may wait to be read, in all streams together, before a login. */
   private static final int UNREAD_BEFORE_LOGIN = 1 << 20;
 
   private final Channel channel;
+  private final Http2Stream wholeConnection;
   private final Http2LocalFlowController usual;
   private final Http2Connection.PropertyKey key;
   private final Caller caller;
@@ -39,10 +51,12 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
 
   private boolean refused;
   private boolean paused;
+  private boolean looksAgain;
 
   private PacedFlowController(Channel channel, Http2Connection connection, Caller caller) {
     this.caller = caller;
     this.channel = channel;
+    this.wholeConnection = connection.connectionStream();
     this.usual = connection.local().flowController();
     this.key = connection.newKey();
   }
@@ -80,6 +94,15 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
       paused = pause;
       channel.config().setAutoRead(!pause);
     }
+    if (paused && !looksAgain) {
+      looksAgain = true;
+      caller.memory().later(PAUSE_MILLIS, this::lookAgain);
+    }
+  }
+
+  private void lookAgain() {
+    looksAgain = false;
+    pauseOrResume();
   }
 
   @Override
@@ -92,6 +115,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     }
     InboundStream state = stream.getProperty(key);
     if (state == null) {
+      widen(wholeConnection);
       state = new InboundStream(caller.memory(), held -> release(stream, held));
       stream.setProperty(key, state);
     }
@@ -129,13 +153,29 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     unread -= state == null ? 0 : bytes;
     boolean withheld = state != null && state.taken(bytes);
     pauseOrResume();
-    return !withheld && usual.consumeBytes(stream, bytes);
+    return !withheld && giveCredit(stream, state, bytes);
+  }
+
+  /** Returns whether there may be a frame to flush. */
+  private boolean giveCredit(Http2Stream stream, InboundStream state, int bytes)
+      throws Http2Exception {
+    boolean widened = state != null && state.consumed() > FIRST_WINDOW_BYTES / 4 && widen(stream);
+    return usual.consumeBytes(stream, bytes) || widened;
+  }
+
+  /** Gives a stream the full window; false if it has that already. */
+  private boolean widen(Http2Stream stream) throws Http2Exception {
+    int missing = FULL_WINDOW_BYTES - usual.initialWindowSize(stream);
+    if (missing > 0) {
+      usual.incrementWindowSize(stream, missing);
+    }
+    return missing > 0;
   }
 
   private void release(Http2Stream stream, int held) {
     pauseOrResume();
     try {
-      if (usual.consumeBytes(stream, held)) {
+      if (giveCredit(stream, stream.getProperty(key), held)) {
         channel.flush();
       }
     } catch (Http2Exception broken) {

@@ -17,11 +17,16 @@ public final class Arrival {
 
   private static final long PRESS_MILLIS = 250;
 
+  /** A message that has pressed so often is overdue. */
+  private static final int PATIENT_PRESSES = 8;
+
   private final ConnectionAccount account;
   private final ConnectionMemory connection;
   private final long bytes;
   private final Runnable onAdmitted;
   private final Progress progress;
+  private int presses;
+  private volatile boolean overdue;
   private volatile boolean admitted;
   private volatile boolean complete;
   private volatile boolean ofMember;
@@ -67,10 +72,16 @@ public final class Arrival {
         PRESS_MILLIS,
         () -> {
           if (!admitted && !complete) {
+            overdue = ++presses >= PATIENT_PRESSES;
             account.press(this);
             pressLater();
           }
         });
+  }
+
+  /** Whether it has waited for seconds, as it does behind a slow upload. */
+  boolean isOverdue() {
+    return overdue;
   }
 
   /** Called on any thread when a waiting message has got its memory. */

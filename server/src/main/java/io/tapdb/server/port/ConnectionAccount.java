@@ -25,7 +25,8 @@ import java.util.function.Predicate;
  *   <li>A long reply to a client that has others unread has to fit into two thirds of the account.
  *       The rest is for clients that have read theirs. If a reply does not fit, connections that
  *       have stopped reading are closed for it; if that is not enough, an error replaces it.
- *   <li>Long messages arrive in half of the account, and wait in turn for it.
+ *   <li>Long messages arrive in half of the account, and wait in turn for it. Those that have
+ *       waited for seconds may use two thirds.
  *   <li>What cannot be refused overdraws the account: short replies, replies to writes, and bytes
  *       that have already arrived. Beyond {@link #OVERDRAFT_BYTES}, connections that have stopped
  *       reading are closed, or else the one that holds most: its client then knows no outcome
@@ -34,7 +35,7 @@ import java.util.function.Predicate;
  *
  * <p>No reply is free, whether it is the first of its call or of its connection. So a thousand
  * calls or a thousand connections together hold no more than the limit and the overdraft, apart
- * from {@link ConnectionMemory#STEP_BYTES} in each direction of a connection.
+ * from twice {@link ConnectionMemory#STEP_BYTES} in each direction of a connection.
  */
 public final class ConnectionAccount {
   static final long OVERDRAFT_BYTES = 64L << 20;
@@ -204,7 +205,7 @@ public final class ConnectionAccount {
     boolean fits =
         passes
             ? admittedBytes + bytes <= backlogLimit()
-            : isNext && fitsBesideOthers(bytes) && account.used() + bytes <= backlogLimit();
+            : isNext && fitsBesideOthers(message) && account.used() + bytes <= backlogLimit();
     if (!fits || !message.connection().reservation().tryGrow(bytes)) {
       return false;
     }
@@ -216,8 +217,9 @@ public final class ConnectionAccount {
     return message.bytes() <= account.limit() / PASSING_SHARE;
   }
 
-  private boolean fitsBesideOthers(long bytes) {
-    return admittedBytes + bytes <= account.limit() / 2;
+  private boolean fitsBesideOthers(Arrival message) {
+    long share = message.isOverdue() ? backlogLimit() : account.limit() / 2;
+    return admittedBytes + message.bytes() <= share;
   }
 
   synchronized void admitAnyway(Arrival message) {
@@ -263,7 +265,7 @@ public final class ConnectionAccount {
         evict(other.connection(), "does not send the rest of a message");
       }
     }
-    if (fitsBesideOthers(message.bytes())) {
+    if (fitsBesideOthers(message)) {
       makeRoom(message.bytes(), backlogLimit(), message.connection());
     }
     admitWaiting();

@@ -68,6 +68,11 @@ public final class ConnectionMemory {
     channel.pipeline().addFirst(progressMeter()).addLast(writeMeter());
   }
 
+  /** What Netty holds for the socket. Less than a step of it is not worth a promise. */
+  private long unsentBytes() {
+    return channel.config().getWriteBufferHighWaterMark() - channel.bytesBeforeUnwritable();
+  }
+
   private ChannelHandler writeMeter() {
     return new ChannelOutboundHandlerAdapter() {
       @Override
@@ -76,8 +81,10 @@ public final class ConnectionMemory {
         ChannelPromise watched = promise;
         if (content instanceof ByteBuf buffer) {
           long bytes = (long) buffer.capacity() + WRITE_OVERHEAD_BYTES;
-          countWritten(bytes);
-          watched = promise.unvoid().addListener(done -> countWritten(-bytes));
+          if (!promise.isVoid() || unsentBytes() + bytes >= STEP_BYTES) {
+            countWritten(bytes);
+            watched = promise.unvoid().addListener(done -> countWritten(-bytes));
+          }
         }
         var unused = context.write(message, watched);
       }
@@ -278,7 +285,8 @@ public final class ConnectionMemory {
     }
   }
 
-  void later(long millis, Runnable task) {
+  /** Runs a task on the event loop, after that time. */
+  public void later(long millis, Runnable task) {
     var unused = channel.eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
   }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.RunRequest;
+import io.tapdb.proto.v1.TapDbGrpc;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.ServerProcess;
 import java.nio.file.Path;
@@ -53,6 +55,25 @@ class LargeRequestsTest {
       clients.getFirst().ok("{ping: 1}");
     } finally {
       clients.forEach(RawClient::close);
+    }
+  }
+
+  @Test
+  void manyLargeCallsOfOneChannelWaitAndAreAnswered() throws Exception {
+    Doc large = new DocWriter().put("ping", 1).put("comment", "x".repeat(5_000_000)).build();
+    RunRequest request = RawClient.request("test", large.toByteArray());
+    try (ServerProcess node = ServerProcess.start("512m", directory);
+        RawClient client = node.client()) {
+      List<Future<RunReply>> replies = new ArrayList<>();
+      for (int i = 0; i < 48; i++) {
+        replies.add(TapDbGrpc.newFutureStub(client.channel()).run(request));
+      }
+      for (Future<RunReply> each : replies) {
+        Doc reply = RawClient.document(each.get());
+        if (reply.get("ok").float64() == 0) {
+          assertThat(reply.get("code").int32()).as("%s", reply).isEqualTo(RESOURCE_EXHAUSTED);
+        }
+      }
     }
   }
 }

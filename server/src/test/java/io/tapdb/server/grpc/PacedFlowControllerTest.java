@@ -7,14 +7,18 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2LocalFlowController;
+import io.tapdb.server.port.Arrival;
 import io.tapdb.server.port.Caller;
 import io.tapdb.server.port.ConnectionMemory;
 import io.tapdb.server.port.SmallAccount;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +59,55 @@ class PacedFlowControllerTest {
     assertThat(channel.isOpen()).isTrue();
     assertThat(server.connection().goAwaySent()).isFalse();
     assertThat(server.connection().stream(3)).isNotNull();
+    channel.finishAndReleaseAll();
+  }
+
+  /** A server on that socket, whose stream 1 has begun a message of that length. */
+  private static Http2Connection receiving(EmbeddedChannel channel, Caller caller, int length) {
+    Http2ConnectionHandler server =
+        new Http2ConnectionHandlerBuilder()
+            .server(true)
+            .frameListener(new Http2EventAdapter())
+            .build();
+    channel.freezeTime();
+    channel.pipeline().addLast(server);
+    PacedFlowController.of(channel, caller);
+    channel.writeInbound(Http2CodecUtil.connectionPrefaceBuf());
+    channel.writeInbound(frame(Http2FrameTypes.SETTINGS, 0, 0));
+    channel.writeInbound(frame(Http2FrameTypes.HEADERS, END_OF_HEADERS, 1, HEADERS));
+    byte[] part = ByteBuffer.allocate(10_000).putInt(1, length).array();
+    channel.writeInbound(frame(Http2FrameTypes.DATA, 0, 1, part));
+    channel.writeInbound(frame(Http2FrameTypes.DATA, 0, 1, new byte[10_000]));
+    return server.connection();
+  }
+
+  @Test
+  void aStreamGetsItsFullWindowWhenItsMessageIsAdmitted() {
+    SmallAccount account = new SmallAccount(1 << 20);
+    Arrival other = account.callerAt(new EmbeddedChannel()).memory().arriving(500_000, () -> {});
+    EmbeddedChannel channel = new EmbeddedChannel();
+    Http2Connection connection = receiving(channel, account.callerAt(channel), 400_000);
+    Http2LocalFlowController windows = connection.local().flowController();
+    assertThat(windows.windowSize(connection.connectionStream())).isGreaterThan(4_000_000);
+    assertThat(windows.windowSize(connection.stream(1))).isLessThan(64 * 1024);
+    other.end();
+    channel.runPendingTasks();
+    assertThat(windows.windowSize(connection.stream(1))).isGreaterThan(4_000_000);
+    channel.finishAndReleaseAll();
+  }
+
+  @Test
+  void aPausedSocketIsReadAgainWhenMemoryIsNoLongerTight() {
+    SmallAccount account = new SmallAccount(1 << 20);
+    ConnectionMemory other = account.callerAt(new EmbeddedChannel()).memory();
+    other.arriving(500_000, () -> {});
+    other.countReceived(300_000);
+    EmbeddedChannel channel = new EmbeddedChannel();
+    receiving(channel, account.callerAt(channel), 400_000);
+    assertThat(channel.config().isAutoRead()).isFalse();
+    other.countReceived(-300_000);
+    letWaitersLook(channel);
+    assertThat(channel.config().isAutoRead()).isTrue();
     channel.finishAndReleaseAll();
   }
 

@@ -211,6 +211,32 @@ class ConnectionAccountTest {
   }
 
   @Test
+  void aSlowUploadHoldsUpOthersOnlyForSeconds() {
+    Arrival slow = new Socket().send(46);
+    Arrival next = new Socket().send(16);
+    Arrival tooMuch = new Socket().send(16);
+    assertThat(next.isAdmitted()).isFalse();
+    for (int i = 0; i < 10; i++) {
+      slow.received(MEGABYTE);
+      pass(Duration.ofMillis(250));
+    }
+    assertThat(next.isAdmitted()).isTrue();
+    assertThat(tooMuch.isAdmitted()).isFalse();
+  }
+
+  @Test
+  void shortWritesThatNobodyWatchesCountWhenTheyPileUp() {
+    EmbeddedChannel channel = new EmbeddedChannel();
+    account.callerAt(channel).memory().open();
+    for (int i = 0; i < 100; i++) {
+      var unused = channel.write(Unpooled.wrappedBuffer(new byte[1000]), channel.voidPromise());
+    }
+    assertThat(account.used()).isGreaterThan(100_000);
+    channel.flush();
+    channel.finishAndReleaseAll();
+  }
+
+  @Test
   void aMessageLargerThanTheLimitIsAdmittedAlone() {
     Arrival huge = new Socket().send(1000);
     Arrival next = new Socket().send(10);
