@@ -66,10 +66,16 @@ final class Inbox {
 
   /** Makes room for all of an admitted message; otherwise doubles the buffer. */
   private void grow(int needed, ByteBufAllocator buffers) {
-    int room = isAdmitted() ? Math.max(needed, nextLength() + SPARE_BYTES) : 2 * needed;
+    int room = isAdmitted() ? Math.max(needed, nextLength() + SPARE_BYTES) : doubled(needed);
     ByteBuf larger = buffers.ioBuffer(room).writeBytes(received);
     received.release();
     received = larger;
+  }
+
+  /** A message that has to wait stops within one read after its short part, and needs no more. */
+  private static int doubled(int needed) {
+    boolean readsAhead = needed > 2 * Arrival.SHORT_BYTES;
+    return readsAhead ? 2 * needed : Math.max(needed, Math.min(2 * needed, Arrival.SHORT_BYTES));
   }
 
   private int nextLength() {

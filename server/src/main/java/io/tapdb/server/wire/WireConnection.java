@@ -34,7 +34,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   private static final int LOG_BROKEN = 7310081;
 
   /** At this many buffered bytes the connection is no longer read. */
-  private static final int WAITING_BYTES = 64 * 1024;
+  private static final int WAITING_BYTES = Arrival.SHORT_BYTES;
 
   /**
    * A close shows only behind all that the client has sent. So this much is read ahead of a request
@@ -156,7 +156,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
       unflushed = false;
       channel.flush();
     }
-    boolean wanted = inbox.bytes() <= WAITING_BYTES || inbox.awaitsRest() || readsAhead();
+    boolean wanted = inbox.bytes() < WAITING_BYTES || inbox.awaitsRest() || readsAhead();
     if (from().config().isAutoRead() != wanted) {
       from().config().setAutoRead(wanted);
     }
@@ -356,7 +356,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
       elsewhere(
           () -> {
             ByteBuf bytes = ReplyWriter.write(channel.alloc(), request, id, reply, next != null);
-            onLoop(() -> sendInParts(bytes, room));
+            onLoop(() -> wasEncoded(bytes, room));
           },
           () -> memory.releaseReply(room));
       return;
@@ -366,6 +366,13 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     ByteBuf bytes = ReplyWriter.write(channel.alloc(), request, id, reply, next != null);
     var unused = channel.write(bytes, channel.voidPromise());
     memory.releaseReply(room);
+  }
+
+  /** A compressed reply needs less from here on than it took to make it. */
+  private void wasEncoded(ByteBuf bytes, long room) {
+    long kept = Math.min(room, bytes.capacity());
+    memory.releaseReply(room - kept);
+    sendInParts(bytes, kept);
   }
 
   /** Writes each part when the kernel has taken the one before. */
