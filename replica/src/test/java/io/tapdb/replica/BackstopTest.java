@@ -133,6 +133,16 @@ class BackstopTest {
   }
 
   @Test
+  void aChangeStreamMayResumeAfterAShortage() {
+    String more = "{getMore: {$numberLong: 'ID'}, collection: 'c'}";
+    operations.refuseNewWork(true);
+    assertThat(show(node.run("test", more.replace("ID", "8")), "errorLabels"))
+        .contains("SystemOverloadedError", "ResumableChangeStreamError");
+    assertThat(show(node.run("test", more.replace("ID", "7")), "errorLabels"))
+        .doesNotContain("Resumable");
+  }
+
+  @Test
   void aNodeWithNothingToEndGoesOnServing() {
     RunningOperation waiting = running(100, 0);
 

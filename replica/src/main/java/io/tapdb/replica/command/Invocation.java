@@ -399,7 +399,8 @@ public final class Invocation {
   /** Ends the run with an error. */
   public void fail(TapdbException failure) {
     if (ended.compareAndSet(false, true)) {
-      sendFailure(found == null ? failure : found.labelled(this, failure));
+      TapdbException why = ErrorLabels.resumable(operation, failure);
+      sendFailure(found == null ? why : found.labelled(this, why));
     }
   }
 

@@ -125,8 +125,9 @@ public final class Cursors {
 
   private TapdbException notFound(long id) {
     if (killedForMemory.contains(id)) {
+      // drivers resume a change stream whose cursor is not found
       return new TapdbException(
-          ErrorCode.EXCEEDED_MEMORY_LIMIT,
+          isOfStream(id) ? ErrorCode.CURSOR_NOT_FOUND : ErrorCode.EXCEEDED_MEMORY_LIMIT,
           "cursor id " + id + " was closed because the heap of the node was nearly full");
     }
     return new TapdbException(ErrorCode.CURSOR_NOT_FOUND, "cursor id " + id + " not found");

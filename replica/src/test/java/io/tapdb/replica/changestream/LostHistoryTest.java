@@ -6,6 +6,7 @@ import static io.tapdb.replica.changestream.WatchedNode.events;
 import static io.tapdb.replica.changestream.WatchedNode.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.Pending;
@@ -69,6 +70,15 @@ class LostHistoryTest {
     member.writeElsewhere(4500);
     member.flush();
     assertThat(show(stream.ask(9).reply(), "code")).isEqualTo("286");
+  }
+
+  @Test
+  void aStreamThatIsEndedForMemoryMayResume() {
+    Pending waiting = member.watch("").ask(9);
+    waiting.operation().stop(ErrorCode.EXCEEDED_MEMORY_LIMIT);
+    node.threads().settle();
+    assertThat(show(waiting.reply(), "code")).isEqualTo("146");
+    assertThat(show(waiting.reply(), "errorLabels")).contains("ResumableChangeStreamError");
   }
 
   @Test

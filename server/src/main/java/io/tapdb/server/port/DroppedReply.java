@@ -22,12 +22,29 @@ public final class DroppedReply {
           .put("codeName", ErrorCode.RESOURCE_EXHAUSTED.codeName())
           .build();
 
+  /** Drivers open a change stream again after these errors, at its last token. */
+  private static final Doc OF_NEXT_EVENTS = labelled("ResumableChangeStreamError");
+
+  private static final Doc OF_FIRST_EVENTS = labelled("SystemOverloadedError", "RetryableError");
+
   private DroppedReply() {}
+
+  private static Doc labelled(String... labels) {
+    DocWriter error = new DocWriter().copyAll(ERROR).openArray("errorLabels");
+    for (String each : labels) {
+      error.add(each);
+    }
+    return error.close().build();
+  }
 
   /** Returns the error, and kills the reply's cursor, which would go on after a missing batch. */
   public static Doc replace(Doc reply, Dispatcher dispatcher, Connection connection) {
     killCursor(reply, dispatcher, connection);
-    return ERROR;
+    Value cursor = reply.get("cursor");
+    if (!cursor.isDocument() || !cursor.doc().has("postBatchResumeToken")) {
+      return ERROR;
+    }
+    return cursor.doc().has("firstBatch") ? OF_FIRST_EVENTS : OF_NEXT_EVENTS;
   }
 
   /** Kills the cursor that a reply leaves open, if there is one. */

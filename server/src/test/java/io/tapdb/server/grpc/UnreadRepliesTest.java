@@ -118,6 +118,21 @@ class UnreadRepliesTest {
     assertThat(commands.getLast().firstName()).isEqualTo("killCursors");
   }
 
+  @Test
+  void aChangeStreamMayResumeAfterADroppedBatch() {
+    client.caller().memory().reserveReply(Integer.MAX_VALUE, true);
+    for (String batch : List.of("nextBatch", "firstBatch")) {
+      DocWriter cursor = new DocWriter().open("cursor").put("id", 8L).put("ns", "test.c");
+      cursor.openArray(batch).close().open("postBatchResumeToken").close().close();
+      running.remove().reply(cursor.copyAll(LARGE).build());
+    }
+    assertThat(call.sent)
+        .map(each -> RawClient.document(each.getReply()).get("errorLabels").toString())
+        .satisfiesExactly(
+            next -> assertThat(next).contains("ResumableChangeStreamError"),
+            first -> assertThat(first).contains("SystemOverloadedError", "RetryableError"));
+  }
+
   /** What is still charged when the event loop has done its tasks. */
   private long held() {
     socket.runPendingTasks();
