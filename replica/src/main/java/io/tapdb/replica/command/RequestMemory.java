@@ -4,6 +4,8 @@ package io.tapdb.replica.command;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.node.MemoryMessages;
@@ -53,6 +55,10 @@ record RequestMemory(OperationRegistry operations) {
           "replSetStepUp",
           "shutdown");
 
+  /** With these, a short filter can run for as long as its sender likes. */
+  private static final Set<String> COSTLY =
+      Set.of("let", "$expr", "$jsonSchema", "$regex", "$where");
+
   /** Requests up to this size are not charged: the limits of queues bound their number. */
   private static final int FREE_BYTES = 1024;
 
@@ -94,7 +100,9 @@ record RequestMemory(OperationRegistry operations) {
     if (name == null) {
       return false;
     }
-    if (OF_ADMINISTRATORS.contains(name) || (name.equals("aggregate") && isCurrentOp(operation))) {
+    boolean filters =
+        name.equals("currentOp") || (name.equals("aggregate") && isCurrentOp(operation));
+    if (filters ? !isCostly(operation.command()) : OF_ADMINISTRATORS.contains(name)) {
       // any client can send these, and a hello may wait for a minute
       MemoryAccount reserve = operations.memory().reserve();
       return bytes == 0 || reserve.used() + bytes <= reserve.limit() / 4;
@@ -116,6 +124,19 @@ record RequestMemory(OperationRegistry operations) {
       }
     }
     return true;
+  }
+
+  private static boolean isCostly(Doc part) {
+    FieldCursor fields = part.fields();
+    while (fields.next()) {
+      Value value = fields.value();
+      if (COSTLY.contains(fields.name())
+          || value.type() == BsonTypes.REGEX
+          || ((value.isDocument() || value.isArray()) && isCostly(value.doc()))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void checkAccepting() {

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
 import io.tapdb.replica.node.OperationRegistry;
 import io.tapdb.replica.port.NodeMemory;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,20 @@ class RequestMemoryTest {
       node.fails(402, "{hello: 1, " + PAD + "}");
       node.ok("{hello: 1}");
     }
+  }
+
+  @Test
+  void filtersThatCanRunForLongGetNoReserve() {
+    node.node().operations().refuseNewWork(true);
+    String start = "{aggregate: 1, cursor: {}, pipeline: [{$currentOp: {}}";
+    for (String request :
+        List.of(
+            start + ", {$match: {$or: [{$expr: true}]}}]}",
+            start + "], let: {a: 1}}",
+            "{currentOp: 1, ns: {$regularExpression: {pattern: 'a', options: ''}}}")) {
+      assertThat(TestNode.show(node.run("admin", request), "code")).as(request).isEqualTo("433");
+    }
+    node.ok("admin", "{currentOp: 1, secs_running: {$gt: 3}}");
   }
 
   @Test
