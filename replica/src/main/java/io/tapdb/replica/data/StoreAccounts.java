@@ -11,7 +11,8 @@ import io.tapdb.replica.port.NodeMemory;
  * The accounts of the store, which follow it periodically so that reads and writes count nothing.
  *
  * <p>The limits of all accounts on the heap add up to more than the heap. The record cache is what
- * yields: it gets what the others leave of three quarters. One thread at a time uses this.
+ * yields: it gets what the others leave of five eighths, which fit into an old generation of two
+ * thirds. One thread at a time uses this.
  */
 public final class StoreAccounts {
   /** The cache is resized in steps of this fraction of the heap, and keeps at least one. */
@@ -43,7 +44,7 @@ public final class StoreAccounts {
     set(blockCache, engine.offHeap());
     long others = memory.node().used() - recordCache.bytes() - blockCache.bytes();
     long step = Math.max(1, heapBytes / STEPS);
-    engine.limitRecordCache(Math.max(1, (heapBytes / 4 * 3 - others) / step) * step);
+    engine.limitRecordCache(Math.max(1, (heapBytes / 8 * 5 - others) / step) * step);
     set(recordCache, engine.recordCache());
   }
 

@@ -53,7 +53,7 @@ class StoreAccountsTest {
   void theRecordCacheYieldsToClientsAndGrowsAgain() {
     long full = cacheLimit();
     try (Reservation client = node.node().memory().operations().open()) {
-      client.growAnyway(HEAP / 4 * 3 - full / 2);
+      client.growAnyway(HEAP / 8 * 5 - full / 2);
       assertThat(cacheLimit()).isBetween(full / 4, full / 2);
       client.growAnyway(HEAP);
       assertThat(cacheLimit()).isEqualTo(HEAP / 64);

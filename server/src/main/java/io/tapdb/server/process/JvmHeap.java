@@ -2,10 +2,11 @@
 package io.tapdb.server.process;
 
 import com.sun.management.GarbageCollectionNotificationInfo;
+import com.sun.management.GarbageCollectorMXBean;
+import com.sun.management.GcInfo;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.tapdb.replica.node.Backstop;
 import io.tapdb.replica.port.Heap;
-import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -30,7 +31,7 @@ final class JvmHeap implements Heap {
       List.of(FULL, "end of minor GC", "end of GC cycle");
 
   private final List<GarbageCollectorMXBean> collectors =
-      ManagementFactory.getGarbageCollectorMXBeans();
+      ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class);
   private final List<MemoryPoolMXBean> pools =
       ManagementFactory.getMemoryPoolMXBeans().stream()
           .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -76,10 +77,13 @@ final class JvmHeap implements Heap {
   private void report(GarbageCollectionNotificationInfo done, Backstop backstop) {
     if (COLLECTIONS.contains(done.getGcAction())
         && done.getGcInfo().getId() > outdated.getOrDefault(done.getGcName(), 0L)) {
-      Map<String, MemoryUsage> after = done.getGcInfo().getMemoryUsageAfterGc();
-      long used = pools.stream().mapToLong(pool -> after.get(pool.getName()).getUsed()).sum();
-      backstop.collected(used, done.getGcAction().equals(FULL));
+      backstop.collected(leftBy(done.getGcInfo()), done.getGcAction().equals(FULL));
     }
+  }
+
+  private long leftBy(GcInfo collection) {
+    Map<String, MemoryUsage> after = collection.getMemoryUsageAfterGc();
+    return pools.stream().mapToLong(pool -> after.get(pool.getName()).getUsed()).sum();
   }
 
   @Override
@@ -99,9 +103,22 @@ final class JvmHeap implements Heap {
 
   @Override
   public long collect() {
+    outdateCollections();
     System.gc();
+    // this includes what other threads have allocated since, so the collector's figure is better
     long left = usedBytes();
-    collectors.forEach(each -> outdated.put(each.getName(), each.getCollectionCount()));
+    for (GarbageCollectorMXBean each : collectors) {
+      GcInfo last = each.getLastGcInfo();
+      long reported =
+          last == null || last.getId() <= outdated.get(each.getName()) ? 0 : leftBy(last);
+      // the pauses of a concurrent collector report nothing
+      left = reported == 0 ? left : Math.min(left, reported);
+    }
+    outdateCollections();
     return left;
+  }
+
+  private void outdateCollections() {
+    collectors.forEach(each -> outdated.put(each.getName(), each.getCollectionCount()));
   }
 }
