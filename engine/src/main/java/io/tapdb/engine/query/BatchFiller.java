@@ -16,6 +16,9 @@ final class BatchFiller {
   /** The overhead of an array element. */
   private static final int ELEMENT_BYTES = 12;
 
+  /** Room for the end of a reply, so that a long document is not copied again, uncharged. */
+  private static final int TAIL_BYTES = 4096;
+
   private final Supplier<Doc> source;
   private Doc waiting;
 
@@ -48,6 +51,9 @@ final class BatchFiller {
       } else if (!fits || !claim.tryResize(needed)) {
         waiting = document;
         return count;
+      }
+      if (document.length() >= MemoryClaim.STEP_BYTES) {
+        array.ensureCapacity(document.length() + TAIL_BYTES);
       }
       array.add(document);
       count++;

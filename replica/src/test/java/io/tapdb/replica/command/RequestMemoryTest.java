@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RequestMemoryTest {
   private static final String PAD = "comment: '" + "x".repeat(2000) + "'";
 
-  private final TestNode node = TestNode.start();
+  private final TestNode node = TestNode.with().largeLog().start();
   private final NodeMemory memory = node.node().memory();
 
   @AfterEach
@@ -74,6 +74,13 @@ class RequestMemoryTest {
       assertThat(TestNode.show(node.run("admin", request), "code")).as(request).isEqualTo("433");
     }
     node.ok("admin", "{currentOp: 1, secs_running: {$gt: 3}}");
+  }
+
+  @Test
+  void theReplyWithOneLongDocumentIsWrittenInOneBuffer() {
+    node.fill("c", 1, 1, "pad: '" + "x".repeat(1 << 20) + "'");
+    Doc reply = node.ok("{find: 'c'}");
+    assertThat(reply.bytes().length - reply.length()).as("room left").isBetween(1, 8192);
   }
 
   @Test
