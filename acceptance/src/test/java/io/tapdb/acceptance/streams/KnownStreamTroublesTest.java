@@ -75,12 +75,13 @@ class KnownStreamTroublesTest {
         receiver);
   }
 
-  /** Number of threads of the node, without those of the JVM that come and go. */
-  private static long threads() throws IOException {
+  /** Number of threads of the node in or outside its pools, without those of the JVM. */
+  private static long threads(boolean pooled) throws IOException {
     Path tasks = Path.of("/proc", String.valueOf(set.process(0).pid()), "task");
     try (Stream<Path> all = Files.list(tasks)) {
       return all.map(KnownStreamTroublesTest::name)
           .filter(name -> !name.matches("(?s)(C[12] Comp|GC |G1 |Attach).*"))
+          .filter(name -> name.matches("(?s)(worker|brief|reserve)-.*") == pooled)
           .count();
     }
   }
@@ -98,7 +99,7 @@ class KnownStreamTroublesTest {
     long threads;
     long bytes;
     try (StreamReaders some = filtered(FEW, (stream, event) -> {})) {
-      threads = threads();
+      threads = threads(false);
       bytes = LiveHeap.bytes(set.process(0).pid());
       some.check();
     }
@@ -110,7 +111,9 @@ class KnownStreamTroublesTest {
                 shown
                     .computeIfAbsent(stream, any -> new ArrayList<>())
                     .add(event.get("documentKey", Document.class).get("_id")))) {
-      assertThat(threads()).isLessThanOrEqualTo(threads);
+      assertThat(threads(false)).isLessThanOrEqualTo(threads);
+      // the pools grow for a while after a burst of requests
+      assertThat(threads(true)).isLessThan(MANY / 5);
       long each = (LiveHeap.bytes(set.process(0).pid()) - bytes) / (MANY - FEW);
       assertThat(each).as("bytes of a stream").isLessThan(50 * KILOBYTE);
       collection("filtered")
