@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * random writes and crashes, and the same with planted bugs, which must be found.
  */
 class SimulationTest {
+  private static final int FIRST_SEEDS = 20;
   private static final int SEEDS = 100;
   private static final int SOAK_SEEDS = 3000;
   private static final int SOAK_STEPS = 3000;
@@ -31,10 +32,18 @@ class SimulationTest {
 
   @Test
   void nothingAcknowledgedIsLost() {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = 1; seed <= FIRST_SEEDS; seed++) {
       Simulation.run(seed, Simulation.STEPS);
     }
     for (long seed : FOUND_ONCE) {
+      Simulation.run(seed, Simulation.STEPS);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void nothingAcknowledgedIsLostWithFurtherSeeds() {
+    for (long seed = FIRST_SEEDS + 1; seed <= SEEDS; seed++) {
       Simulation.run(seed, Simulation.STEPS);
     }
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * many seeds of sixty seconds of faults.
  */
 class SetSimulationTest {
-  private static final int FIRST_SEEDS = 20;
+  private static final int FIRST_SEEDS = 6;
   private static final int SEEDS = 200;
   private static final int MIN_OPERATIONS = 100;
   private static final int MIN_FAULTS = 5;
