@@ -54,18 +54,6 @@ final class FilledKeys {
    */
   Version below(Version written, byte[] key) {
     boolean hidden = written != null && written.at(timestamp) != null;
-    byte[] value = hidden ? null : all().get(key);
-    if (value == null) {
-      return written;
-    }
-    List<Version> newestFirst = new ArrayList<>();
-    for (Version each = written; each != null; each = each.older) {
-      newestFirst.add(each);
-    }
-    Version newest = new Version(timestamp, value, null);
-    for (Version each : newestFirst.reversed()) {
-      newest = new Version(each.timestamp, each.value, newest);
-    }
-    return newest;
+    return hidden ? written : Version.over(written, all().versionOf(key, timestamp));
   }
 }

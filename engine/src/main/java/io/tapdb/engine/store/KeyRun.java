@@ -3,21 +3,27 @@ package io.tapdb.engine.store;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/** Entries in order of their keys, each key once, packed into two arrays. Immutable. */
+/**
+ * Entries in order of their keys, each key once, packed into two arrays. A null value removes its
+ * key. Immutable.
+ */
 public final class KeyRun {
   private final byte[] bytes;
 
   /** Where each key and each value begins, in turns, and where the last value ends. */
   private final int[] offsets;
 
+  private final BitSet removed;
   private final int size;
 
-  private KeyRun(byte[] bytes, int[] offsets, int size) {
+  private KeyRun(byte[] bytes, int[] offsets, BitSet removed, int size) {
     this.bytes = bytes;
     this.offsets = offsets;
+    this.removed = removed;
     this.size = size;
   }
 
@@ -28,15 +34,14 @@ public final class KeyRun {
 
     public void add(byte[] key, byte[] value) {
       entries.add(new byte[][] {key, value});
-      bytes += key.length + value.length;
+      bytes += key.length + (value == null ? 0 : value.length);
     }
 
     public KeyRun build() {
       entries.sort((a, b) -> Arrays.compareUnsigned(a[0], b[0]));
       Writer out = new Writer(entries.size(), bytes);
       for (byte[][] entry : entries) {
-        out.add(entry[0], 0, entry[0].length);
-        out.add(entry[1], 0, entry[1].length);
+        out.add(entry[0], entry[1]);
       }
       return out.run();
     }
@@ -46,6 +51,7 @@ public final class KeyRun {
   private static final class Writer {
     private final byte[] bytes;
     private final int[] offsets;
+    private final BitSet removed = new BitSet();
     private int parts;
 
     Writer(int entries, int length) {
@@ -53,7 +59,13 @@ public final class KeyRun {
       this.offsets = new int[2 * entries + 1];
     }
 
-    void add(byte[] source, int from, int to) {
+    void add(byte[] key, byte[] value) {
+      removed.set(parts / 2, value == null);
+      add(key, 0, key.length);
+      add(value == null ? key : value, 0, value == null ? 0 : value.length);
+    }
+
+    private void add(byte[] source, int from, int to) {
       System.arraycopy(source, from, bytes, offsets[parts], to - from);
       offsets[parts + 1] = offsets[parts] + to - from;
       parts++;
@@ -65,13 +77,14 @@ public final class KeyRun {
       int value = run.offsets[2 * index + 1];
       if (parts == 0
           || !Arrays.equals(bytes, offsets[parts - 2], offsets[parts - 1], run.bytes, key, value)) {
+        removed.set(parts / 2, run.removed.get(index));
         add(run.bytes, key, value);
         add(run.bytes, value, run.offsets[2 * index + 2]);
       }
     }
 
     KeyRun run() {
-      return new KeyRun(bytes, offsets, parts / 2);
+      return new KeyRun(bytes, offsets, removed, parts / 2);
     }
   }
 
@@ -126,7 +139,9 @@ public final class KeyRun {
   }
 
   byte[] value(int index) {
-    return Arrays.copyOfRange(bytes, offsets[2 * index + 1], offsets[2 * index + 2]);
+    return removed.get(index)
+        ? null
+        : Arrays.copyOfRange(bytes, offsets[2 * index + 1], offsets[2 * index + 2]);
   }
 
   private int compare(int index, byte[] key, int from, int to) {
@@ -148,10 +163,17 @@ public final class KeyRun {
     return low;
   }
 
-  /** The value of the key, or null. */
-  byte[] get(byte[] key) {
+  /** The entry of a key as a version with that timestamp, or null. */
+  Version versionOf(byte[] key, long timestamp) {
     int index = ceiling(key);
-    return index < size && compare(index, key, 0, key.length) == 0 ? value(index) : null;
+    return index < size && compare(index, key, 0, key.length) == 0
+        ? new Version(timestamp, value(index), null)
+        : null;
+  }
+
+  boolean hasPrefix(byte[] prefix) {
+    int index = ceiling(prefix);
+    return index < size && KeyRange.startsWith(key(index), prefix);
   }
 
   EntryCursor cursor(KeyRange range, boolean reverse) {

@@ -45,9 +45,21 @@ final class Memtable implements Layer {
     lastTimestamp = timestamp;
   }
 
+  /** Adds a version of each key of a run, to a table that is read in ranges; commit lane only. */
+  void put(int table, KeyRun keys, long timestamp) {
+    sections.put(table, new RunSection(keys, timestamp, section(table)));
+    // counted like single versions, which bounds the number of runs that a read has to merge
+    heapBytes = heapBytes + (long) ENTRY_BYTES * keys.size() + keys.heapBytes();
+    lastTimestamp = timestamp;
+  }
+
   /** Adds keys of an index that is being built; commit lane only. */
   void fill(int table, KeyRun keys, long timestamp) {
-    ((RangeSection) section(table)).fill(keys, timestamp);
+    Section lowest = section(table);
+    while (lowest instanceof RunSection stacked) {
+      lowest = stacked.earlier();
+    }
+    ((RangeSection) lowest).fill(keys, timestamp);
     // merging the runs takes as much again
     heapBytes = heapBytes + ENTRY_BYTES + 2 * keys.heapBytes();
     lastTimestamp = timestamp;

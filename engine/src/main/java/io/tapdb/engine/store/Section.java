@@ -6,7 +6,7 @@ package io.tapdb.engine.store;
  *
  * <p>A read uses a timestamp that was published before it began.
  */
-abstract sealed class Section permits RecordSection, PointSection, RangeSection {
+abstract sealed class Section permits RecordSection, PointSection, RangeSection, RunSection {
   static Section of(int table) {
     return switch (Tables.kind(table)) {
       case Tables.RECORDS -> new RecordSection();

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * One value of one key, with the timestamp of the log entry that wrote it, linked to the previous
  * version.
@@ -32,6 +35,29 @@ final class Version {
   static Version after(Version newest, long timestamp, byte[] value) {
     boolean again = newest != null && newest.timestamp == timestamp;
     return new Version(timestamp, value, again ? newest.older : newest);
+  }
+
+  /**
+   * Joins the versions that two sources have of a key; either may be null. Those of the lower
+   * source count only if they are older than all of the upper one.
+   */
+  static Version over(Version upper, Version lower) {
+    if (upper == null || lower == null) {
+      return upper == null ? lower : upper;
+    }
+    List<Version> newestFirst = new ArrayList<>();
+    for (Version each = upper; each != null; each = each.older) {
+      newestFirst.add(each);
+    }
+    Version joined = lower;
+    while (joined != null
+        && Long.compareUnsigned(joined.timestamp, newestFirst.getLast().timestamp) >= 0) {
+      joined = joined.older;
+    }
+    for (Version each : newestFirst.reversed()) {
+      joined = new Version(each.timestamp, each.value, joined);
+    }
+    return joined;
   }
 
   /** The newest version at or before that timestamp, or null. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ public final class VersionStore implements AutoCloseable {
   private volatile View view;
   private volatile OpTime published;
   private volatile long flush;
+  private volatile boolean closed;
 
   /**
    * Opens a store with the content of the stable store; entries after {@link #flushed} are put
@@ -118,7 +121,7 @@ public final class VersionStore implements AutoCloseable {
   public Snapshot open() {
     while (true) {
       long timestamp = published.timestamp();
-      View now = view;
+      View now = currentView();
       if (now.acquire()) {
         if (Long.compareUnsigned(now.firstTimestamp(), timestamp) <= 0) {
           return new Snapshot(this, now, timestamp);
@@ -128,10 +131,18 @@ public final class VersionStore implements AutoCloseable {
     }
   }
 
+  /** A write can wait for a worker, to be planned again, until after the store is closed. */
+  private View currentView() {
+    if (closed) {
+      throw new TapdbException(ErrorCode.INTERRUPTED_AT_SHUTDOWN, "the data have been closed");
+    }
+    return view;
+  }
+
   /** The state with everything that has been put, published or not; lane only. */
   public Snapshot openUnpublished() {
     while (true) {
-      View now = view;
+      View now = currentView();
       if (now.acquire()) {
         return new Snapshot(this, now, UNPUBLISHED);
       }
@@ -159,7 +170,7 @@ public final class VersionStore implements AutoCloseable {
   public Snapshot openNear(long timestamp) {
     while (true) {
       long newest = published.timestamp();
-      View now = view;
+      View now = currentView();
       if (now.acquire()) {
         long at = Long.compareUnsigned(timestamp, newest) < 0 ? timestamp : newest;
         boolean flushed = Long.compareUnsigned(at, now.firstTimestamp()) < 0;
@@ -254,6 +265,12 @@ public final class VersionStore implements AutoCloseable {
   /** Adds a version that is not visible to readers yet. A null value removes the key. */
   public void put(int table, byte[] key, OpTime opTime, byte[] value) {
     active.put(table, key, opTime.timestamp(), value);
+    lastPut = opTime;
+  }
+
+  /** The same for many keys of an index other than that on {@code _id}. */
+  public void put(int table, KeyRun keys, OpTime opTime) {
+    active.put(table, keys, opTime.timestamp());
     lastPut = opTime;
   }
 
@@ -396,6 +413,7 @@ public final class VersionStore implements AutoCloseable {
   @Override
   public void close() {
     synchronized (this) {
+      closed = true;
       history.clear().forEach(View::release);
       view.release();
     }

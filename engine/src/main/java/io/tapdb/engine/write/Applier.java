@@ -95,9 +95,7 @@ final class Applier {
   }
 
   private void putKeys(DocumentWrite write, OpTime opTime) {
-    for (KeyChange key : write.keys()) {
-      store.put(key.table(), key.key(), opTime, key.value());
-    }
+    KeyPuts.put(write.keys(), store, opTime);
     UUID uuid = write.collection().uuid();
     for (int index = 0; index < write.collection().indexes().size(); index++) {
       noteMultikey(uuid, index, write.newMultikey(index), opTime);

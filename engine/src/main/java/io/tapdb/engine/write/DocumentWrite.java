@@ -116,7 +116,8 @@ final class DocumentWrite {
       // keys. No member could tell from the log that this one has run into its limit of memory.
       if (!index.building()
           || index.definition().kind() instanceof OrdinaryKind
-          || notAdmitted.code() == ErrorCode.TRANSACTION_TOO_LARGE_FOR_CACHE) {
+          || notAdmitted.code() == ErrorCode.TRANSACTION_TOO_LARGE_FOR_CACHE
+          || (notAdmitted.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT && ofBefore.mayRefuse())) {
         throw notAdmitted;
       }
       // unless the request has been stopped
@@ -217,7 +218,8 @@ final class DocumentWrite {
   /** The heap that it holds, with what it will add to the memtable. */
   long heapBytes() {
     long documents = (before == null ? 0L : before.length()) + (after == null ? 0 : after.length());
-    return WRITE_BYTES + documents + keyBytes + uniqueBytes;
+    long packed = keys.size() < KeyPuts.MANY ? 0 : bytes - (after == null ? 0 : after.length());
+    return WRITE_BYTES + documents + keyBytes + uniqueBytes + packed;
   }
 
   /** Size in bytes of both versions and of the changed keys. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import static io.tapdb.document.QueryFixture.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -104,6 +105,13 @@ class VersionStoreBudgetTest {
 
   private static long statistic(VersionStore store, String name) {
     return store.statistics().get(name);
+  }
+
+  @Test
+  void aClosedStoreRefusesSnapshots() {
+    VersionStore store = store(settings(1000, 1000, 1000));
+    store.close();
+    failsWith(11600, "closed", store::open);
   }
 
   @Test
