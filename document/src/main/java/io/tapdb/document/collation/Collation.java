@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Collation implements Comparator<Value> {
   /** Compares strings by their UTF-8 bytes. */
   public static final Collation SIMPLE =
-      new Collation(new DocWriter().put("locale", CollationOptions.SIMPLE).build(), null);
+      new Collation(new DocWriter().put("locale", CollationOptions.SIMPLE).build(), null, null);
 
   /**
    * The version of ICU whose sort keys are stored in indexes. It is recorded with every stored
@@ -42,9 +42,13 @@ public final class Collation implements Comparator<Value> {
   private final Doc spec;
   private final IcuOrder strings;
 
-  private Collation(Doc spec, IcuOrder strings) {
+  /** Null in a collation that is one for stored documents itself. */
+  private final Collation forStored;
+
+  private Collation(Doc spec, IcuOrder strings, Collation forStored) {
     this.spec = spec;
     this.strings = strings;
+    this.forStored = forStored;
   }
 
   /** The collation in stored options or a stored index specification. */
@@ -96,7 +100,28 @@ public final class Collation implements Comparator<Value> {
 
   private static Collation create(CollationOptions given) {
     IcuOrder order = new IcuOrder(given);
-    return new Collation(order.options().describe(), order);
+    Doc spec = order.options().describe();
+    return new Collation(spec, order, new Collation(spec, new IcuOrder(order), null));
+  }
+
+  /**
+   * An equal collation that takes any number of combining marks, for the index entries of documents
+   * that have been accepted: they must stay deletable, and every member has to apply them.
+   */
+  public Collation forStored() {
+    return forStored == null ? this : forStored;
+  }
+
+  /** Throws if a value has more combining marks than a collation takes from new documents. */
+  public void checkMarks(Value value) {
+    if (isSimple() || value.length() <= MarkRuns.SAFE_BYTES) {
+      return;
+    }
+    if (isString(value)) {
+      MarkRuns.check(value.string());
+    } else if (value.isDocument() || value.isArray()) {
+      value.doc().values().forEach(this::checkMarks);
+    }
   }
 
   public boolean isSimple() {

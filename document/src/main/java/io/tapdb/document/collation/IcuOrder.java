@@ -48,6 +48,7 @@ final class IcuOrder implements Comparator<Value> {
 
   private final RuleBasedCollator original;
   private final CollationOptions options;
+  private final boolean limitsMarks;
 
   /** A shared collator would make threads wait for its lock, so each use takes a copy from here. */
   private final Queue<RuleBasedCollator> idle = new ConcurrentLinkedQueue<>();
@@ -58,6 +59,14 @@ final class IcuOrder implements Comparator<Value> {
     options = new CollationOptions(given.locale(), settings());
     checkCombination();
     original.freeze();
+    limitsMarks = true;
+  }
+
+  /** The same order without the limit of {@link MarkRuns}. */
+  IcuOrder(IcuOrder limited) {
+    original = limited.original;
+    options = limited.options;
+    limitsMarks = false;
   }
 
   private static RuleBasedCollator collatorOf(String locale) {
@@ -157,6 +166,9 @@ final class IcuOrder implements Comparator<Value> {
 
   /** The sort key of a string, as a string of bytes that are not UTF-8. */
   Value sortKey(Value string) {
+    if (limitsMarks && string.length() > MarkRuns.SAFE_BYTES) {
+      MarkRuns.check(string.string());
+    }
     boolean isLong = string.length() > LONG_TEXT;
     if (isLong) {
       checkLength(string);

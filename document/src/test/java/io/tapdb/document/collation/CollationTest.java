@@ -227,6 +227,18 @@ class CollationTest {
   }
 
   @Test
+  void longRunsOfCombiningMarksAreRefusedUnlessTheyAreStored() {
+    Collation collation = of("{locale: 'en'}");
+    for (String marks : List.of("\u0f71\u0f71", "\u0301\u0316")) {
+      assertThat(collation.keyOf(Value.of(("a" + marks.repeat(15)).repeat(300)))).isNotEmpty();
+      Value tooMany = Value.of("a" + marks.repeat(1100));
+      failsWith(146, "combining marks", () -> collation.keyOf(tooMany));
+      assertThat(collation.forStored().keyOf(tooMany)).isNotEmpty();
+    }
+    assertThat(collation.forStored()).isEqualTo(collation);
+  }
+
+  @Test
   void threadsShareACollation() {
     Collation collation = of("{locale: 'en', numericOrdering: true}");
     assertThat(

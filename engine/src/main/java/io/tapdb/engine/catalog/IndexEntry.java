@@ -40,7 +40,7 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
   /** The same, with each key counted. */
   public IndexKeys keysOf(Doc document, KeyMeter meter) {
     PartialFilter partial = definition.partial();
-    if (partial != null && !partial.filter().matches(document)) {
+    if (partial != null && !partial.matches(document, meter)) {
       return IndexKeys.NONE;
     }
     return definition.keys().of(document, meter);

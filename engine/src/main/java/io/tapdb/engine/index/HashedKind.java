@@ -93,7 +93,7 @@ public final class HashedKind implements IndexKind {
       if (sparse && FieldValues.areMissing(values)) {
         return IndexKeys.NONE;
       }
-      values[hashed] = HashedKey.inIndex(collation.comparable(values[hashed]));
+      values[hashed] = HashedKey.inIndex(meter.limiting(collation).comparable(values[hashed]));
       IndexKeys.Builder keys = new IndexKeys.Builder(fields, collation, meter);
       keys.add(values);
       return keys.build(0);

@@ -45,7 +45,7 @@ public record IndexKeys(List<Key> keys, long multikey) {
     public Builder(List<IndexField> fields, Collation collation, KeyMeter meter) {
       this.meter = meter;
       this.fields = fields;
-      this.collation = collation;
+      this.collation = meter.limiting(collation);
     }
 
     /** Adds a key, given a value for each field; a missing one is stored as null. */

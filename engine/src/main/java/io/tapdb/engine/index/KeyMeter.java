@@ -2,6 +2,7 @@
 package io.tapdb.engine.index;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.collation.Collation;
 
 /** Is told of each key of a document before it is allocated, and may refuse it by an exception. */
 public interface KeyMeter {
@@ -13,6 +14,11 @@ public interface KeyMeter {
   /** Whether the document may still be refused; not if it is committed, perhaps by any release. */
   default boolean mayRefuse() {
     return false;
+  }
+
+  /** The collation with its limits if the document may be refused, else without. */
+  default Collation limiting(Collation collation) {
+    return mayRefuse() ? collation : collation.forStored();
   }
 
   /** Counts the work besides adding keys. */

@@ -4,6 +4,7 @@ package io.tapdb.engine.index;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
@@ -42,9 +43,11 @@ public final class PartialFilter {
           "$geoIntersects");
 
   private final Filter filter;
+  private final Collation collation;
   private final List<String> fields;
 
-  private PartialFilter(Filter filter) {
+  private PartialFilter(Filter filter, Collation collation) {
+    this.collation = collation;
     this.filter = filter;
     this.fields =
         Filters.dependencies(filter).paths().stream()
@@ -66,9 +69,9 @@ public final class PartialFilter {
     }
     // no allowed operator depends on the time or on chance
     ParseContext context = new ParseContext(Operation.UNSTOPPABLE, 0, new SplittableRandom(0));
-    Filter filter = Filters.parse(option.doc(), context.withCollation(collation));
+    Filter filter = Filters.parse(option.doc(), context.withCollation(collation.forStored()));
     check(filter, 0);
-    return new PartialFilter(filter);
+    return new PartialFilter(filter, collation);
   }
 
   private static void check(Filter filter, int depth) {
@@ -102,6 +105,28 @@ public final class PartialFilter {
 
   public Filter filter() {
     return filter;
+  }
+
+  /** Whether a document is in the index; the work is counted condition by condition. */
+  public boolean matches(Doc document, KeyMeter meter) {
+    if (meter.mayRefuse() && !collation.isSimple()) {
+      fields.forEach(name -> collation.checkMarks(document.get(name)));
+    }
+    return matches(filter, document, meter.work());
+  }
+
+  private static boolean matches(Filter part, Doc document, WorkMeter work) {
+    if (!(part instanceof And || part instanceof Or)) {
+      work.pass(document.length());
+      return part.matches(document);
+    }
+    boolean decisive = part instanceof Or;
+    for (Filter child : part.children()) {
+      if (matches(child, document, work) == decisive) {
+        return decisive;
+      }
+    }
+    return !decisive;
   }
 
   /** Whether it certainly decides alike for both versions of a document. */

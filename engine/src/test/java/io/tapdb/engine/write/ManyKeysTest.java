@@ -54,6 +54,10 @@ class ManyKeysTest {
     return "{key: {a: 1, s: 1, f" + number + ": 1}}";
   }
 
+  private static String setManyFrom(int first) {
+    return "{$set: {a: " + IntStream.range(first, first + KeyPuts.MANY).boxed().toList() + "}}";
+  }
+
   private static void limitKeys(TestEngine of, long bytes) {
     of.accounts = new WriteAccounts(bytes, of.accounts.transactions(), of.accounts.reserve());
     of.restart();
@@ -128,6 +132,25 @@ class ManyKeysTest {
     follower.flushAll();
     assertThat(applied.answer).isEqualTo(engine.log.getLast().opTime());
     assertThat(follower.accounts.reserve().used()).isZero();
+  }
+
+  @Test
+  void keysThatArePutAsARunAreFoundReplacedAndApplied() {
+    engine.createIndex("{key: {a: 1}, unique: true}");
+    engine.insert("{_id: 1, a: -1}");
+    engine.update("{_id: 1}", setManyFrom(0), false, false);
+    assertThat(engine.insert("{_id: 2, a: 7}").errors()).as("duplicates").hasSize(1);
+    engine.update("{_id: 1}", setManyFrom(10_000), false, false);
+    assertThat(engine.insert("{_id: 2, a: 7}").errors()).isEmpty();
+
+    TestEngine follower = new TestEngine(ROOMY, Runnable::run);
+    follower.follow();
+    follower.applyAll(engine.log);
+    follower.flushAll();
+    for (TestEngine each : List.of(engine, follower)) {
+      assertThat(each.find("{a: {$in: [-1, 8, 9999]}}")).isEmpty();
+      assertThat(each.find("{a: {$in: [7, 20000]}}")).hasSize(2);
+    }
   }
 
   @Test
@@ -239,6 +262,24 @@ class ManyKeysTest {
     request.killAfter(10);
     assertThat(begin(List.of(withKeys(1, 600)), true, request).code()).isEqualTo(11601);
     assertThat(operations.used()).isZero();
+  }
+
+  @Test
+  void aPartialFilterWithACollationTakesNoLongRunsOfMarks() {
+    engine.createIndex(
+        "{key: {k: 1}, collation: {locale: 'en'}, partialFilterExpression: {s: {$gt: 'm'}}}");
+    InsertResult result = engine.insert("{s: ['" + "\u0f71".repeat(3000) + "']}");
+    assertThat(result.errors().getFirst().error()).hasMessageContaining("combining marks");
+  }
+
+  @Test
+  void testingAPartialFilterCanBeInterrupted() {
+    String clauses =
+        IntStream.range(0, 100).mapToObj(i -> "{a: -" + (i + 1) + "}").toList().toString();
+    engine.createIndex("{key: {b: 1}, partialFilterExpression: {$or: " + clauses + "}}");
+    TestRequest request = new TestRequest();
+    request.killAfter(10);
+    assertThat(begin(List.of(withKeys(1, 600)), true, request).code()).isEqualTo(11601);
   }
 
   @Test
