@@ -19,6 +19,7 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
+import io.tapdb.engine.write.StoppableTask;
 import io.tapdb.engine.write.WriteListener;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -75,9 +76,10 @@ public final class Expiry {
   /** Deletes some documents that are past their age, from that record id on. */
   public void expire(
       Aging collection, long from, long nowMillis, WriteListener<ExpireByAge.Outcome> listener) {
+    ExpireByAge task = new ExpireByAge(collection.uuid(), from, nowMillis);
     (collection.namespace().isLocal() ? local : replicated)
         .lane()
-        .submit(new ExpireByAge(collection.uuid(), from, nowMillis), false, listener);
+        .submit(new StoppableTask<>(task, new OwnOperation()), false, listener);
   }
 
   /** Looks at some age marks, and has those removed that have no documents left. */

@@ -18,6 +18,7 @@ import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.write.StoppableTask;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
 import java.util.ArrayList;
@@ -97,9 +98,11 @@ public final class Links {
       LinkRules rules,
       WriteListener<TaskOutcome> listener) {
     DataSet set = setOf(target.id());
-    WriteContext context = writes.context(new Writes.Call(Operation.UNSTOPPABLE, false));
+    Operation own = new OwnOperation();
+    WriteContext context = writes.context(new Writes.Call(own, false));
     FollowOrigin.Setting setting = new FollowOrigin.Setting(context, set.maxBytesAtOnce(), rules);
-    submit(target.id(), new FollowOrigin(target, batch, skip, setting), listener);
+    FollowOrigin task = new FollowOrigin(target, batch, skip, setting);
+    set.lane().submit(new StoppableTask<>(task, own), false, listener);
   }
 
   /**
@@ -115,6 +118,6 @@ public final class Links {
 
   /** Submits any write to the data that a link writes to. */
   public <R> void submit(LinkId id, WriteTask<R> task, WriteListener<R> listener) {
-    setOf(id).lane().submit(task, false, listener);
+    setOf(id).lane().submit(new StoppableTask<>(task, new OwnOperation()), false, listener);
   }
 }

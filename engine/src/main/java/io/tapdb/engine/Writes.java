@@ -165,7 +165,7 @@ public final class Writes {
    * users' deletes allow it.
    */
   public void expire(FindRequest target, WriteListener<DeleteResult> listener) {
-    deleteAll(target, Author.RETENTION, new Call(Operation.UNSTOPPABLE, false), listener);
+    deleteAll(target, Author.RETENTION, new Call(new OwnOperation(), false), listener);
   }
 
   private void deleteAll(

@@ -82,7 +82,7 @@ public final class CommitLane implements Writer {
     this.admission = new Admission(store, journal, leadership);
     this.queue = new LaneQueue(admission);
     this.turns = new Turns(this::enqueue, planners);
-    this.waiting = new WaitingWrites(this::enqueue, store, admission, accounts.maxKeyBytes());
+    this.waiting = new WaitingWrites(this::enqueue, store, admission, accounts);
     this.transactions = new Transactions(this, store, catalogs, journal, environment);
     this.writeProcessor =
         new WriteProcessor(this, store, catalogs, planCommitter, admission, planners);
@@ -131,9 +131,12 @@ public final class CommitLane implements Writer {
       task.operation().planned();
       waiting.awaitMemory(job, shortage);
       return;
-    } catch (RuntimeException | StackOverflowError thrown) {
+    } catch (RuntimeException thrown) {
       memory.close();
       throw thrown;
+    } catch (StackOverflowError deep) {
+      memory.close();
+      throw WriteProcessor.overflow(deep);
     }
     task.operation().planned();
     enqueue(job);

@@ -2,7 +2,6 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.MemoryClaim;
-import io.tapdb.document.Operation;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
@@ -10,8 +9,8 @@ import io.tapdb.engine.catalog.WriteMemory;
 
 /**
  * The part of an operation's reservation that the plan of one write holds, from planning until it
- * is committed or planned again. It is taken in whole steps and the first step is free, so a small
- * write touches no shared counter.
+ * is committed or planned again. While it grows it is taken in whole steps, and a small write
+ * touches no shared counter.
  */
 final class PlanMemory implements WriteMemory, AutoCloseable {
   /** Ends planning. It is no {@link TapdbException}, so no task takes it for a document's fault. */
@@ -20,7 +19,7 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
 
     final TapdbException refusal;
 
-    /** Whether other plans held memory, which they will give back soon. */
+    /** Whether other plans held a step or more, which they will give back soon. */
     final boolean isDueToPlans;
 
     NoRoom(TapdbException refusal, boolean isDueToPlans) {
@@ -30,9 +29,16 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
     }
   }
 
+  /** A finished plan up to this size is free: the limits of requests bound their number. */
+  private static final int FREE_BYTES = 16 * 1024;
+
   private final Reservation reservation;
   private final WorkMeter work;
   private final long maxKeyBytes;
+
+  /** Such a plan never lacks memory, and frees none for clients. */
+  private final boolean inReserve;
+
   private final WaitingWrites others;
   private long kept;
   private long working;
@@ -42,9 +48,15 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
   /** Whether another write may be waiting for the end of this one. */
   private boolean isAwaited;
 
-  PlanMemory(Operation operation, long maxKeyBytes, WaitingWrites others) {
-    this.reservation = operation.memory();
-    this.work = operation.meter();
+  PlanMemory(
+      Reservation reservation,
+      WorkMeter work,
+      long maxKeyBytes,
+      boolean inReserve,
+      WaitingWrites others) {
+    this.inReserve = inReserve;
+    this.reservation = reservation;
+    this.work = work;
     this.maxKeyBytes = maxKeyBytes;
     this.others = others;
   }
@@ -72,22 +84,48 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
     resize(true);
   }
 
+  /**
+   * Charges the rest of a finished plan, of which thousands may wait for the lane.
+   *
+   * @param mayWait whether the write may wait for the memory of other plans instead
+   */
+  void finish(boolean mayWait) {
+    keep(0);
+    long rest = kept - taken;
+    if (rest <= FREE_BYTES) {
+      return;
+    }
+    try {
+      take(rest, !mayWait || kept <= assured);
+    } catch (NoRoom shortage) {
+      if (shortage.isDueToPlans) {
+        throw shortage;
+      }
+      take(rest, true);
+    }
+  }
+
   private void resize(boolean anyway) {
     long needed = kept + working;
     long more = needed - needed % MemoryClaim.STEP_BYTES - taken;
-    if (more == 0) {
-      return;
+    if (more != 0) {
+      take(more, anyway);
     }
+  }
+
+  private void take(long more, boolean anyway) {
     if (more < 0) {
       reservation.shrink(-more);
-    } else if (anyway) {
+    } else if (anyway || inReserve) {
       reservation.growAnyway(more);
     } else {
       grow(more);
     }
     taken += more;
-    others.addToPlans(more);
-    isAwaited = true;
+    if (!inReserve) {
+      others.addToPlans(more);
+      isAwaited = true;
+    }
   }
 
   private void grow(long more) {
@@ -95,7 +133,7 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
       reservation.grow(more, "the documents and index keys of a write");
     } catch (TapdbException refusal) {
       isAwaited = true;
-      throw new NoRoom(refusal, others.heldByPlans() > taken);
+      throw new NoRoom(refusal, others.heldByPlans() - taken >= MemoryClaim.STEP_BYTES);
     }
   }
 

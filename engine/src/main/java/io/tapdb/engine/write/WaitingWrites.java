@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.Reservation;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayDeque;
@@ -23,6 +24,7 @@ final class WaitingWrites {
   private final VersionStore store;
   private final Admission admission;
   private final long maxKeyBytes;
+  private final Reservation ofOwnWrites;
   private final AtomicLong heldByPlans = new AtomicLong();
   private final Deque<WriteJob<?>> forMemory = new ArrayDeque<>();
   private final List<WriteJob<?>> forFlush = new ArrayList<>();
@@ -31,16 +33,22 @@ final class WaitingWrites {
   private volatile OpTime flushed;
 
   WaitingWrites(
-      Consumer<LaneItem> lane, VersionStore store, Admission admission, long maxKeyBytes) {
+      Consumer<LaneItem> lane, VersionStore store, Admission admission, WriteAccounts accounts) {
     this.lane = lane;
     this.store = store;
     this.admission = admission;
-    this.maxKeyBytes = maxKeyBytes;
+    this.maxKeyBytes = accounts.maxKeyBytes();
+    this.ofOwnWrites = accounts.reserve().open();
   }
 
-  /** The memory for the plans of one write; to be closed. */
+  /**
+   * The memory for the plans of one write; to be closed. The node's own writes, such as those of
+   * links, are charged to the reserve and never lack memory.
+   */
   PlanMemory memoryFor(Operation operation) {
-    return new PlanMemory(operation, maxKeyBytes, this);
+    boolean own = operation.memory() == Reservation.UNCOUNTED;
+    Reservation reservation = own ? ofOwnWrites : operation.memory();
+    return new PlanMemory(reservation, operation.meter(), maxKeyBytes, own, this);
   }
 
   long heldByPlans() {

@@ -80,7 +80,7 @@ final class WriteJob<R> implements LaneItem {
   void plan(ReadView view) {
     memory.clear();
     planned = task.plan(view.charging(memory));
-    memory.keep(0);
+    memory.finish(transaction == null);
     isCostly |= view.snapshot().hasReadMuch();
     outdated = false;
   }

@@ -34,6 +34,8 @@ final class LaneScene {
   static final Namespace COLL = new Namespace("test", "c");
   static final UUID ID = new UUID(1, 2);
 
+  final WriteAccounts accounts = WriteAccounts.ofHeap(1 << 28);
+
   record Logged(OpTime opTime, byte[] bytes) {
     Doc entry() {
       return new Doc(bytes);
@@ -121,7 +123,7 @@ final class LaneScene {
                 planners::add,
                 faults::add,
                 Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND),
-                WriteAccounts.ofHeap(1 << 28)));
+                accounts));
     lane.lead(3);
   }
 

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.write.LaneScene.End;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,11 @@ class WaitingWritesTest {
   }
 
   private End<Integer> large(TestRequest request) {
-    Doc document = new DocWriter().put("_id", ++ids).put("s", TEXT).build();
+    return insert(TEXT, request);
+  }
+
+  private End<Integer> insert(String text, TestRequest request) {
+    Doc document = new DocWriter().put("_id", ++ids).put("s", text).build();
     return scene.submit(
         new StoppableTask<>(
             view -> {
@@ -51,10 +56,33 @@ class WaitingWritesTest {
   void plansTakeTheMemoryInTurn() {
     scene.lane.hold(true);
     List<End<Integer>> all = List.of(large(), large(), large());
-    assertThat(operations.used()).isEqualTo(2 << 20);
+    assertThat(operations.used()).isBetween(2L << 20, 3L << 20);
     scene.lane.hold(false);
     scene.runPlanners();
     assertThat(all).allMatch(end -> end.calls == 1 && end.failure == null);
+  }
+
+  @Test
+  void aCrowdOfMiddlingPlansIsChargedAndBounded() {
+    scene.lane.hold(true);
+    List<End<Integer>> all =
+        Stream.generate(() -> insert(TEXT.substring(0, 50_000), new TestRequest(operations)))
+            .limit(40)
+            .toList();
+    assertThat(operations.used()).isBetween(2L << 20, 3L << 20);
+    scene.lane.hold(false);
+    scene.runPlanners();
+    assertThat(all).allMatch(end -> end.calls == 1 && end.failure == null);
+  }
+
+  @Test
+  void aPlanOfTheNodeItselfIsCharged() {
+    scene.lane.hold(true);
+    End<Integer> own = large(new TestRequest());
+    assertThat(scene.accounts.reserve().used()).isGreaterThanOrEqualTo(2 << 20);
+    scene.lane.hold(false);
+    assertThat(scene.accounts.reserve().used()).isZero();
+    assertThat(own.answer).isEqualTo(1);
   }
 
   @Test
