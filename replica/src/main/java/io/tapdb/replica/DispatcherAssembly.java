@@ -12,7 +12,6 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.FailPointStep;
 import io.tapdb.replica.command.FieldsStep;
 import io.tapdb.replica.command.HelpStep;
-import io.tapdb.replica.command.InternalErrors;
 import io.tapdb.replica.command.LinearizableStep;
 import io.tapdb.replica.command.LocalhostException;
 import io.tapdb.replica.command.LookupStep;
@@ -59,10 +58,7 @@ public final class DispatcherAssembly {
             node.access().isEnforced(),
             node.process()::zone,
             node.log());
-    Steps steps =
-        new Steps(
-            steps(node, commands, queue, admission),
-            new InternalErrors(node.log(), node.counters().internalErrors, node.onFault()));
+    Steps steps = new Steps(steps(node, commands, queue, admission), node.bugs());
     return new CommandDispatcher(
         node.limits(), node.operations(), node.counters(), queue, steps, end);
   }

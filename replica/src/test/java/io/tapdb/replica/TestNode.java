@@ -21,6 +21,7 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.AccessSettings;
@@ -491,6 +492,10 @@ public final class TestNode implements AutoCloseable {
     } finally {
       node = null;
     }
+  }
+
+  public NodeContext context() {
+    return node.context();
   }
 
   /** Says that the test has provoked a bug, which otherwise fails it when the node is closed. */

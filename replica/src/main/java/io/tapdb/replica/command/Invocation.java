@@ -18,6 +18,7 @@ import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
@@ -138,6 +139,11 @@ public final class Invocation {
 
   ReplySink sink() {
     return sink;
+  }
+
+  /** Whether an error may replace its reply: not that of a write, nor one from the reserve. */
+  boolean mayLoseReply() {
+    return !(found != null && spec().writes()) && !operation.usesReserve();
   }
 
   /** Sends the reply elsewhere. */
@@ -426,7 +432,7 @@ public final class Invocation {
       // a run inside another request, which fails in its place
       throw failure;
     } else {
-      errors.fail(this, failure);
+      fail(errors.errorFor(String.valueOf(command().firstName()), failure));
     }
   }
 

@@ -3,6 +3,7 @@ package io.tapdb.replica.command;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WouldBlock;
+import io.tapdb.replica.port.InternalErrors;
 import java.util.List;
 
 /** The steps that every request takes, always in the same order. */
@@ -53,7 +54,7 @@ public final class Steps {
       // for PlacementStep, which moves the request to a worker
       throw elsewhere;
     } catch (RuntimeException | StackOverflowError bug) {
-      errors.fail(invocation, bug);
+      invocation.fail(errors.errorFor(String.valueOf(invocation.command().firstName()), bug));
     }
   }
 }

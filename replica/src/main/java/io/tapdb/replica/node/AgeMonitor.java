@@ -104,8 +104,8 @@ final class AgeMonitor {
       node.engine()
           .expiry()
           .expire(collection, from, node.clock().millis(), listener(collection, from));
-    } catch (TapdbException refused) {
-      failed(collection, refused);
+    } catch (RuntimeException failure) {
+      failed(collection, failure);
     }
   }
 
@@ -134,13 +134,13 @@ final class AgeMonitor {
    * A step-down, a database that follows another cluster or a wait for documents in memory is not
    * worth a log line.
    */
-  private void failed(Expiry.Aging collection, RuntimeException failure) {
+  private void failed(Expiry.Aging collection, Throwable thrown) {
+    TapdbException failure = node.bugs().errorFor("expiry", thrown);
     boolean expected =
         stopped
             || (!collection.namespace().isLocal() && !leads.getAsBoolean())
-            || (failure instanceof TapdbException refused
-                && (refused.code() == ErrorCode.USER_WRITES_BLOCKED
-                    || refused.code() == ErrorCode.NOT_PRIMARY_OR_SECONDARY));
+            || failure.code() == ErrorCode.USER_WRITES_BLOCKED
+            || failure.code() == ErrorCode.NOT_PRIMARY_OR_SECONDARY;
     if (!expected && failed.add(collection.uuid())) {
       node.log()
           .warn(

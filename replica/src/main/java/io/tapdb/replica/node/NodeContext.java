@@ -11,6 +11,7 @@ import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
@@ -78,6 +79,11 @@ public record NodeContext(
   /** Present if other machines can use the node without a login. */
   public Optional<Exposure> exposure() {
     return Exposure.of(access.settings(), member.isInSet(), process);
+  }
+
+  /** Where work that has changed nothing reports an unexpected exception, and goes on. */
+  public InternalErrors bugs() {
+    return new InternalErrors(log, counters.internalErrors, onFault);
   }
 
   /** The engine that is open now. Do not keep it: rollback and initial sync reopen the data. */

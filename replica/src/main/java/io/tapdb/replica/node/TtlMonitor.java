@@ -2,6 +2,7 @@
 package io.tapdb.replica.node;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -102,11 +103,10 @@ public final class TtlMonitor {
   }
 
   /** An index that was dropped meanwhile is not worth a log line. */
-  private void failed(Deque<TtlRule> left, TtlRule index, RuntimeException failure) {
+  private void failed(Deque<TtlRule> left, TtlRule index, Throwable thrown) {
+    TapdbException failure = node.bugs().errorFor("expiry", thrown);
     boolean gone =
-        failure instanceof io.tapdb.document.TapdbException refused
-            && (refused.code() == ErrorCode.BAD_VALUE
-                || refused.code() == ErrorCode.QUERY_PLAN_KILLED);
+        failure.code() == ErrorCode.BAD_VALUE || failure.code() == ErrorCode.QUERY_PLAN_KILLED;
     if (!gone && !stopped) {
       node.log()
           .warn(

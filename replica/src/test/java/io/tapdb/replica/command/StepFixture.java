@@ -9,6 +9,7 @@ import io.tapdb.replica.Pending;
 import io.tapdb.replica.SteppedThreads;
 import io.tapdb.replica.TestProcess;
 import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.ArrayList;
 import java.util.List;

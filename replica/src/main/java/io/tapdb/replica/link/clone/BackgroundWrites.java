@@ -108,18 +108,20 @@ public final class BackgroundWrites {
 
           @Override
           public void failed(RuntimeException failure) {
-            if (!(failure instanceof TapdbException refused)) {
-              throw failure;
-            }
-            node.workers().execute(() -> failed.accept(refused));
+            fail(failure, failed);
           }
         };
     try {
       if (!node.data().use(() -> write.accept(node.engine(), listener))) {
         listener.failed(NodeData.dataUnavailable());
       }
-    } catch (TapdbException refused) {
-      listener.failed(refused);
+    } catch (RuntimeException failure) {
+      fail(failure, failed);
     }
+  }
+
+  private void fail(Throwable failure, Consumer<TapdbException> failed) {
+    TapdbException error = node.bugs().errorFor("background write", failure);
+    node.workers().execute(() -> failed.accept(error));
   }
 }

@@ -129,8 +129,8 @@ final class Clone implements CopyRounds.Owner {
             if (!hasEnded) {
               step.run();
             }
-          } catch (TapdbException refused) {
-            failed(refused);
+          } catch (RuntimeException | StackOverflowError failure) {
+            failed(node.bugs().errorFor("clone", failure));
           }
         });
   }

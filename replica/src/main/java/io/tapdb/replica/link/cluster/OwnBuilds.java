@@ -34,11 +34,7 @@ record OwnBuilds(NodeContext node) {
 
       @Override
       public void failed(RuntimeException failure) {
-        if (failure instanceof TapdbException refused) {
-          then.accept(failed.apply(refused));
-        } else {
-          node.onFault().accept(failure);
-        }
+        then.accept(failed.apply(node.bugs().errorFor("createIndexes", failure)));
       }
     };
   }

@@ -81,9 +81,7 @@ final class Link {
     this.row = LinkRow.fresh(id);
     this.log = new LinkLog(node.log(), definition);
     this.pulse = new LinkPulse(node.clock());
-    this.thread =
-        new LinkThread(
-            node.data(), node.workers(), () -> host.tenure(id) == tenure, this::begin, this::fail);
+    this.thread = new LinkThread(node, () -> host.tenure(id) == tenure, this::begin, this::fail);
     this.rounds = new Rounds(definition::connect, thread, pulse);
     this.pace = new Pace(definition.target(), node.clock().nanos());
   }

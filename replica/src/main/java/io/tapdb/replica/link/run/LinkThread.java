@@ -5,6 +5,8 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.Workers;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -20,8 +22,12 @@ import java.util.function.Consumer;
 final class LinkThread {
   private static final long RETRY_MILLIS = 100;
 
+  /** A bug is likely to strike again, and logs a long trace each time. */
+  private static final long AFTER_BUG_MILLIS = 30_000;
+
   private final NodeData data;
   private final Workers workers;
+  private final InternalErrors bugs;
   private final SerialExecutor turns;
   private final BooleanSupplier mayRun;
   private final Runnable beginning;
@@ -38,13 +44,13 @@ final class LinkThread {
    * @param onRefusal the step that follows one that threw, or a write that was refused
    */
   LinkThread(
-      NodeData data,
-      Workers workers,
+      NodeContext node,
       BooleanSupplier mayRun,
       Runnable beginning,
       Consumer<TapdbException> onRefusal) {
-    this.data = data;
-    this.workers = workers;
+    this.data = node.data();
+    this.workers = node.workers();
+    this.bugs = node.bugs();
     this.turns = new SerialExecutor(workers);
     this.mayRun = mayRun;
     this.beginning = beginning;
@@ -141,12 +147,15 @@ final class LinkThread {
       if (!mayRun.getAsBoolean() || !data.use(step)) {
         beginAfter(RETRY_MILLIS);
       }
-    } catch (TapdbException refused) {
+    } catch (RuntimeException | StackOverflowError failure) {
+      TapdbException refused = bugs.errorFor("link", failure);
       endRun();
       if (LinkHost.isPassing(refused)) {
         after(RETRY_MILLIS, beginning);
       } else {
-        after(0, () -> onRefusal.accept(refused));
+        after(
+            failure instanceof TapdbException ? 0 : AFTER_BUG_MILLIS,
+            () -> onRefusal.accept(refused));
       }
     }
   }

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.command;
+package io.tapdb.replica.port;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.DamagedDataException;
-import io.tapdb.replica.port.NodeLog;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * Ends requests that run into a bug. Data are changed only on the commit lane, which stops the node
- * at any exception, so an exception that arrives here has left them as they were.
+ * Reports the bugs that requests, links, clones and expiry run into. Data are changed only on the
+ * commit lane, which stops the node at any exception, so an exception that arrives here has left
+ * them as they were.
  *
- * @param count counts these requests
+ * @param count counts these bugs
  * @param onFault called for damaged data, which stop the node
  */
 public record InternalErrors(NodeLog log, LongAdder count, Consumer<Throwable> onFault) {
@@ -24,21 +24,27 @@ public record InternalErrors(NodeLog log, LongAdder count, Consumer<Throwable> o
   /** The trace of a stack overflow repeats itself for a thousand lines. */
   private static final int MAX_TRACE_CHARS = 16_000;
 
-  void fail(Invocation invocation, Throwable bug) {
+  /**
+   * The error for a failure: itself if it is a {@link TapdbException}, else code 1.
+   *
+   * @param work the name of the command, or of the node's own work
+   */
+  public TapdbException errorFor(String work, Throwable failure) {
+    return failure instanceof TapdbException refused ? refused : report(work, failure);
+  }
+
+  private TapdbException report(String work, Throwable bug) {
     count.increment();
     log.error(
         NodeLog.Component.COMMAND,
         LOG_INTERNAL_ERROR,
         "A command failed in a way it should not",
-        new DocWriter()
-            .put("command", String.valueOf(invocation.command().firstName()))
-            .put("trace", trace(bug)));
+        new DocWriter().put("command", work).put("trace", trace(bug)));
     if (bug instanceof DamagedDataException) {
       onFault.accept(bug);
     }
-    invocation.fail(
-        new TapdbException(
-            ErrorCode.INTERNAL_ERROR, "an internal error occurred; the server log has more"));
+    return new TapdbException(
+        ErrorCode.INTERNAL_ERROR, "an internal error occurred; the server log has more");
   }
 
   private static String trace(Throwable bug) {
