@@ -3,7 +3,6 @@ package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
-import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -20,6 +19,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.slow.FilterBudget;
 import io.tapdb.replica.slow.Profiles;
 import io.tapdb.replica.slow.SlowOperations;
 import java.util.Set;
@@ -145,7 +145,7 @@ public final class ProfileCommand extends Command {
     }
     Doc document = given.doc().detached();
     return new Profiles.Filter(
-        document, data.engine().reads().filter(document, Operation.UNSTOPPABLE));
+        document, FilterBudget.bounded(budget -> data.engine().reads().filter(document, budget)));
   }
 
   /** Creates the profile collection if it does not exist, and starts profiling. */

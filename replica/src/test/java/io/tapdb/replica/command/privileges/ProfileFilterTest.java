@@ -24,6 +24,15 @@ class ProfileFilterTest {
   }
 
   @Test
+  void requestsAreAnsweredAlthoughItWouldTakeHours() {
+    String numbers = "{$range: [0, {$add: [100000, '$millis']}]}";
+    String inner = "{$reduce: {input: " + numbers + ", initialValue: 0, in: '$$this'}}";
+    String outer = "{$reduce: {input: " + numbers + ", initialValue: 0, in: " + inner + "}}";
+    node.ok("shop", "{profile: 1, filter: {$expr: " + outer + "}}");
+    node.ok("bank", "{find: 'accounts'}");
+  }
+
+  @Test
   void requestsAreAnsweredAlthoughItFails() {
     node.ok("shop", "{profile: 1, filter: {$expr: {$toInt: '$ns'}}}");
     node.ok("bank", "{find: 'accounts'}");
