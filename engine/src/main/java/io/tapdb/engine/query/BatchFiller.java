@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.QueryCursor;
@@ -10,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * Fills batches with documents, and keeps one that did not fit for the next batch. Batches are
- * shorter while memory is short.
+ * shorter while the node or the client's connection is short of memory.
  */
 final class BatchFiller {
   /** The overhead of an array element. */
@@ -45,10 +47,12 @@ final class BatchFiller {
       int used = array.size() - start;
       // the buffer exists twice while it grows
       long needed = 2L * used + document.length();
-      boolean fits = used + document.length() + ELEMENT_BYTES <= batch.bytes();
+      long size = (long) used + document.length() + ELEMENT_BYTES;
+      boolean fits = size <= batch.bytes();
       if (count == 0 || (fits && batch.isLast())) {
+        requireRoom(batch, size);
         claim.resize(needed);
-      } else if (!fits || !claim.tryResize(needed)) {
+      } else if (!fits || !batch.room().has(size + TAIL_BYTES) || !claim.tryResize(needed)) {
         waiting = document;
         return count;
       }
@@ -59,6 +63,17 @@ final class BatchFiller {
       count++;
     }
     return count;
+  }
+
+  /** Spares the work of a long reply that would be dropped. */
+  private static void requireRoom(QueryCursor.Batch batch, long size) {
+    if (size >= MemoryClaim.STEP_BYTES && !batch.room().has(size)) {
+      batch.room().refused(size);
+      throw new TapdbException(
+          ErrorCode.RESOURCE_EXHAUSTED,
+          "no room for the result: too many bytes of replies wait to be read by clients; read"
+              + " replies before asking for more, or start the node with a larger --memoryMB");
+    }
   }
 
   private Doc next() {

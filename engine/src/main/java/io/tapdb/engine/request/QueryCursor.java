@@ -18,15 +18,12 @@ public interface QueryCursor extends AutoCloseable {
    * @param documents maximum number of documents
    * @param bytes a batch ends before the document that would exceed this, but has at least one
    * @param isLast whether what it leaves out is lost, so that it must not shrink for lack of memory
+   * @param room that of the client's connection
    */
-  record Batch(int documents, int bytes, boolean isLast) {
+  record Batch(int documents, int bytes, boolean isLast, ReplyRoom room) {
+    /** A batch that stays inside the node. */
     public Batch(int documents, int bytes) {
-      this(documents, bytes, false);
-    }
-
-    /** The same limits for the only batch of a cursor. */
-    public Batch last() {
-      return new Batch(documents, bytes, true);
+      this(documents, bytes, false, ReplyRoom.UNLIMITED);
     }
   }
 

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.request.ReplyRoom;
 import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OpCounters;
@@ -57,8 +58,8 @@ public final class CursorReplies {
     long id = 0;
     boolean kept = false;
     try {
-      QueryCursor.Batch batch = batch(invocation, first.documents());
-      int count = cursor.fill(reply, first.single() ? batch.last() : batch, invocation.work());
+      QueryCursor.Batch batch = batch(invocation, first.documents(), first.single());
+      int count = cursor.fill(reply, batch, invocation.work());
       counters.documentsReturned.add(count);
       if (!first.single() && !cursor.isExhausted()) {
         cursor.detach();
@@ -108,8 +109,15 @@ public final class CursorReplies {
   }
 
   public QueryCursor.Batch batch(Invocation invocation, int documents) {
-    int bytes = Math.min(limits.replyBytes(), invocation.connection().replyBytes());
-    return new QueryCursor.Batch(documents, bytes);
+    return batch(invocation, documents, false);
+  }
+
+  /** What the only batch leaves out is lost, so it is as large as in MongoDB whatever the heap. */
+  private QueryCursor.Batch batch(Invocation invocation, int documents, boolean single) {
+    int most = single ? limits.documentBytes() : limits.replyBytes();
+    int bytes = Math.min(most, invocation.connection().replyBytes());
+    ReplyRoom room = invocation.mayLoseReply() ? invocation.sink().room() : ReplyRoom.UNLIMITED;
+    return new QueryCursor.Batch(documents, bytes, single, room);
   }
 
   /** Replies with a later batch, and closes the cursor if it is exhausted. */

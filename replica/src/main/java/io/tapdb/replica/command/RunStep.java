@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.port.ProcessFacts;
@@ -16,6 +17,12 @@ public record RunStep(NodeData data, ProcessFacts process, FailPoints failPoints
       return false;
     }
     RunningOperation operation = invocation.operation();
+    if (isInVain(invocation)) {
+      throw ErrorLabels.overloaded(
+          ErrorCode.RESOURCE_EXHAUSTED,
+          "too many bytes of replies wait to be read on this connection; the request was not"
+              + " started, read replies before asking for more");
+    }
     operation.allocations(process.countAllocations());
     try {
       failPoints.leakMemory(invocation.spec().names(), operation);
@@ -24,6 +31,14 @@ public record RunStep(NodeData data, ProcessFacts process, FailPoints failPoints
       operation.allocations(null);
     }
     return false;
+  }
+
+  /** Whether it would most likely read large documents for a reply that is dropped. */
+  private static boolean isInVain(Invocation invocation) {
+    return invocation.spec().has(CommandSpec.Trait.READS_DOCUMENTS)
+        && invocation.transactionUse() == null
+        && invocation.mayLoseReply()
+        && invocation.sink().isCongested();
   }
 
   private void run(Invocation invocation) {

@@ -2,6 +2,7 @@
 package io.tapdb.replica.port;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.request.ReplyRoom;
 
 /** Receives the single reply to a request; called on any thread and must not block. */
 public interface ReplySink {
@@ -11,6 +12,16 @@ public interface ReplySink {
   /** Takes a reply that no error may replace, such as that of a write, which has had its effect. */
   default void replyInAnyCase(Doc reply) {
     reply(reply);
+  }
+
+  /** The room for a reply that an error may replace. */
+  default ReplyRoom room() {
+    return ReplyRoom.UNLIMITED;
+  }
+
+  /** Whether a reply to the same client has just found no room, and would still find none. */
+  default boolean isCongested() {
+    return false;
   }
 
   /** Closes the connection instead of replying; for fail points. */

@@ -90,6 +90,14 @@ class ReadMemoryTest {
   }
 
   @Test
+  void aSingleBatchIsNotCutToTheSizeOfOthers() {
+    node.fill("c", 1, 4, "pad: '" + "x".repeat(400_000) + "'");
+    assertThat(TestNode.at(node.ok("{find: 'c'}"), "cursor.firstBatch").doc().size()).isEqualTo(2);
+    Doc only = node.ok("{find: 'c', singleBatch: true}");
+    assertThat(TestNode.at(only, "cursor.firstBatch").doc().size()).isEqualTo(4);
+  }
+
+  @Test
   void rowsToMergeAreChargedAndComeInShorterPortionsIfMemoryIsShort() {
     node.fill("c", 1, 20, "");
     String merge = "{aggregate: 'c', pipeline: [{$merge: 'd'}], cursor: {}}";

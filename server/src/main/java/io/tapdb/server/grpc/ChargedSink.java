@@ -3,6 +3,7 @@ package io.tapdb.server.grpc;
 
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.request.ReplyRoom;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.server.port.ConnectionMemory;
 import io.tapdb.server.port.DroppedReply;
@@ -42,10 +43,23 @@ abstract class ChargedSink implements ReplySink {
     take(reply, true);
   }
 
+  @Override
+  public final ReplyRoom room() {
+    return call.caller().memory().roomForReply(factor());
+  }
+
+  @Override
+  public final boolean isCongested() {
+    return call.caller().memory().isCongested();
+  }
+
+  private long factor() {
+    return json ? JSON_FACTOR : 1;
+  }
+
   private void take(Doc reply, boolean inAnyCase) {
     ended(reply);
-    long bytes = (long) reply.length() * (json ? JSON_FACTOR : 1);
-    long room = call.caller().memory().reserveReply(bytes, inAnyCase);
+    long room = call.caller().memory().reserveReply(factor() * reply.length(), inAnyCase);
     if (room == ConnectionMemory.NO_ROOM) {
       send(DroppedReply.replace(reply, context.dispatcher(), call.connection()), 0);
     } else if (json && reply.length() > WouldBlock.SHORT_BYTES) {

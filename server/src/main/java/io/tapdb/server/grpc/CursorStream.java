@@ -23,7 +23,7 @@ final class CursorStream {
   /** Minimum time between two fetches after an empty batch. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** The size of batches while memory is tight, so that many slow readers need no refusal. */
+  /** The size of later batches while memory is tight, so that many slow readers need no refusal. */
   private static final int TIGHT_BATCH_BYTES = 16 * 1024;
 
   private final GrpcContext context;
@@ -64,7 +64,6 @@ final class CursorStream {
 
   private void dispatch(byte[] command) {
     askedNanos = System.nanoTime();
-    connection.replyBytes(call.caller().memory().isTight() ? TIGHT_BATCH_BYTES : usualBatchBytes);
     interest.setOperation(context.dispatcher().dispatch(connection, database, command, new Sink()));
   }
 
@@ -152,6 +151,7 @@ final class CursorStream {
       }
       idle = false;
     }
+    connection.replyBytes(call.caller().memory().isTight() ? TIGHT_BATCH_BYTES : usualBatchBytes);
     dispatch(
         new DocWriter()
             .put("getMore", cursorId)

@@ -129,7 +129,10 @@ final class SessionStream implements StreamObserver<SessionRequest> {
       // it may be the reply to a login
       stream.caller().noteLogin(stream.connection());
       running.remove(call.id(), call.interest());
-      learn(reply.length());
+      // a refusal for lack of room says nothing of the size of replies
+      if (!isCongested()) {
+        learn(reply.length());
+      }
     }
 
     @Override

@@ -35,7 +35,8 @@ import java.util.function.Predicate;
  *
  * <p>No reply is free, whether it is the first of its call or of its connection. So a thousand
  * calls or a thousand connections together hold no more than the limit and the overdraft, apart
- * from twice {@link ConnectionMemory#STEP_BYTES} in each direction of a connection.
+ * from twice {@link ConnectionMemory#STEP_BYTES} in each direction of a connection, and what is on
+ * its way through one round of the event loop ({@link WriteMeter}).
  */
 public final class ConnectionAccount {
   static final long OVERDRAFT_BYTES = 64L << 20;
@@ -107,15 +108,22 @@ public final class ConnectionAccount {
 
   /** Charges a reply if there is room or room can be made. */
   synchronized boolean tryChargeReply(ConnectionMemory client, long bytes) {
+    if (!makeRoomForReply(client, bytes)) {
+      return false;
+    }
     if (client.hasBacklog()) {
-      return makeRoom(bytes, backlogLimit(), client) && client.reservation().tryGrow(bytes);
+      return client.reservation().tryGrow(bytes);
     }
     // a client that reads is served even if queries and cursors have taken all that clients have
-    boolean fits = makeRoom(bytes, account.limit(), client) && overdraft() + bytes <= 0;
+    boolean fits = overdraft() + bytes <= 0;
     if (fits) {
       client.reservation().growAnyway(bytes);
     }
     return fits;
+  }
+
+  boolean makeRoomForReply(ConnectionMemory client, long bytes) {
+    return makeRoom(bytes, client.hasBacklog() ? backlogLimit() : account.limit(), client);
   }
 
   /** Whether the bytes fit below the ceiling. For a client that reads, others may be closed. */
@@ -124,7 +132,7 @@ public final class ConnectionAccount {
     return missing <= 0 || (!client.isStalled() && closeStalled(missing));
   }
 
-  private boolean closeStalled(long bytes) {
+  private synchronized boolean closeStalled(long bytes) {
     return closeLargest(bytes, ConnectionMemory::isStalled, "reads no replies");
   }
 

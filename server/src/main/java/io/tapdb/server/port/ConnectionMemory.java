@@ -2,7 +2,6 @@
 package io.tapdb.server.port;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufHolder;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,6 +9,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.request.ReplyRoom;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,12 +29,17 @@ public final class ConnectionMemory {
   /** Shorter replies are never refused, and count only once they are written. */
   private static final int SHORT_REPLY_BYTES = 32 * 1024;
 
-  /** The objects that belong to one pending write. */
-  private static final int WRITE_OVERHEAD_BYTES = 256;
+  /** A shorter reply that finds no room has wasted little, and is no sign of congestion. */
+  private static final int LONG_REPLY_BYTES = 1 << 20;
+
+  private static final long CONGESTED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private record Refusal(long bytes, long nanos) {}
 
   private final Channel channel;
   private final ConnectionAccount account;
   private final Reservation reservation;
+  private final WriteMeter writes = new WriteMeter(this);
   private final AtomicLong reservedReplies = new AtomicLong();
   private long written;
   private volatile long writtenCharged;
@@ -43,6 +48,7 @@ public final class ConnectionMemory {
   private long received;
   private int waitingArrivals;
   private int admittedArrivals;
+  private volatile Refusal lastRefusal;
   private volatile boolean paused;
   private volatile boolean ofMember;
   private volatile boolean evicted;
@@ -65,30 +71,7 @@ public final class ConnectionMemory {
     if (!ofMember) {
       account.add(this);
     }
-    channel.pipeline().addFirst(progressMeter()).addLast(writeMeter());
-  }
-
-  /** What Netty holds for the socket. Less than a step of it is not worth a promise. */
-  private long unsentBytes() {
-    return channel.config().getWriteBufferHighWaterMark() - channel.bytesBeforeUnwritable();
-  }
-
-  private ChannelHandler writeMeter() {
-    return new ChannelOutboundHandlerAdapter() {
-      @Override
-      public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        Object content = message instanceof ByteBufHolder frame ? frame.content() : message;
-        ChannelPromise watched = promise;
-        if (content instanceof ByteBuf buffer) {
-          long bytes = (long) buffer.capacity() + WRITE_OVERHEAD_BYTES;
-          if (!promise.isVoid() || unsentBytes() + bytes >= STEP_BYTES) {
-            countWritten(bytes);
-            watched = promise.unvoid().addListener(done -> countWritten(-bytes));
-          }
-        }
-        var unused = context.write(message, watched);
-      }
-    };
+    channel.pipeline().addFirst(progressMeter()).addLast(writes);
   }
 
   /**
@@ -108,7 +91,8 @@ public final class ConnectionMemory {
     };
   }
 
-  private void countWritten(long difference) {
+  /** Changes the number of bytes that were written and have not reached the kernel. */
+  void countWritten(long difference) {
     written += difference;
     long before = writtenCharged;
     long after = inSteps(written);
@@ -165,6 +149,7 @@ public final class ConnectionMemory {
     // the next reply has to see this one as a backlog
     synchronized (this) {
       if (closed || evicted || !account.tryChargeReply(this, room)) {
+        noteRefusal(room);
         return NO_ROOM;
       }
       reservedReplies.addAndGet(room);
@@ -172,11 +157,51 @@ public final class ConnectionMemory {
     return room;
   }
 
+  /**
+   * What {@link #reserveReply} would find.
+   *
+   * @param factor the memory for sending a reply, in multiples of its size
+   */
+  public ReplyRoom roomForReply(long factor) {
+    return new ReplyRoom() {
+      @Override
+      public boolean has(long bytes) {
+        return fits(factor * bytes);
+      }
+
+      @Override
+      public void refused(long bytes) {
+        noteRefusal(factor * bytes);
+      }
+    };
+  }
+
+  private void noteRefusal(long bytes) {
+    if (bytes >= LONG_REPLY_BYTES) {
+      lastRefusal = new Refusal(bytes, account.nanos());
+    }
+  }
+
+  /** Whether a long reply has found no room within the last second, and would still find none. */
+  public boolean isCongested() {
+    Refusal last = lastRefusal;
+    return last != null && account.nanos() - last.nanos() < CONGESTED_NANOS && !fits(last.bytes());
+  }
+
+  private boolean fits(long bytes) {
+    return bytes <= SHORT_REPLY_BYTES
+        || ofMember
+        || (!closed
+            && !evicted
+            && account.makeRoomForReply(this, Math.min(bytes, account.maxMessageBytes())));
+  }
+
   /** Gives that memory back, after the event loop has metered what was written so far. */
   public void releaseReply(long room) {
     if (room > 0) {
       soon(
           () -> {
+            writes.chargeIncomplete();
             reservedReplies.addAndGet(-room);
             reservation.shrink(room);
           });

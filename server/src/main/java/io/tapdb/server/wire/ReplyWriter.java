@@ -29,7 +29,12 @@ final class ReplyWriter {
 
   /** The memory for encoding a reply; compressing takes its plain and its packed form. */
   static long memoryFor(Request request, Doc reply) {
-    return (isPacked(request) ? 2L : 1L) * reply.length();
+    return memoryFactor(request) * reply.length();
+  }
+
+  /** The same in multiples of the reply. */
+  static long memoryFactor(Request request) {
+    return isPacked(request) ? 2 : 1;
   }
 
   private static boolean isPacked(Request request) {

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.request.ReplyRoom;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ReplySink;
@@ -294,6 +295,11 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void replyInAnyCase(Doc reply) {
       take(reply, true);
+    }
+
+    @Override
+    public ReplyRoom room() {
+      return memory.roomForReply(ReplyWriter.memoryFactor(request));
     }
 
     private void take(Doc reply, boolean inAnyCase) {

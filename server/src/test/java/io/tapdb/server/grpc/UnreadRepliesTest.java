@@ -15,7 +15,9 @@ import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.port.Caller;
+import io.tapdb.server.port.ConnectionMemory;
 import io.tapdb.server.port.SmallAccount;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +110,34 @@ class UnreadRepliesTest {
         .filteredOn(each -> each.getBson().size() == LARGE.length())
         .hasSize(FITTING);
     assertThat(held()).isZero();
+  }
+
+  @Test
+  void aCommandLearnsBeforehandWhetherItsReplyWouldBeDropped() {
+    assertThat(running.element().room().has(LARGE.length())).isTrue();
+    assertThat(held()).isZero();
+    client.caller().memory().reserveReply(Integer.MAX_VALUE, true);
+    assertThat(running.element().room().has(LARGE.length())).isFalse();
+    assertThat(running.element().room().has(SMALL.length())).isTrue();
+    assertThat(running.element().isCongested()).as("by a shorter batch").isFalse();
+    running.element().room().refused(LARGE.length());
+    assertThat(running.element().isCongested()).isTrue();
+  }
+
+  @Test
+  void aSocketIsCongestedForAMomentAfterARefusalUnlessItsClientReads() {
+    ConnectionMemory memory = client.caller().memory();
+    long unread = memory.reserveReply(Integer.MAX_VALUE, true);
+    assertThat(running.element().isCongested()).isFalse();
+    running.remove().reply(LARGE);
+    assertThat(running.element().isCongested()).isTrue();
+    account.pass(Duration.ofSeconds(1));
+    assertThat(running.element().isCongested()).isFalse();
+
+    running.remove().reply(LARGE);
+    memory.releaseReply(unread);
+    assertThat(held()).isZero();
+    assertThat(running.element().isCongested()).isFalse();
   }
 
   @Test

@@ -73,7 +73,8 @@ public final class NamedStream implements QueryCursor, Signal {
   }
 
   private int fillFromBacklog(DocWriter array, Batch batch, Operation operation) {
-    int count = backlog.fill(array, batch, operation);
+    // a batch without room is dropped later, with the labels that let a stream resume
+    int count = backlog.fill(array, new Batch(batch.documents(), batch.bytes()), operation);
     if (backlog.isExhausted()) {
       backlog.close();
       backlog = null;
