@@ -45,6 +45,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   private final Http2LocalFlowController usual;
   private final Http2Connection.PropertyKey key;
   private final Caller caller;
+  private final CallPacer pacer;
 
   /** Bytes of all streams that gRPC has not read yet. */
   private long unread;
@@ -59,15 +60,18 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     this.wholeConnection = connection.connectionStream();
     this.usual = connection.local().flowController();
     this.key = connection.newKey();
+    this.pacer =
+        new CallPacer(caller.turns(), connection.remote()::lastStreamCreated, this::pauseOrResume);
   }
 
   /** Replaces the flow controller of a connection that gRPC serves. */
   static void of(Channel channel, Caller caller) {
-    Http2Connection connection = channel.pipeline().get(Http2ConnectionHandler.class).connection();
+    ChannelHandlerContext http2 = channel.pipeline().context(Http2ConnectionHandler.class);
+    Http2Connection connection = ((Http2ConnectionHandler) http2.handler()).connection();
     PacedFlowController window = new PacedFlowController(channel, connection, caller);
     connection.addListener(window);
     connection.local().flowController(window);
-    channel.pipeline().addFirst(window.new ReadGate());
+    channel.pipeline().addFirst(window.new ReadGate()).addBefore(http2.name(), null, window.pacer);
     caller.memory().open();
     channel.closeFuture().addListener(closed -> caller.memory().close());
   }
@@ -89,12 +93,17 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   }
 
   private void pauseOrResume() {
-    boolean pause = caller.memory().decidePause();
+    boolean waitsForMemory = caller.memory().decidePause();
+    boolean pause = waitsForMemory || pacer.holdsBytes();
     if (pause != paused) {
       paused = pause;
       channel.config().setAutoRead(!pause);
+      if (!pause) {
+        // the handover may have switched automatic reading on meanwhile, to no effect
+        channel.read();
+      }
     }
-    if (paused && !looksAgain) {
+    if (waitsForMemory && !looksAgain) {
       looksAgain = true;
       caller.memory().later(PAUSE_MILLIS, this::lookAgain);
     }

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * the rest of its work waits until the loop has served the other sockets. Confined to that loop.
  */
 public final class Turns {
-  private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
   private static final int REQUESTS_PER_CLOCK_READING = 4;
 
   private final Channel channel;
@@ -30,20 +30,18 @@ public final class Turns {
 
   /** Whether a request may start now; if not, it belongs into {@link #inNextTurn}. */
   public boolean mayStart() {
-    return waiting.isEmpty() && hasTime();
+    return waiting.isEmpty() && (++requests < REQUESTS_PER_CLOCK_READING || mayGoOn());
   }
 
-  private boolean hasTime() {
-    if (++requests < REQUESTS_PER_CLOCK_READING) {
-      return true;
-    }
+  /** The same for a step that is worth a reading of the clock. */
+  public boolean mayGoOn() {
     requests = 0;
     long now = nanos.getAsLong();
     if (!timed) {
       timed = true;
       begunNanos = now;
     }
-    return now - begunNanos < TURN_NANOS;
+    return waiting.isEmpty() && now - begunNanos < TURN_NANOS;
   }
 
   /** Called when the loop turns to other sockets, so a few requests at a time read no clock. */

@@ -2,6 +2,7 @@
 package io.tapdb.server.process;
 
 import io.tapdb.replica.port.Workers;
+import io.tapdb.server.process.PoolGrowth.Sizes;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -16,6 +17,9 @@ final class NodeWorkers implements Workers {
 
   /** A thread holds the document that it has just read, and a few MiB, before it is charged. */
   private static final long HEAP_BYTES_PER_THREAD = 32L << 20;
+
+  /** What the pool of new requests begins with. Short requests come to theirs to read the disk. */
+  private static final int THREADS_PER_PROCESSOR = 2;
 
   /** The pools of clients are this many times as large as those of the reserve. */
   private static final int CLIENT_THREADS_PER_RESERVED = 4;
@@ -33,8 +37,11 @@ final class NodeWorkers implements Workers {
       int queue,
       Consumer<Throwable> onFault,
       NodeWorkers reserve) {
-    this.requests = new WorkerPool(prefix + "worker-", threads, maxThreads, queue, onFault);
-    this.brief = new WorkerPool(prefix + "brief-", threads, maxThreads, queue, onFault);
+    int few = Math.min(threads, THREADS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
+    this.requests =
+        new WorkerPool(prefix + "worker-", new Sizes(few, threads, maxThreads), queue, onFault);
+    this.brief =
+        new WorkerPool(prefix + "brief-", new Sizes(threads, threads, maxThreads), queue, onFault);
     this.reserve = reserve;
   }
 

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.tapdb.replica.port.Workers;
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -11,21 +15,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/**
- * Threads with one queue, and their timer. When tasks wait and none has ended for a moment, the
- * running ones are taken for long ones, and further threads start beside them, up to a maximum.
- */
+/** Threads with one queue, and their timer. While tasks wait, {@link PoolGrowth} adds threads. */
 public final class WorkerPool implements Workers {
   private static final int STOP_SECONDS = 5;
-  private static final int LOOK_MILLIS = 20;
+
+  /** Below this share of their time, processors count as idle. */
+  private static final double BUSY = 0.75;
 
   private final ThreadPoolExecutor workers;
   private final ScheduledThreadPoolExecutor timer;
-  private final int usualThreads;
-  private final int maxThreads;
+  private final PoolGrowth.Sizes sizes;
   private final AtomicLong submitted = new AtomicLong();
   private final AtomicLong ended = new AtomicLong();
   private final AtomicBoolean watched = new AtomicBoolean();
+  private final AtomicLong looks = new AtomicLong();
+
+  /** The threads that run a task, each with the number of looks when that began. */
+  private final Map<Thread, Long> running = new ConcurrentHashMap<>();
+
   private final int queueLimit;
   private final Consumer<Throwable> onFault;
 
@@ -37,18 +44,17 @@ public final class WorkerPool implements Workers {
    * @param onFault called with exceptions that escape a task
    */
   public WorkerPool(int threads, int queue, Consumer<Throwable> onFault) {
-    this("worker-", threads, threads, queue, onFault);
+    this("worker-", new PoolGrowth.Sizes(threads, threads, threads), queue, onFault);
   }
 
-  WorkerPool(String name, int threads, int maxThreads, int queue, Consumer<Throwable> onFault) {
-    this.usualThreads = threads;
-    this.maxThreads = maxThreads;
+  WorkerPool(String name, PoolGrowth.Sizes sizes, int queue, Consumer<Throwable> onFault) {
+    this.sizes = sizes;
     this.onFault = onFault;
     this.queueLimit = queue;
     this.workers =
         new ThreadPoolExecutor(
-            threads,
-            threads,
+            sizes.first(),
+            sizes.first(),
             10,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
@@ -74,37 +80,40 @@ public final class WorkerPool implements Workers {
   }
 
   private void watchIfFull() {
-    if (maxThreads > usualThreads
+    if (sizes.max() > sizes.first()
         && !watched.get()
-        && submitted.get() - ended.get() > usualThreads
+        && submitted.get() - ended.get() > sizes.first()
         && watched.compareAndSet(false, true)) {
-      lookSoon();
+      lookSoon(new PoolGrowth(sizes, WorkerPool::wereProcessorsIdle, ended.get()));
     }
   }
 
-  private void lookSoon() {
-    long endedBefore = ended.get();
-    var unused = timer.schedule(() -> look(endedBefore), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+  /** Where the system does not tell, the load is negative, and the pool grows. */
+  private static boolean wereProcessorsIdle() {
+    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad() < BUSY;
+  }
+
+  private void lookSoon(PoolGrowth growth) {
+    var unused = timer.schedule(() -> look(growth), PoolGrowth.LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Runs on the timer's thread, which alone changes the size. */
-  private void look(long endedBefore) {
+  private void look(PoolGrowth growth) {
     long endedNow = ended.get();
     long pending = submitted.get() - endedNow;
-    int size = workers.getCorePoolSize();
-    if (pending < usualThreads) {
-      workers.setCorePoolSize(usualThreads);
-      workers.setMaximumPoolSize(usualThreads);
+    if (pending < sizes.first()) {
+      workers.setCorePoolSize(sizes.first());
+      workers.setMaximumPoolSize(sizes.first());
       watched.set(false);
       watchIfFull();
       return;
     }
-    if (pending > size && endedNow == endedBefore && size < maxThreads) {
-      int larger = Math.min(size + usualThreads, maxThreads);
-      workers.setMaximumPoolSize(larger);
-      workers.setCorePoolSize(larger);
-    }
-    lookSoon();
+    long longBefore = looks.incrementAndGet() - PoolGrowth.LOOKS_OF_LONG_TASK;
+    int longTasks = (int) running.values().stream().filter(begun -> begun <= longBefore).count();
+    int size = growth.next(endedNow, pending, longTasks);
+    workers.setMaximumPoolSize(size);
+    workers.setCorePoolSize(size);
+    lookSoon(growth);
   }
 
   @Override
@@ -117,11 +126,13 @@ public final class WorkerPool implements Workers {
   }
 
   private void guarded(Runnable task) {
+    running.put(Thread.currentThread(), looks.get());
     try {
       task.run();
     } catch (Throwable fault) {
       onFault.accept(fault);
     } finally {
+      running.remove(Thread.currentThread());
       ended.incrementAndGet();
     }
   }
