@@ -9,6 +9,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.replica.port.TransportSecurity;
 import io.tapdb.replica.slow.Secrets;
+import io.tapdb.server.config.MemoryPlan;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.port.ListenAddresses;
@@ -115,6 +116,10 @@ final class RealProcess implements ProcessFacts {
           .put("logRotate", log.rotation().toString())
           .put("path", options.logFile().toString())
           .close();
+    }
+    String memory = MemoryPlan.ofProcess().wanted();
+    if (memory != null) {
+      shown.open("processManagement").put("memoryMB", memory).close();
     }
     showReplication(shown);
     options.security().show("security", shown);
