@@ -34,8 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Goal: with ten times as much data as {@code --memoryMB}, a node stays within that number. {@code
- * -Ddata.percent=N} loads only a part of those data, and {@code -Dsystemd=false} asks for no
- * control group.
+ * -Ddata.percent=N} loads only a part of those data.
  */
 @Tag("soak")
 @EnabledOnOs(OS.LINUX)
@@ -52,7 +51,8 @@ class ResidentMemoryTest {
   void aNodeStaysWithinItsMemory(int megabytes) throws Exception {
     // of a kilobyte each
     int documents = megabytes * 1024 / 10 * Integer.getInteger("data.percent", 100);
-    try (ChildProcess node = start(megabytes);
+    try (ControlGroup group = ControlGroup.of(megabytes);
+        ChildProcess node = start(megabytes, group);
         MongoClient client = MongoClients.create("mongodb://127.0.0.1:" + node.port());
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       var sampling =
@@ -77,41 +77,12 @@ class ResidentMemoryTest {
     }
   }
 
-  private ChildProcess start(int megabytes) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    if (Boolean.parseBoolean(System.getProperty("systemd", "true"))) {
-      command.addAll(controlGroup(megabytes));
-    }
+  private ChildProcess start(int megabytes, ControlGroup group) throws IOException {
+    List<String> command = new ArrayList<>(group.prefix());
     command.addAll(NodeUnderTest.command("", "start"));
     command.addAll(List.of("--dbpath", directory.resolve("data").toString(), "--port", "0"));
     command.addAll(List.of("--oplogSize", "990", "--memoryMB", Integer.toString(megabytes)));
     return ChildProcess.start(command, Map.of(), "Waiting for connections");
-  }
-
-  /** A prefix that executes a command in a group with that much memory, if systemd makes one. */
-  private static List<String> controlGroup(int megabytes) throws InterruptedException {
-    for (String manager : List.of("--user", "--system")) {
-      List<String> prefix =
-          List.of(
-              "systemd-run",
-              manager,
-              "--scope",
-              "--quiet",
-              "--no-ask-password",
-              "--property=MemoryMax=" + megabytes + "M",
-              "--property=MemorySwapMax=0");
-      List<String> trial = new ArrayList<>(prefix);
-      trial.add("true");
-      try {
-        if (new ProcessBuilder(trial).start().waitFor() == 0) {
-          return prefix;
-        }
-      } catch (IOException withoutSystemd) {
-        break;
-      }
-    }
-    System.out.println("No control group can be made here");
-    return List.of();
   }
 
   private void sample(long pid) {

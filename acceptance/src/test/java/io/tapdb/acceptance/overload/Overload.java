@@ -143,7 +143,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
                     {$unwind: '$_id'}, {$out: 'd#'}]}>, {fsync: 1, $db: 'admin'}""",
               """
               {delete: 'd0', deletes: [{q: {}, limit: 0}]}, {drop: 'd1'}, {fsync: 1, $db: 'admin'},
-              {compact: 'd0'}"""));
+              {compact: 'd0', force: true}"""));
 
   private static Overload of(String name, String preparation, String commands) {
     return of(name, preparation, plain(commands));
