@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.bson.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Goal: {@code watch} of the official Java driver shows each document once and in order, although
  * the primary is killed.
  */
+@Tag("full")
 @ExtendWith(SharedSet.class)
 class WatchTest {
   private static final int PART = 100;

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import org.graalvm.polyglot.PolyglotException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people bring along from mongosh: functions that do not exist here, and {@code await}. */
+@Tag("full")
 class MongoshScriptsTest {
   @TempDir private static Path directory;
   private static TestNode node;
