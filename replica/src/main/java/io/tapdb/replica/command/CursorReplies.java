@@ -71,6 +71,9 @@ public final class CursorReplies {
           invocation.transactionUse().keepsCursor();
         }
         open.countBatch(count);
+        if (!first.keeping().awaitsData()) {
+          open.nanosLeft(invocation.operation().nanosLeft());
+        }
         id = open.id();
         kept = true;
       }
@@ -129,6 +132,9 @@ public final class CursorReplies {
       id = 0;
     } else {
       open.cursor().detach();
+      if (open.nanosLeft() != Long.MAX_VALUE) {
+        open.nanosLeft(open.nanosLeft() - invocation.operation().runningNanos());
+      }
       cursors.checkIn(open);
     }
     reply.close().put("id", id).put("ns", open.namespace().toString());

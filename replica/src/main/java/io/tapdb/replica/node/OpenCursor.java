@@ -38,6 +38,9 @@ public final class OpenCursor {
   private long documents;
   private long batches;
 
+  /** What is left of the {@code maxTimeMS} of its query, for all further batches together. */
+  private volatile long nanosLeft = Long.MAX_VALUE;
+
   /** The state of a cursor. */
   private enum State {
     IDLE,
@@ -185,6 +188,15 @@ public final class OpenCursor {
             ? ErrorCode.CURSOR_OUTSIDE_SESSIONS
             : other == null ? ErrorCode.CURSOR_NEEDS_SESSION : ErrorCode.CURSOR_OF_OTHER_SESSION,
         "Cannot run getMore on cursor " + id + ", " + reason);
+  }
+
+  /** The time that its batches may still take; {@link Long#MAX_VALUE} for any. */
+  public long nanosLeft() {
+    return nanosLeft;
+  }
+
+  public void nanosLeft(long nanos) {
+    nanosLeft = nanos;
   }
 
   public Keeping keeping() {

@@ -147,6 +147,19 @@ public final class RunningOperation implements Operation {
     }
   }
 
+  /** Moves the deadline, unless it is earlier, to so long after the start of the operation. */
+  public void limitNanos(long nanos) {
+    if (nanos != Long.MAX_VALUE) {
+      deadlineNanos = Math.min(deadlineNanos, startNanos + nanos);
+    }
+  }
+
+  /** Nanoseconds until the deadline, negative after it; {@link Long#MAX_VALUE} without one. */
+  public long nanosLeft() {
+    long deadline = deadlineNanos;
+    return deadline == Long.MAX_VALUE ? deadline : deadline - clock.nanos();
+  }
+
   /** Removes the deadline, for commands where it only limits how long to wait for data. */
   public void liftLimit() {
     deadlineNanos = Long.MAX_VALUE;
@@ -154,10 +167,8 @@ public final class RunningOperation implements Operation {
 
   /** Milliseconds left until the deadline, or a very large number if there is none. */
   public long millisLeft() {
-    long deadline = deadlineNanos;
-    return deadline == Long.MAX_VALUE
-        ? Long.MAX_VALUE
-        : Math.max(0, (deadline - clock.nanos()) / 1_000_000);
+    long left = nanosLeft();
+    return left == Long.MAX_VALUE ? left : Math.max(0, left / 1_000_000);
   }
 
   /** When it exceeds its time limit, by the node's clock; a very large number if it has none. */

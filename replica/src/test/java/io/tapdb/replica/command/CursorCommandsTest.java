@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.replica.TestNode;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,25 @@ class CursorCommandsTest {
 
   private static String more(long id, String rest) {
     return "{getMore: {$numberLong: '" + id + "'}, collection: 'c'" + rest + "}";
+  }
+
+  @Test
+  void theTimeLimitOfAQueryCoversAllBatchesButNotThePauses() {
+    node.fill("timed", 1, 10, "");
+    Doc first = node.ok("{find: 'timed', batchSize: 1, maxTimeMS: 1000}");
+    String more =
+        "{getMore: {$numberLong: '"
+            + TestNode.at(first, "cursor.id").int64()
+            + "'}, collection: 'timed', batchSize: 1}";
+    node.threads().advance(5000);
+    for (boolean inTime : List.of(true, false)) {
+      AtomicReference<Doc> reply = new AtomicReference<>();
+      byte[] request = Json.parse(more).toByteArray();
+      node.node().dispatcher().dispatch(node.connection(), "test", request, reply::set);
+      node.clock().advance(600);
+      node.threads().settle();
+      assertThat(TestNode.show(reply.get(), "code")).isEqualTo(inTime ? "missing" : "50");
+    }
   }
 
   @Test

@@ -95,6 +95,7 @@ public final class GetMoreCommand extends Command {
       invocation.showsCommittedOnly();
     }
     failIfAsked(open);
+    invocation.operation().limitNanos(open.nanosLeft());
     int documents =
         batchSize == 0 ? Integer.MAX_VALUE : (int) Math.min(batchSize, Integer.MAX_VALUE);
     long waitUntil = clock.nanos() + 1_000_000 * timeout(arguments, open);
