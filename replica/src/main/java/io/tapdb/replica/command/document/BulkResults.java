@@ -22,6 +22,7 @@ final class BulkResults {
   private final List<Integer> repeated = new ArrayList<>();
   private int errors;
   private int messages;
+  private long detailBytes;
   private long inserted;
   private long matched;
   private long modified;
@@ -94,13 +95,15 @@ final class BulkResults {
     errors++;
     String message = messages > WriteErrors.MAX_MESSAGE_BYTES ? "" : error.getMessage();
     messages += message.length();
+    Doc details = detailBytes > WriteErrors.MAX_DETAIL_BYTES ? Doc.EMPTY : error.details();
+    detailBytes += details.length();
     items.add(
         new DocWriter(256)
             .put("ok", 0.0)
             .put("idx", place)
             .put("code", error.code().code())
             .put("errmsg", message)
-            .copyAll(error.details())
+            .copyAll(details)
             .put("n", 0)
             .build());
   }
