@@ -83,7 +83,8 @@ class GeneratedOverloadsTest {
   }
 
   private void run(SetShape shape, Duration length, int maxRounds) throws IOException {
-    try (TestCluster started = TestCluster.start(directory, shape)) {
+    try (TestCluster started =
+        TestCluster.start(directory, Operator.reportingFullHeaps(shape, directory))) {
       set = started;
       primary = set.awaitPrimary();
       members = IntStream.range(0, set.size()).mapToObj(i -> new Operator(set, i)).toList();

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
@@ -26,6 +27,7 @@ record Operator(TestCluster set, int member) {
   /** What the requests of the bystander and of the operator may hold. */
   private static final long NEAR_ZERO_BYTES = 1 << 20;
 
+  private static final int MAX_FRAMES = 25;
   private static final Pattern ERROR = Pattern.compile("\"s\": \"[EF]\"");
 
   int port() {
@@ -142,9 +144,30 @@ record Operator(TestCluster set, int member) {
     return Numbers.toLong(memory.get("backstop").doc().get("shortages"));
   }
 
-  /** For the report of a failure. */
+  /** Makes a member whose heap is full leave the stack of the allocation, as it ends. */
+  static SetShape reportingFullHeaps(SetShape shape, Path directory) {
+    return shape
+        .withJvmFlag("-XX:+CrashOnOutOfMemoryError")
+        .withJvmFlag("-XX:-CreateCoredumpOnCrash")
+        .withJvmFlag("-XX:ErrorFile=" + directory.resolve("crash-%p.txt"));
+  }
+
+  /** For the report of a failure. A process that is ending still counts as alive for a moment. */
   String condition() {
-    return "member " + member + (set.isAlive(member) ? " lives " : " has ended ") + loggedErrors();
+    boolean answers = !set.hello(member).isEmpty();
+    return "member " + member + (answers ? " lives " : " is silent ") + loggedErrors() + crash();
+  }
+
+  private String crash() {
+    Path file = set.log(member).resolveSibling("crash-" + set.process(member).pid() + ".txt");
+    try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+      return lines
+          .filter(line -> line.contains("fatal error:") || line.matches("[jJ] .*io[.]tapdb.*"))
+          .limit(MAX_FRAMES)
+          .collect(Collectors.joining("\n", "\n", ""));
+    } catch (IOException none) {
+      return "";
+    }
   }
 
   /** The beginnings of the first errors in the log, which clients may have rotated. */
