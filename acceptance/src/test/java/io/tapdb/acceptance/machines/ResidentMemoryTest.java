@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.machines;
 
+import static com.mongodb.client.model.Filters.lt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
@@ -63,7 +64,9 @@ class ResidentMemoryTest {
       load(collection, documents);
       check("loading", megabytes);
       collection.createIndex(new Document("k", 1));
-      collection.createIndex(new Document("u", 1), new IndexOptions().unique(true));
+      // a unique index is built key by key, which would take hours for all
+      IndexOptions some = new IndexOptions().partialFilterExpression(lt("k", documents / 20));
+      collection.createIndex(new Document("u", 1), some.unique(true));
       check("building indexes", megabytes);
       IntStream.range(0, READERS).parallel().forEach(seed -> read(collection, documents, seed));
       check("reading", megabytes);
@@ -124,7 +127,8 @@ class ResidentMemoryTest {
 
   private static void read(MongoCollection<Document> collection, int documents, int seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    for (int round = 0; round < documents / 1000; round++) {
+    // with a block of 16 KiB for each document, the readers fetch more than all data
+    for (int round = 0; round < documents / 10_000; round++) {
       List<Integer> keys = random.ints(100, 0, documents).distinct().boxed().toList();
       Document among = new Document("$in", keys);
       assertThat(collection.find(new Document("_id", among))).hasSize(keys.size());
