@@ -65,7 +65,7 @@ final class AutoBucketRows extends TransformedRows {
           granularity != null ? rounded(bucket) : rows.hasRow() ? rows.value() : bucket.last;
       previousMax = max;
       return bucket.folds.document(
-          Value.of(new DocWriter().put("min", min).put("max", max).build()));
+          Value.of(new DocWriter().put("min", min).put("max", max).build()), operation());
     }
   }
 
@@ -89,7 +89,7 @@ final class AutoBucketRows extends TransformedRows {
 
     void take() {
       last = rows.value();
-      bytes += folds.add(rows.row(), variables);
+      bytes += folds.add(rows.row(), variables, operation());
       claim.resizeForBuffer(bytes);
       rows.advance();
     }

@@ -3,6 +3,8 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.LeftOut;
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -31,21 +33,32 @@ final class GroupFields {
         accumulators.stream().map(Accumulator::start).toArray(Accumulator.Fold[]::new);
 
     /** Adds a row; returns the growth in bytes of the memory held. */
-    long add(Doc row, Variables variables) {
+    long add(Doc row, Variables variables, Operation operation) {
       long grown = 0;
       for (Accumulator.Fold fold : folds) {
         grown += fold.add(row, variables);
+        if (grown >= MemoryClaim.STEP_BYTES) {
+          // each may keep a copy of the row before the caller counts any
+          operation.memory().growReusable(grown, "the accumulators of a group");
+        }
       }
       return grown;
     }
 
-    Doc document(Value id) {
+    Doc document(Value id, Operation operation) {
+      try (MemoryClaim claim = new MemoryClaim(operation)) {
+        return document(id, claim);
+      }
+    }
+
+    private Doc document(Value id, MemoryClaim claim) {
       DocWriter writer = new DocWriter(128);
       writer.put("_id", ValueLimits.checkNesting(id));
       int i = 0;
       for (String name : names) {
         Value result = folds[i++].result();
         ValueLimits.checkBytes((long) writer.size() + result.length());
+        claim.resizeForBuffer((long) writer.size() + result.length());
         // every group has all fields, so a missing result becomes null
         writer.put(name, result.isMissing() ? Value.NULL : ValueLimits.checkNesting(result));
       }

@@ -83,7 +83,7 @@ final class GroupRows extends TransformedRows {
     }
     release(table.size());
     Map.Entry<Key, Entry> first = table.pollFirstEntry();
-    return first.getValue().folds().document(first.getValue().id());
+    return first.getValue().folds().document(first.getValue().id(), operation());
   }
 
   private void consume() {
@@ -91,10 +91,12 @@ final class GroupRows extends TransformedRows {
     boolean full = false;
     for (Doc row = pull(); row != null; row = pull()) {
       Value id = group.idOf(row, variables);
+      // its key is written, and both are copied
+      chargeInTransit(2L * id.length());
       // once full, nothing is added, so the table cannot shrink and take later rows again
       Entry entry = full ? null : entryOf(id);
       if (entry != null) {
-        bytes += entry.folds().add(row, variables);
+        bytes += entry.folds().add(row, variables, operation());
         if (bytes > limit && context.spill() == null) {
           throw context.memoryLimitExceeded("$group");
         }
@@ -157,11 +159,12 @@ final class GroupRows extends TransformedRows {
     try (MemoryClaim claim = new MemoryClaim(context.operation())) {
       long grown = 0;
       do {
-        grown += entry.folds().add(overflow.row(), variables);
+        grown += entry.folds().add(overflow.row(), variables, operation());
         claim.resizeForBuffer(Math.max(0, grown));
         overflow.advance();
       } while (overflow.isAt(entry.id()));
-      return entry.folds().document(entry.id());
+      claim.resize(Math.max(0, grown));
+      return entry.folds().document(entry.id(), operation());
     }
   }
 

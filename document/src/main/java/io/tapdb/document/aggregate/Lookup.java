@@ -166,8 +166,8 @@ final class Lookup implements Stage {
         claim.resizeForBuffer((long) array.size() + found.length());
         array.add(ValueLimits.checkNesting(Value.of(found)));
       }
+      return array.buildArray();
     }
-    return array.buildArray();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
@@ -75,7 +76,7 @@ final class ReplaceRoot implements Stage {
       throw new TapdbException(
           QueryErrorCode.REPLACE_ROOT_RESULT,
           "'newRoot' expression must evaluate to an object, but resulting value was: "
-              + value
+              + ValueSummary.value(value)
               + ". Type of resulting value: '"
               + BsonTypes.name(value.type())
               + "'.");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
@@ -25,8 +26,21 @@ abstract class TransformedRows implements Rows {
   final Doc pull() {
     step();
     Doc row = input.next();
-    meter.pass(row == null ? 0 : row.length());
+    int bytes = row == null ? 0 : row.length();
+    meter.pass(bytes);
+    chargeInTransit(bytes);
     return row;
+  }
+
+  /** Charges a large value and a copy of it. All stages use the same room, one after the other. */
+  final void chargeInTransit(long bytes) {
+    if (bytes >= MemoryClaim.STEP_BYTES) {
+      operation.memory().growReusable(2 * bytes, "a row of a pipeline");
+    }
+  }
+
+  final Operation operation() {
+    return operation;
   }
 
   /** Counts a row read or returned, and regularly checks for interrupts. */

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +114,7 @@ final class ArrayBuilding {
             QueryErrorCode.ARRAY_TO_OBJECT_PAIR,
             "$arrayToObject requires arrays of two elements or objects with the keys 'k' and 'v',"
                 + " found: "
-                + pair);
+                + ValueSummary.value(pair));
       }
     }
     DocWriter writer = new DocWriter();

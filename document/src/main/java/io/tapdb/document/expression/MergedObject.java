@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -47,7 +48,7 @@ public final class MergedObject {
       throw new TapdbException(
           QueryErrorCode.MERGE_OF_NON_OBJECT,
           "$mergeObjects requires object inputs, but input "
-              + over
+              + ValueSummary.value(over)
               + " is of type "
               + BsonTypes.name(over.type()));
     }

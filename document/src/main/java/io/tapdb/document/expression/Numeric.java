@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import org.bson.types.Decimal128;
 
 /** Converts operands to numbers, and results to the type they are returned in. */
@@ -51,7 +52,8 @@ final class Numeric {
 
   private static TapdbException notIntegral(Value operand, AnyErrorCode code, String what) {
     return new TapdbException(
-        code, what + " must be representable as a 32-bit integer, found: " + operand);
+        code,
+        what + " must be representable as a 32-bit integer, found: " + ValueSummary.value(operand));
   }
 
   static TapdbException notNumeric(AnyErrorCode code, String operator, Value operand) {

@@ -6,6 +6,11 @@ import java.util.function.UnaryOperator;
 
 /** {@code $mergeObjects}: merges documents; of fields with the same name the last wins. */
 final class ObjectOperators {
+  /** The fields of a larger operand are charged before they are merged, at so much each. */
+  private static final int LARGE_BYTES = 64 * 1024;
+
+  private static final long FIELD_BYTES = 96;
+
   private ObjectOperators() {}
 
   static void register(OperatorRegistry registry) {
@@ -16,8 +21,11 @@ final class ObjectOperators {
           for (Value operand : operands) {
             long before = merged.heldBytes();
             variables.countBytes(operand.length());
+            boolean large = operand.isDocument() && operand.length() > LARGE_BYTES;
+            long expected = large ? FIELD_BYTES * operand.doc().size() : 0;
+            variables.hold(expected);
             merged.add(operand);
-            variables.hold(merged.heldBytes() - before);
+            variables.hold(merged.heldBytes() - before - expected);
           }
           return Value.of(merged.build());
         });

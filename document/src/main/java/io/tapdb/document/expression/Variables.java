@@ -135,8 +135,12 @@ public final class Variables {
   /** Counts a result in place of all that was held to compute it. */
   Value keepOnly(Value result, long before) {
     // a small part of a large intermediate value must not keep that value alive
-    boolean part =
-        held - before >= MemoryClaim.STEP_BYTES && result.bytes().length / 2 > result.length();
+    boolean freesMuch = held - before >= MemoryClaim.STEP_BYTES;
+    boolean part = freesMuch && result.bytes().length / 2 > result.length();
+    if (freesMuch) {
+      // nor must the cache
+      elements = null;
+    }
     holdOnly(before + result.length());
     return part ? result.detached() : result;
   }

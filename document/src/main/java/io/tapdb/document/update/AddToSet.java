@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

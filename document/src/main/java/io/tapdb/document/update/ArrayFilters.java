@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

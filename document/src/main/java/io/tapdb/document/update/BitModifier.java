@@ -5,6 +5,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldNameTable;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

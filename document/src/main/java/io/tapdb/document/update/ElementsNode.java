@@ -7,6 +7,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Arithmetic;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 
 /** The operators {@code $inc} and {@code $mul}; a missing field counts as 0. */
 final class IncMul extends Modifier {

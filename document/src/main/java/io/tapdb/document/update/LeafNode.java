@@ -4,6 +4,7 @@ package io.tapdb.document.update;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 
 /**
  * The end of a path, where an operator changes the value.

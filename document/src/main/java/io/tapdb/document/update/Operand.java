@@ -4,6 +4,7 @@ package io.tapdb.document.update;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 
 /**
  * The argument of an operator for one path: {@code "a.b": 5} in {@code {$inc: {"a.b": 5}}}.

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Nesting;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 
 /**
  * The operator {@code $rename}, as two modifiers: one removes the field at the old path, the other

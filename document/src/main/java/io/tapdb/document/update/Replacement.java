@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 
 /** An update that replaces the whole document except {@code _id}, which stays and comes first. */
 record Replacement(Doc document) implements Update {

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 
 /**
  * The parser of updates: tells replacements, pipelines and operators apart, and reads the

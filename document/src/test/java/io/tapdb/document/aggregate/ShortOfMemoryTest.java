@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import static io.tapdb.document.QueryFixture.failsWith;
 import static io.tapdb.document.QueryFixture.value;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.CountingOperation;
@@ -62,6 +63,24 @@ class ShortOfMemoryTest {
     assertThat(run(stages, ROOM, spill)).isEqualTo(run(stages, Long.MAX_VALUE, null));
     assertThat(spill.open()).isZero();
     assertThat(failsWith(146, stages, () -> run(stages, ROOM, null))).contains("" + ROOM);
+  }
+
+  @Test
+  void aRowIsChargedWhileManyAccumulatorsCopyIt() {
+    String fields =
+        IntStream.range(0, 1000).mapToObj(i -> ", f" + i + ": {$push: '$s'}").collect(joining());
+    assertThat(failsWith(146, "", () -> run("{$group: {_id: 1" + fields + "}}", ROOM, null)))
+        .contains("accumulators");
+  }
+
+  @Test
+  void aLargeRowIsChargedOnItsWayThroughTheStages() {
+    Doc large = new DocWriter().put("s", "x".repeat(1 << 20)).build();
+    Operation operation = new CountingOperation(ROOM);
+    StageContext context = new StageContext(operation, 1 << 30, null, Seeds.random(2), null);
+    Pipeline pipeline = parse("{$unset: 'n'}", operation);
+    assertThat(failsWith(146, "", () -> fixture.run(pipeline, List.of(large), context)))
+        .contains("a row of a pipeline");
   }
 
   @Test

@@ -197,8 +197,9 @@ class WindowTwinTest {
 
   private static Value grouped(GroupFields group, List<Doc> rows) {
     GroupFields.Folds folds = group.start();
-    rows.forEach(row -> folds.add(row, new Variables(Operation.UNSTOPPABLE)));
-    return folds.document(Value.NULL).get("r");
+    rows.forEach(
+        row -> folds.add(row, new Variables(Operation.UNSTOPPABLE), Operation.UNSTOPPABLE));
+    return folds.document(Value.NULL, Operation.UNSTOPPABLE).get("r");
   }
 
   @Test

@@ -1,28 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.document.update;
-
-import io.tapdb.document.bson.BsonTypes;
-import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.Value;
+package io.tapdb.document.bson;
 
 /** Formats values and fields for error messages; large ones as type and size only. */
-final class ValueSummary {
+public final class ValueSummary {
   private static final int MAX_BYTES = 1024;
 
   private ValueSummary() {}
 
-  static String value(Value value) {
+  public static String value(Value value) {
     return value.length() > MAX_BYTES
         ? "<" + BsonTypes.name(value.type()) + " of " + value.length() + " bytes>"
         : value.toString();
   }
 
-  static String field(String name, Value value) {
+  public static String field(String name, Value value) {
     return "{" + name + ": " + value(value) + "}";
   }
 
   /** The {@code _id} of the document for messages: {@code {_id: 1}}, or {@code {no id}}. */
-  static String identity(Doc document) {
+  public static String identity(Doc document) {
     Value id = document.get("_id");
     return id.isMissing() ? "{no id}" : field("_id", id);
   }
