@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -17,6 +18,15 @@ import java.util.List;
 
 /** {@code $bucket}: shorthand for a group by range and a sort. */
 final class Buckets {
+  /** Such a key is repeated in each branch; any other is computed once. */
+  private static final int SHORT_PATH_BYTES = 64;
+
+  /** The memory of a branch, as text and parsed. */
+  private static final int BRANCH_BYTES = 2000;
+
+  /** A boundary is written three times, into a buffer that grows. */
+  private static final int COPIES = 3 * MemoryClaim.BUFFER_FACTOR;
+
   private final PipelineContext context;
   private final Collation collation;
   private Value groupBy;
@@ -138,19 +148,15 @@ final class Buckets {
     if (otherwise != null) {
       checkDefault();
     }
-    DocWriter group = new DocWriter();
-    group.open("_id").open("$switch").openArray("branches");
-    for (int i = 0; i + 1 < boundaries.size(); i++) {
-      group.addOpen().open("case").openArray("$and");
-      bound(group, "$gte", boundaries.get(i));
-      bound(group, "$lt", boundaries.get(i + 1));
-      group.close().close().open("then").put("$const", boundaries.get(i)).close().close();
+    DocWriter group = new DocWriter().open("_id");
+    if (groupBy.isString() && groupBy.length() <= SHORT_PATH_BYTES) {
+      writeSwitch(group, groupBy);
+    } else {
+      group.open("$let").open("vars").put("key", groupBy).close().open("in");
+      writeSwitch(group, Value.of("$$key"));
+      group.close().close();
     }
     group.close();
-    if (otherwise != null) {
-      group.open("default").put("$const", otherwise).close();
-    }
-    group.close().close();
     if (output == null) {
       group.open("count").put("$sum", 1).close();
     } else {
@@ -161,8 +167,24 @@ final class Buckets {
         new Sort(SortPattern.parse(new DocWriter().put("_id", 1).build(), collation), 0));
   }
 
-  private void bound(DocWriter group, String operator, Value boundary) {
-    group.addOpen().openArray(operator).add(groupBy);
+  private void writeSwitch(DocWriter group, Value key) {
+    group.open("$switch").openArray("branches");
+    for (int i = 0; i + 1 < boundaries.size(); i++) {
+      context.expressions().cost().add(BRANCH_BYTES + COPIES * (long) boundaries.get(i).length());
+      group.addOpen().open("case").openArray("$and");
+      bound(group, "$gte", key, boundaries.get(i));
+      bound(group, "$lt", key, boundaries.get(i + 1));
+      group.close().close().open("then").put("$const", boundaries.get(i)).close().close();
+    }
+    group.close();
+    if (otherwise != null) {
+      group.open("default").put("$const", otherwise).close();
+    }
+    group.close();
+  }
+
+  private static void bound(DocWriter group, String operator, Value key, Value boundary) {
+    group.addOpen().openArray(operator).add(key);
     group.addOpen().put("$const", boundary).close().close().close();
   }
 

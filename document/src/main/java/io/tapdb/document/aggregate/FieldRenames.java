@@ -6,6 +6,9 @@ import io.tapdb.document.bson.Value;
 
 /** Follows a path back through a field that is a copy of another. */
 final class FieldRenames {
+  /** A longer name is not followed, as each condition would get a copy of it. */
+  private static final int MAX_NAME_BYTES = 128;
+
   private FieldRenames() {}
 
   /**
@@ -15,7 +18,8 @@ final class FieldRenames {
    *     values across arrays.
    */
   static FieldPath source(Value expression, FieldPath path) {
-    String text = expression.isString() ? expression.string() : "";
+    boolean isShort = expression.isString() && expression.length() <= MAX_NAME_BYTES;
+    String text = isShort ? expression.string() : "";
     if (!text.startsWith("$") || text.startsWith("$$") || text.indexOf('.') >= 0) {
       return null;
     }

@@ -23,11 +23,11 @@ public final class ExpressionPaths {
           QueryErrorCode.PATH_ENDS_WITH_DOT,
           "FieldPath must not end with a '.', as '" + path + "' does");
     }
-    FieldPath split = FieldPath.of(path);
-    if (split.size() > MAX_PARTS) {
+    if (path.length() > MAX_PARTS && path.chars().filter(c -> c == '.').count() >= MAX_PARTS) {
       throw new TapdbException(
           ErrorCode.OVERFLOW, "FieldPath has more than " + MAX_PARTS + " parts");
     }
+    FieldPath split = FieldPath.of(path);
     split.parts().forEach(VariableNames::checkField);
     return split;
   }

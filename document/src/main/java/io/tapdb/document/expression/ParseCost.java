@@ -2,7 +2,6 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.Operation;
-import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -20,6 +19,9 @@ import java.util.Set;
  * other. Whoever keeps a parsed form beyond that counts its {@link #bytes}.
  */
 public final class ParseCost {
+  /** The first step is free, and thousands of writes may wait with their parsed forms. */
+  private static final int STEP_BYTES = 16 << 10;
+
   /** A shorter text is not looked at, and is taken for as dense as texts usually are. */
   private static final int SHORT_BYTES = 256;
 
@@ -30,6 +32,11 @@ public final class ParseCost {
 
   /** A named field, and each further part of its path: a node of the tree with its operand. */
   private static final int FIELD_BYTES = 320;
+
+  /** The bytes of a field cover a path of this length; a longer one is copied so often. */
+  private static final int SHORT_PATH = 32;
+
+  private static final int PATH_FACTOR = 6;
 
   /** A compiled pattern, and each of its characters or of the words of a text search. */
   private static final int PATTERN_BYTES = 1024;
@@ -70,12 +77,31 @@ public final class ParseCost {
    */
   public void add(long more) {
     long sum = bytes + more;
-    if (sum >= QueryMemory.STEP_BYTES) {
-      operation
-          .memory()
-          .growReusable(sum - sum % QueryMemory.STEP_BYTES, "the parsed form of the request");
+    if (sum >= STEP_BYTES) {
+      operation.memory().growReusable(sum - sum % STEP_BYTES, "the parsed form of the request");
     }
     bytes = sum;
+  }
+
+  /** Counts a path, or the beginning of one, that the text has once and the parser repeats. */
+  public void addRepeated(String path, int times) {
+    if (path.length() > SHORT_PATH) {
+      add((long) PATH_FACTOR * path.length() * times);
+    }
+  }
+
+  /** Counts a constant that becomes bounds; a variable can bring the same one many times. */
+  public void addBounds(Value constant) {
+    if (constant.length() >= SHORT_BYTES) {
+      add(
+          constant.length()
+              + (constant.isArray() ? (long) ELEMENT_BYTES * constant.doc().size() : 0));
+    }
+  }
+
+  /** Counts a pattern that is about to be compiled, and may come from a variable. */
+  void addPattern(Value pattern) {
+    add(pattern.length() < SHORT_BYTES ? PATTERN_BYTES : ofPattern(pattern));
   }
 
   /** Counts a filter or a projection that is about to be parsed. */

@@ -56,6 +56,7 @@ final class RegexOperators extends ScopedExpression {
     if (regex == null || (operands[2] != null && options == null)) {
       return null;
     }
+    context.cost().addPattern(regex);
     return program(regex, options, new Variables(context.operation()));
   }
 

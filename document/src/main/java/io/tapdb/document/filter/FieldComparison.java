@@ -64,6 +64,7 @@ public record FieldComparison(FieldPath path, Intervals intervals, boolean withA
     if (constant == null || (operator.equals("$in") && !constant.isArray())) {
       return;
     }
+    context.cost().addBounds(constant);
     FieldPath path = FieldPath.of(field.string().substring(1));
     Value value = constant.isMissing() ? Value.UNDEFINED : context.collation().comparable(constant);
     into.add(

@@ -136,6 +136,8 @@ final class FilterParser {
 
   /** Applies tests to a path; each of them may match a different element of an array. */
   private Filter atPath(FieldPath path, ValueMatcher test) {
+    Filter ofElements = test.elementFilter();
+    context.cost().addRepeated(path.text(), ofElements == null ? 1 : ofElements.children().size());
     boolean negated = false;
     ValueMatcher inner = test;
     while (inner instanceof NotMatcher not) {

@@ -33,6 +33,7 @@ final class AddFieldsParser {
       String name = field.name();
       Value value = field.value();
       context.operation().meter().count(prefix.length() + name.length() + 32L);
+      context.cost().addRepeated(prefix, 1);
       FieldPath path = ExpressionPaths.parse(prefix + name);
       if (path.size() > ProjectionParser.MAX_DEPTH) {
         throw new TapdbException(

@@ -54,7 +54,9 @@ public final class Projection {
     DocWriter specification = new DocWriter();
     // strings may contain characters that are not allowed in field names
     paths.forEach(path -> specification.put(ExpressionPaths.parse(path).text(), 0));
-    return stage(specification.build(), context);
+    Doc excluded = specification.build();
+    context.cost().addText(excluded);
+    return stage(excluded, context);
   }
 
   public Doc apply(Doc document) {

@@ -104,6 +104,7 @@ final class ProjectionParser {
   }
 
   private FieldPath path(String prefix, String name) {
+    context.cost().addRepeated(prefix, 1);
     context.operation().meter().count(prefix.length() + name.length() + 32L);
     FieldPath path = ExpressionPaths.parse(prefix + name);
     if (path.size() > MAX_DEPTH) {

@@ -286,7 +286,7 @@ class BoundedWorkTest {
             each(50, i -> "{$set: {a: [1, 2]}}, {$unwind: '$a'}") + ", {$limit: 1}")) {
       CountingOperation operation = new CountingOperation(2 << 20);
       failsWith(146, stages.substring(0, 40), () -> run(stages, row, operation));
-      assertThat(operation.memory().bytes()).isZero();
+      assertThat(operation.memory().bytes()).as("all but the parsed form").isLessThan(100_000);
     }
     String large = "{$concat: ['$$s', '$$s']}";
     ParseContext parsing =

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.IndexEntry;
 import java.util.List;
@@ -10,6 +12,8 @@ import java.util.List;
  * many times.
  */
 public interface PlanNode {
+  int MAX_EXPLAINED_BYTES = 16 << 20;
+
   /** Its stage name in {@code explain}. */
   String stage();
 
@@ -33,6 +37,11 @@ public interface PlanNode {
   default void explain(DocWriter into) {
     into.put("stage", stage());
     describe(into);
+    // each branch of a union repeats the conditions around it
+    if (into.size() > MAX_EXPLAINED_BYTES) {
+      throw new TapdbException(
+          ErrorCode.BSON_OBJECT_TOO_LARGE, "the explanation of the plan would exceed 16 MiB");
+    }
     List<PlanNode> inputs = inputs();
     if (inputs.size() == 1) {
       into.open("inputStage");

@@ -48,6 +48,7 @@ public final class ParsedQuery {
     ParseContext context = request.let().isEmpty() ? parsing : parsing.withLet(request.let());
     context.cost().addText(request.filter());
     context.cost().addText(request.projection());
+    context.cost().addText(request.sort());
     Filter filter = Filters.parseForStored(request.filter(), context);
     Value hint = request.hint();
     SortPattern sort = null;

@@ -79,6 +79,8 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
   /** Its stages, parsed for an aggregation that joins it. */
   Pipeline pipeline(ParseContext parsing) {
     check(parsing.collation());
+    // the parsed form keeps this copy of the text
+    parsing.cost().add(2L * stages.stream().mapToLong(Value::length).sum());
     return parse(begin().buildArray(), parsing);
   }
 

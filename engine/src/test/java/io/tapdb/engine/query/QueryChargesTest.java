@@ -129,6 +129,50 @@ class QueryChargesTest {
     assertThat(operation.memory().bytes()).isPositive();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {$match: {LONG: {$elemMatch: {@}}}} | f#: 1
+          {$match: {LONG: {$all: [@]}}} | #
+          {$project: {LONG: {@}}} | f#: 1
+          {$addFields: {LONG: {@}}} | f#: 1
+          """)
+  void aLongPathIsChargedAsOftenAsItIsRepeated(String stage, String element) {
+    AggregateRequest request = pipeline(stage.replace("LONG", "x".repeat(50_000)), element, 200);
+    failsWith(146, stage, () -> begin(request, new CountingOperation(8 << 20)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {$range: [0, 10000]} | {$in: ['$a', '$$v']}
+          'LONG' | {$regexMatch: {input: '$s', regex: '$$v'}}
+          """)
+  void aVariableIsChargedForEachUse(String variable, String use) {
+    String stage =
+        "{$lookup: {from: 'c', as: 'j', let: {v: "
+            + variable.replace("LONG", "x".repeat(10_000))
+            + "}, pipeline: [{$match: {$expr: {$and: [@]}}}]}}";
+    failsWith(146, use, () -> begin(pipeline(stage, use, 50), new CountingOperation(8 << 20)));
+  }
+
+  @Test
+  void theKeyOfBucketsIsNotCopiedForEachBoundary() {
+    String key = "{$add: ['$a', {$strLenBytes: {$concat: ['$s', '" + "x".repeat(100_000) + "']}}]}";
+    String stage = "{$bucket: {groupBy: " + key + ", boundaries: [@], default: 'x'}}";
+    Operation operation = new CountingOperation(8 << 20);
+    try (QueryCursor cursor = begin(pipeline(stage, "#", 1000), operation)) {
+      assertThat(cursor.heldBytes()).isBetween(1L << 20, 8L << 20);
+    }
+    failsWith(146, "parsed form", () -> begin(pipeline(stage, "#", 10_000), operation));
+  }
+
   @Test
   void aJoinGivesBackWhatItHasParsedAndPlannedForEachRow() {
     engine.insert(IntStream.range(3, 60).mapToObj(i -> "{_id: " + i + "}").toArray(String[]::new));
@@ -142,6 +186,6 @@ class QueryChargesTest {
       assertThat(cursor.fill(DocWriter.array(), new QueryCursor.Batch(99, 1 << 20), operation))
           .isEqualTo(59);
     }
-    assertThat(operation.memory().bytes()).isZero();
+    assertThat(operation.memory().bytes()).as("the request, parsed once").isLessThan(100_000);
   }
 }
