@@ -44,6 +44,7 @@ public final class OplogCursor {
     while (step()) {
       if (opTime.isAfter(after)) {
         entry = records.payload();
+        records.shrink();
         return true;
       }
     }
@@ -89,6 +90,11 @@ public final class OplogCursor {
     opTime = records.frame().opTime();
     position = segment.base() + records.next();
     return true;
+  }
+
+  /** The memory of its buffer and of the current entry. */
+  public long heldBytes() {
+    return (records == null ? 0L : records.heldBytes()) + (entry == null ? 0 : entry.length);
   }
 
   public OpTime opTime() {

@@ -106,6 +106,18 @@ final class RecordReader {
     windowLength = 0;
   }
 
+  /** Frees the buffer if one large record has made it grow. */
+  void shrink() {
+    if (window.length > WINDOW_BYTES) {
+      window = new byte[0];
+      invalidate();
+    }
+  }
+
+  int heldBytes() {
+    return window.length;
+  }
+
   private boolean load(long offset, int length, long limit) throws IOException {
     if (offset >= windowStart && offset + length <= windowStart + windowLength) {
       return true;

@@ -3,6 +3,7 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -23,11 +24,13 @@ public abstract class OplogRows implements Rows {
   final Oplog oplog;
   final OplogBounds bounds;
   final Operation operation;
+  final QueryMemory.Part memory;
 
   OplogRows(Oplog oplog, OplogBounds bounds, Operation operation) {
     this.oplog = oplog;
     this.bounds = bounds;
     this.operation = operation;
+    this.memory = operation.queryMemory().part("the entries of the oplog that a query reads");
   }
 
   /** Entries from old to new; more may follow after the last one. */
@@ -68,7 +71,7 @@ public abstract class OplogRows implements Rows {
 
   @Override
   public void close() {
-    // an oplog reader uses no memory worth counting
+    memory.close();
   }
 
   private static final class Forward extends OplogRows {
@@ -104,6 +107,8 @@ public abstract class OplogRows implements Rows {
         if (bounds.isAfter(position)) {
           operation.checkForInterrupt();
         } else {
+          // the parts of a transaction are copies
+          memory.resize(entries.heldBytes() + entries.entry().length);
           parts.addAll(TransactionParts.of(new Doc(entries.entry())));
         }
       }
@@ -150,6 +155,7 @@ public abstract class OplogRows implements Rows {
      * includes the last entry.
      */
     private void between(long mark) throws IOException {
+      memory.resize(0);
       OplogCursor entries = oplog.afterTimestamp(mark - 1);
       while (entries.next()) {
         long timestamp = entries.opTime().timestamp();
@@ -158,6 +164,7 @@ public abstract class OplogRows implements Rows {
           break;
         }
         if (Long.compareUnsigned(timestamp, mark) >= 0 && !bounds.isAfter(timestamp)) {
+          memory.add(entries.entry().length);
           for (Doc part : TransactionParts.of(new Doc(entries.entry()))) {
             if (!bounds.isAfter(part.get("ts").int64())) {
               read.add(part);

@@ -7,6 +7,7 @@ import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.replica.TestNode;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -87,6 +88,18 @@ class ReadMemoryTest {
     assertThat(node.drain("test", first)).hasSize(4);
     // fewer documents would be a wrong result
     node.fails(146, "{find: 'c', singleBatch: true}");
+  }
+
+  @Test
+  void aCursorOnTheOplogPaysForTheEntryAtWhichItStands() {
+    node.fill("c", 1, 2, "pad: '" + "x".repeat(1_200_000) + "'");
+    for (String order : List.of("1", "-1")) {
+      String find = "{find: 'oplog.rs', filter: {op: 'i'}, projection: {op: 1}, batchSize: 1, ";
+      String id = idOf(node.ok("local", find + "sort: {$natural: " + order + "}}"));
+      assertThat(cursors.used()).isGreaterThan(1_200_000);
+      node.ok("local", "{killCursors: 'oplog.rs', cursors: [" + id + "]}");
+      assertThat(cursors.used()).isZero();
+    }
   }
 
   @Test
