@@ -11,9 +11,9 @@ import java.util.function.IntSupplier;
 
 /**
  * Keeps a socket that opens many calls at once from holding its event loop. One read can bring a
- * thousand, and gRPC would set all of them up before the loop turns to another socket. So a read
- * that begins with a new call goes to HTTP/2 in slices, which wait when the socket's turn is over.
- * Confined to that loop.
+ * thousand, and gRPC would set all of them up before the loop turns to another socket. So while a
+ * socket opens calls, its reads go to HTTP/2 in slices, which wait when its turn is over. Confined
+ * to that loop.
  */
 final class CallPacer extends ChannelInboundHandlerAdapter {
   /** Some tens of calls. */
@@ -23,6 +23,9 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
   private final IntSupplier lastCall;
   private final Runnable onChange;
   private final Queue<ByteBuf> held = new ArrayDeque<>(0);
+
+  /** The newest call before the previous read; none at first, so that the first read is sliced. */
+  private int callBeforeLastRead = -1;
 
   /**
    * A pacer that holds nothing.
@@ -55,10 +58,13 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Passes a slice, and more if that opens a call; false if the rest has to wait. */
+  /** Passes slices while calls are being opened; false if the rest has to wait. */
   private boolean passSlices(ChannelHandlerContext context, ByteBuf bytes) {
     int before = lastCall.getAsInt();
-    while (bytes.readableBytes() > SLICE_BYTES) {
+    // slicing costs a copy, which the messages of long-lived streams are spared
+    boolean opening = before != callBeforeLastRead;
+    callBeforeLastRead = before;
+    while (opening && bytes.readableBytes() > SLICE_BYTES) {
       context.fireChannelRead(bytes.readRetainedSlice(SLICE_BYTES));
       if (lastCall.getAsInt() == before) {
         return true;

@@ -74,6 +74,13 @@ class CallPacerTest {
     opensCalls = false;
     assertThat(receive(30).refCnt()).isZero();
     assertThat(parts).isEqualTo(2);
+    receive(30);
+    assertThat(parts).as("later reads are not cut at all").isEqualTo(3);
+
+    opensCalls = true;
+    receive(1);
+    receive(30);
+    assertThat(pacer.holdsBytes()).as("until calls are opened again").isTrue();
   }
 
   @Test
