@@ -20,9 +20,8 @@ final class BulkResults {
   private final boolean errorsOnly;
   private final List<Doc> items = new ArrayList<>();
   private final List<Integer> repeated = new ArrayList<>();
+  private final ErrorBudget budget = new ErrorBudget();
   private int errors;
-  private int messages;
-  private long detailBytes;
   private long inserted;
   private long matched;
   private long modified;
@@ -93,17 +92,14 @@ final class BulkResults {
 
   void failed(int place, TapdbException error) {
     errors++;
-    String message = messages > WriteErrors.MAX_MESSAGE_BYTES ? "" : error.getMessage();
-    messages += message.length();
-    Doc details = detailBytes > WriteErrors.MAX_DETAIL_BYTES ? Doc.EMPTY : error.details();
-    detailBytes += details.length();
+    TapdbException kept = budget.trimmed(error);
     items.add(
         new DocWriter(256)
             .put("ok", 0.0)
             .put("idx", place)
             .put("code", error.code().code())
-            .put("errmsg", message)
-            .copyAll(details)
+            .put("errmsg", kept.getMessage())
+            .copyAll(kept.details())
             .put("n", 0)
             .build());
   }

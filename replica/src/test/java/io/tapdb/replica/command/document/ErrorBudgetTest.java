@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ErrorBudgetTest {
+  @Test
+  void laterErrorsKeepOnlyTheirCodes() {
+    String large = "x".repeat(1_000_000);
+    TapdbException error =
+        new TapdbException(ErrorCode.DUPLICATE_KEY, large, new DocWriter().put("v", large).build());
+    ErrorBudget budget = new ErrorBudget();
+    List<TapdbException> kept = Stream.generate(() -> budget.trimmed(error)).limit(100).toList();
+
+    assertThat(kept).allMatch(each -> each.code() == ErrorCode.DUPLICATE_KEY);
+    assertThat(kept.stream().filter(each -> !each.getMessage().isEmpty()).count()).isEqualTo(2);
+    assertThat(kept.stream().filter(each -> !each.details().isEmpty()).count()).isEqualTo(9);
+  }
+}
