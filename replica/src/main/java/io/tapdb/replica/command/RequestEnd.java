@@ -109,10 +109,10 @@ public final class RequestEnd implements Invocation.Consumer {
       sent = admission.withTopology(reply, failure.code());
     }
     counters.bytesOut.add(sent.length());
-    if (writes || ended.operation().usesReserve()) {
-      ended.sink().replyInAnyCase(sent);
-    } else {
+    if (ended.mayLoseReply()) {
       ended.sink().reply(sent);
+    } else {
+      ended.sink().replyInAnyCase(sent);
     }
   }
 
