@@ -8,7 +8,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.Reads;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
@@ -145,9 +144,9 @@ public final class ProfileCommand extends Command {
       throw new TapdbException(ErrorCode.BAD_VALUE, "Expected an object, or the string \"unset\".");
     }
     Doc document = given.doc().detached();
-    Reads reads = data.engine().reads();
+    // the filter outlives a rollback, and must not keep the engine of before
     return new Profiles.Filter(
-        document, FilterBudget.bounded(budget -> reads.filter(document, budget)));
+        document, FilterBudget.bounded(budget -> data.engine().reads().filter(document, budget)));
   }
 
   /** Creates the profile collection if it does not exist, and starts profiling. */
