@@ -12,6 +12,8 @@ import java.util.PriorityQueue;
  * key. Immutable.
  */
 public final class KeyRun {
+  private static final byte[] NO_BYTES = {};
+
   private final byte[] bytes;
 
   /** Where each key and each value begins, in turns, and where the last value ends. */
@@ -60,9 +62,12 @@ public final class KeyRun {
     }
 
     void add(byte[] key, byte[] value) {
-      removed.set(parts / 2, value == null);
+      if (value == null) {
+        removed.set(parts / 2);
+      }
+      byte[] written = value == null ? NO_BYTES : value;
       add(key, 0, key.length);
-      add(value == null ? key : value, 0, value == null ? 0 : value.length);
+      add(written, 0, written.length);
     }
 
     private void add(byte[] source, int from, int to) {
@@ -77,7 +82,9 @@ public final class KeyRun {
       int value = run.offsets[2 * index + 1];
       if (parts == 0
           || !Arrays.equals(bytes, offsets[parts - 2], offsets[parts - 1], run.bytes, key, value)) {
-        removed.set(parts / 2, run.removed.get(index));
+        if (run.removed.get(index)) {
+          removed.set(parts / 2);
+        }
         add(run.bytes, key, value);
         add(run.bytes, value, run.offsets[2 * index + 2]);
       }
