@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.document;
 
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -20,7 +21,7 @@ final class BulkResults {
   private final boolean errorsOnly;
   private final List<Doc> items = new ArrayList<>();
   private final List<Integer> repeated = new ArrayList<>();
-  private final ErrorBudget budget = new ErrorBudget();
+  private final ErrorBudget budget;
   private int errors;
   private long inserted;
   private long matched;
@@ -33,7 +34,8 @@ final class BulkResults {
    *
    * @param errorsOnly whether only errors are listed one by one
    */
-  BulkResults(boolean errorsOnly) {
+  BulkResults(boolean errorsOnly, Reservation memory) {
+    this.budget = new ErrorBudget(memory);
     this.errorsOnly = errorsOnly;
   }
 

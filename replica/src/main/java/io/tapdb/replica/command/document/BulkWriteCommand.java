@@ -84,7 +84,8 @@ public final class BulkWriteCommand extends Command {
       this.ordered = arguments.flag("ordered", true) || invocation.transaction() != null;
       this.cursor = arguments.document("cursor", Doc.EMPTY);
       this.concern = concern;
-      this.results = new BulkResults(arguments.flag("errorsOnly", false));
+      this.results =
+          new BulkResults(arguments.flag("errorsOnly", false), invocation.operation().memory());
     }
 
     @Override

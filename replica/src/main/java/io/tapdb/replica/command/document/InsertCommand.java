@@ -89,7 +89,7 @@ public final class InsertCommand extends Command {
 
   private static void reply(Invocation invocation, InsertResult result) {
     DocWriter reply = new DocWriter().put("n", result.inserted());
-    WriteErrors errors = new WriteErrors();
+    WriteErrors errors = new WriteErrors(invocation.operation().memory());
     errors.addAll(result.errors());
     errors.write(reply);
     RetriedStatements.write(result.repeated(), reply);

@@ -39,7 +39,7 @@ abstract class StatementChain<S, R> extends TaskChain {
   private final LongAdder counter;
   private final Request<S> request;
   private final Invocation invocation;
-  private final WriteErrors errors = new WriteErrors();
+  private final WriteErrors errors;
   private final List<Integer> repeated = new ArrayList<>();
   private OpTime last = OpTime.NULL;
 
@@ -54,6 +54,7 @@ abstract class StatementChain<S, R> extends TaskChain {
     this.acknowledgement = command.services.acknowledgement();
     this.counter = counter;
     this.request = request;
+    this.errors = new WriteErrors(request.invocation().operation().memory());
     this.invocation = request.invocation();
   }
 

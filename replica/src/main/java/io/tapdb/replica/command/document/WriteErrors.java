@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.document;
 
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.WriteError;
@@ -10,7 +11,11 @@ import java.util.List;
 /** The errors of single statements in the reply to a batch. */
 final class WriteErrors {
   private final List<WriteError> errors = new ArrayList<>();
-  private final ErrorBudget budget = new ErrorBudget();
+  private final ErrorBudget budget;
+
+  WriteErrors(Reservation memory) {
+    this.budget = new ErrorBudget(memory);
+  }
 
   void add(int index, TapdbException error) {
     errors.add(new WriteError(index, budget.trimmed(error)));

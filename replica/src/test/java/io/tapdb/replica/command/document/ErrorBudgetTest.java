@@ -4,6 +4,7 @@ package io.tapdb.replica.command.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import java.util.List;
@@ -12,11 +13,11 @@ import org.junit.jupiter.api.Test;
 
 class ErrorBudgetTest {
   @Test
-  void laterErrorsKeepOnlyTheirCodes() {
+  void laterErrorsLoseTheirMessagesAndWithoutRoomTheirDetails() {
     String large = "x".repeat(1_000_000);
     TapdbException error =
         new TapdbException(ErrorCode.DUPLICATE_KEY, large, new DocWriter().put("v", large).build());
-    ErrorBudget budget = new ErrorBudget();
+    ErrorBudget budget = new ErrorBudget(MemoryAccount.root("operations", 19_000_000).open());
     List<TapdbException> kept = Stream.generate(() -> budget.trimmed(error)).limit(100).toList();
 
     assertThat(kept).allMatch(each -> each.code() == ErrorCode.DUPLICATE_KEY);
