@@ -33,7 +33,9 @@ class ReplicaSetPageTest {
       ;for (;;) {
         const states = rs.status().members.map(member => member.stateStr);
         const steady = states.every(state => ["PRIMARY", "SECONDARY", "ARBITER"].includes(state));
-        if (steady && states.includes("PRIMARY") && db.hello().isWritablePrimary) {
+        // until its next heartbeat, a new primary also shows the old one as primary
+        const primaries = states.filter(state => state == "PRIMARY").length;
+        if (steady && primaries == 1 && db.hello().isWritablePrimary) {
           print("now " + states.sort().join(" "));
           break;
         }
