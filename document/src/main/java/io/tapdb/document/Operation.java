@@ -3,6 +3,7 @@ package io.tapdb.document;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import java.util.concurrent.Executor;
 
 /**
  * A running request, which can be interrupted. Collects the figures for the log and the profiler.
@@ -45,6 +46,14 @@ public interface Operation {
   /** The value of {@code $$USER_ROLES}: the roles of the user that sent the request. */
   default Value userRoles() {
     return Value.array(Doc.EMPTY);
+  }
+
+  /**
+   * Where it goes on after a wait. A request that may be long keeps off the {@code usual} threads,
+   * which short ones need.
+   */
+  default Executor workers(Executor usual) {
+    return usual;
   }
 
   /** Reports that a write has been planned and is about to be committed. */

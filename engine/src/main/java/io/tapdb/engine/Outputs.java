@@ -83,7 +83,8 @@ public final class Outputs {
       OutputMonitor monitor,
       WriteListener<Boolean> listener) {
     OutputRun.Environment environment =
-        new OutputRun.Environment(replicated.lane(), workers, call.operation(), monitor);
+        new OutputRun.Environment(
+            replicated.lane(), call.operation().workers(workers), call.operation(), monitor);
     WriteContext context = contexts.apply(call);
     Namespace target = output.stage().target(request.namespace().database());
     replicated.catalogs().newest().refuseView(target);

@@ -8,8 +8,8 @@ import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Value;
 
 /**
- * An operation on an event loop. If it runs for more than a few milliseconds it throws {@link
- * WouldBlock}, as a read does for data that are not in memory.
+ * An operation on a thread that others need soon. If it runs for more than a few milliseconds it
+ * throws {@link WouldBlock}, as a read on an event loop does for data that are not in memory.
  */
 public final class ShortOperation implements Operation {
   /**
@@ -25,6 +25,19 @@ public final class ShortOperation implements Operation {
 
   public ShortOperation(Operation operation) {
     this.operation = operation;
+  }
+
+  /** Throws {@link WouldBlock} if it is a short one; before work that could not begin again. */
+  public static void requireTime(Operation operation) {
+    if (operation instanceof ShortOperation limited) {
+      limited.checks = MAX_CHECKS + 1;
+      throw WouldBlock.INSTANCE;
+    }
+  }
+
+  /** Whether it has given up for lack of time. */
+  public boolean hasRunOut() {
+    return checks > MAX_CHECKS;
   }
 
   /** Removes the limit for the rest of the work. */

@@ -33,6 +33,7 @@ import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /** All operations that change documents. Thread-safe. */
@@ -119,8 +120,7 @@ public final class Writes {
       WriteListener<InsertResult> listener) {
     DataSet set = sets.apply(namespace);
     var environment =
-        new Insert.Environment(
-            set.writer(call.transaction()), ports.workers(), set.maxBytesAtOnce());
+        new Insert.Environment(set.writer(call.transaction()), workers(call), set.maxBytesAtOnce());
     new Insert(environment, namespace, documents, ordered, context(call), listener)
         .start(call.memoryOnly());
   }
@@ -212,10 +212,15 @@ public final class Writes {
 
   private MultiDocumentWrite.Environment environment(DataSet set, Call call) {
     return new MultiDocumentWrite.Environment(
-        set.writer(call.transaction()), set.readViews(call.at()), ports.workers());
+        set.writer(call.transaction()), set.readViews(call.at()), workers(call));
+  }
+
+  private Executor workers(Call call) {
+    return call.operation().workers(ports.workers());
   }
 
   private static void requireWaiting(Call call) {
+    ShortOperation.requireTime(call.operation());
     if (call.memoryOnly()) {
       throw WouldBlock.INSTANCE;
     }

@@ -40,6 +40,7 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.sync.Checkpoints;
 import java.io.IOException;
 import java.util.Optional;
@@ -210,6 +211,7 @@ public final class ReplicaNode implements AutoCloseable {
   }
 
   private void endStopped() {
+    context.operations().all().forEach(RunningOperation::wakeIfOverdue);
     context.engine().failKilledWrites();
     context.concerns().waiters().endStopped();
     refill.check();

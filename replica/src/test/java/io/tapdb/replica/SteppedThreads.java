@@ -23,10 +23,12 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
 
   private final ManualClock clock;
   private final Deque<Runnable> tasks = new ArrayDeque<>();
+  private final Deque<Runnable> held = new ArrayDeque<>();
   private final PriorityQueue<Timer> timers =
       new PriorityQueue<>(Comparator.comparingLong(Timer::due).thenComparingLong(Timer::number));
   private Runnable commit = () -> {};
   private Runnable maintain = () -> {};
+  private boolean longOnesHeld;
   private boolean commitDue;
   private boolean maintainDue;
   private boolean committing = true;
@@ -49,7 +51,28 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
 
   @Override
   public boolean tryExecute(Runnable task) {
+    if (tasks.size() >= queueLimit) {
+      return false;
+    }
+    executeLong(task);
+    return true;
+  }
+
+  @Override
+  public boolean tryExecuteShort(Runnable task) {
     return tasks.size() < queueLimit && tasks.add(task);
+  }
+
+  @Override
+  public void executeLong(Runnable task) {
+    (longOnesHeld ? held : tasks).addLast(task);
+  }
+
+  /** Keeps the threads for long requests occupied, or frees them. */
+  public void holdLongOnes(boolean hold) {
+    longOnesHeld = hold;
+    tasks.addAll(held);
+    held.clear();
   }
 
   @Override

@@ -81,7 +81,7 @@ class KnownStreamTroublesTest {
     try (Stream<Path> all = Files.list(tasks)) {
       return all.map(KnownStreamTroublesTest::name)
           .filter(name -> !name.matches("(?s)(C[12] Comp|GC |G1 |Attach).*"))
-          .filter(name -> name.matches("(?s)(worker|brief|reserve)-.*") == pooled)
+          .filter(name -> name.matches("(?s)(worker|brief|packer|reserve)-.*") == pooled)
           .count();
     }
   }

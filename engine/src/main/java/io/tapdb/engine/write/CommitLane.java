@@ -120,6 +120,7 @@ public final class CommitLane implements Writer {
       }
       job.plan(view);
       if (job.planned.writes().isEmpty()) {
+        task.operation().planned();
         job.committed(
             planCommitter.durabilityTarget(new OpTime(view.timestamp(), store.published().term())));
         return;

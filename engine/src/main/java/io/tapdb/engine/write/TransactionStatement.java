@@ -124,6 +124,7 @@ final class TransactionStatement<R> implements LaneItem {
       transactions.check(planned.writes(), transaction);
       return true;
     }
+    task.operation().planned();
     transaction.fix();
     transaction.reserve(0);
     memory.close();
@@ -204,7 +205,7 @@ final class TransactionStatement<R> implements LaneItem {
       }
     }
     if (attempts < ATTEMPTS_OUTSIDE) {
-      workers.execute(() -> guarded(() -> retry(false)));
+      task.operation().workers(workers).execute(() -> guarded(() -> retry(false)));
     } else {
       transactions.planInTurn(
           this, attempts >= ATTEMPTS_WITHOUT_WIDE_TURN, () -> guarded(() -> begin(false)));

@@ -161,7 +161,7 @@ final class WriteProcessor {
   private void runOnWorker(WriteJob<?> job) {
     if (job.attempts < ATTEMPTS_WITHOUT_TURN) {
       job.attempts++;
-      planners.execute(() -> planOnWorker(job));
+      job.task.operation().workers(planners).execute(() -> planOnWorker(job));
     } else if (!meetsTurn(job) && (job.transaction != null || !meetsTransaction(job))) {
       job.turn = new Turn(job, job.planned.writes(), job.attempts++ >= ATTEMPTS_WITHOUT_WIDE_TURN);
       turns.begin(job.turn, () -> planOnWorker(job));

@@ -45,11 +45,10 @@ public final class Invocation {
   private Supplier<ZoneId> serverZone = () -> ZoneOffset.UTC;
   private final AtomicBoolean ended = new AtomicBoolean();
 
-  /**
-   * The operation while it runs in memory only, on a thread that must not block; otherwise null.
-   */
+  /** The operation while it runs on a thread that others need soon; otherwise null. */
   private volatile ShortOperation brief;
 
+  private volatile boolean memoryOnly;
   private boolean onWorker;
 
   private volatile boolean wrote;
@@ -284,7 +283,7 @@ public final class Invocation {
 
   /** Whether the command runs on a thread that must not block, with data in memory only. */
   public boolean isMemoryOnly() {
-    return brief != null;
+    return memoryOnly;
   }
 
   /**
@@ -299,8 +298,10 @@ public final class Invocation {
     return onWorker;
   }
 
-  public void memoryOnly(boolean only) {
-    brief = only ? new ShortOperation(operation) : null;
+  /** Sets the limits of its next attempt to run; null for no limit of time. */
+  void attempt(ShortOperation limited, boolean onlyInMemory) {
+    brief = limited;
+    memoryOnly = onlyInMemory;
   }
 
   /** The operation to pass to the engine, which checks it for limits. */
@@ -452,8 +453,8 @@ public final class Invocation {
     }
   }
 
-  /** An executor that runs each task {@link #guarded}. */
-  public Executor guarding(Executor workers) {
-    return part -> workers.execute(() -> guarded(part));
+  /** Runs its later parts {@link #guarded}, on the {@link Operation#workers} that suit it. */
+  public Executor guarding(Executor usual) {
+    return part -> operation.workers(usual).execute(() -> guarded(part));
   }
 }

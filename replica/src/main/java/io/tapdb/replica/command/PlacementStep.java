@@ -2,16 +2,21 @@
 package io.tapdb.replica.command;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.ShortOperation;
 import io.tapdb.replica.session.TransactionUse;
 
-/** Moves a request to a worker thread unless its command can run on the thread that it is on. */
+/**
+ * Moves a request to a worker thread unless its command can run on the thread that it is on. One
+ * that looks short is tried where it is, then where it may read the disk. It begins again among the
+ * long ones as soon as it turns out to be one.
+ */
 public record PlacementStep(RequestQueue queue) implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     return switch (placement(invocation)) {
       case INLINE -> true;
       case INLINE_IF_IN_MEMORY -> {
-        runInMemory(invocation, rest);
+        tryShort(invocation, rest, true);
         yield false;
       }
       case WORKER -> {
@@ -32,13 +37,20 @@ public record PlacementStep(RequestQueue queue) implements Step {
     return isLong ? Placement.WORKER : invocation.spec().placement().apply(invocation.command());
   }
 
-  private void runInMemory(Invocation invocation, Steps.Rest rest) {
-    invocation.memoryOnly(true);
+  private void tryShort(Invocation invocation, Steps.Rest rest, boolean memoryOnly) {
+    ShortOperation limited = new ShortOperation(invocation.operation());
+    invocation.attempt(limited, memoryOnly);
     try {
       rest.resume(invocation);
     } catch (WouldBlock elsewhere) {
-      invocation.memoryOnly(false);
-      queue.runShort(invocation, () -> rest.resume(invocation));
+      invocation.attempt(null, false);
+      invocation.operation().forgetExamined();
+      if (memoryOnly && !limited.hasRunOut()) {
+        queue.runShort(
+            invocation, () -> invocation.guarded(() -> tryShort(invocation, rest, false)));
+      } else {
+        queue.run(invocation, () -> rest.resume(invocation));
+      }
     }
   }
 }

@@ -2,9 +2,15 @@
 package io.tapdb.replica.command;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.Workers;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 
-/** Hands new requests to worker threads; the number of waiting requests is limited. */
+/**
+ * Hands new requests to worker threads; the number of waiting requests is limited. A request that
+ * may be long stays among its kind to its end, unless it is killed or out of time.
+ */
 public record RequestQueue(Workers workers) {
   /**
    * Runs a task on a worker.
@@ -12,7 +18,37 @@ public record RequestQueue(Workers workers) {
    * @throws io.tapdb.document.TapdbException when too many requests wait already
    */
   void run(Invocation invocation, Runnable task) {
-    check(threadsFor(invocation).tryExecute(task));
+    RunningOperation operation = invocation.operation();
+    Workers threads = threadsFor(invocation);
+    operation.goOnWith(later -> threads.executeLong(hurriedIfStopped(operation, later, threads)));
+    Once waiting = hurriedIfStopped(operation, task, threads);
+    // once it has been hurried, it answers for itself
+    check(threads.tryExecute(waiting) || !waiting.withdraw());
+  }
+
+  /** A request that only has to end does not wait for long ones. */
+  private static Once hurriedIfStopped(RunningOperation operation, Runnable task, Workers threads) {
+    Once once = new Once(new AtomicReference<>(task));
+    operation.onStop(() -> once.passTo(threads));
+    return once;
+  }
+
+  private record Once(AtomicReference<Runnable> task) implements Runnable {
+    @Override
+    public void run() {
+      passTo(Runnable::run);
+    }
+
+    void passTo(Executor thread) {
+      Runnable due = task.getAndSet(null);
+      if (due != null) {
+        thread.execute(due);
+      }
+    }
+
+    boolean withdraw() {
+      return task.getAndSet(null) != null;
+    }
   }
 
   /** The same for a request that was tried on the event loop, so it is likely to be short. */

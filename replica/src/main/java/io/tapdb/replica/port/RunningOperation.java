@@ -13,6 +13,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /** A request in progress: what {@code currentOp} shows of it, and how it is killed. */
@@ -35,6 +36,7 @@ public final class RunningOperation implements Operation {
   private final WorkMeter meter = new WorkMeter(this);
   private volatile Reservation memory = Reservation.UNCOUNTED;
   private boolean reserved;
+  private volatile Executor workers;
 
   /** Only one thread at a time works on an operation; the last one records the result. */
   private long keysExamined;
@@ -205,6 +207,13 @@ public final class RunningOperation implements Operation {
     }
   }
 
+  /** Calls what {@link #onStop} has set if the operation {@link #mustEnd}, as after its time. */
+  public void wakeIfOverdue() {
+    if (mustEnd()) {
+      onStop.run();
+    }
+  }
+
   /** Whether the operation was killed. */
   public boolean isStopped() {
     return stopped != null;
@@ -252,6 +261,17 @@ public final class RunningOperation implements Operation {
     return reserved;
   }
 
+  /** Sets its {@link #workers}. */
+  public void goOnWith(Executor own) {
+    workers = own;
+  }
+
+  @Override
+  public Executor workers(Executor usual) {
+    Executor own = workers;
+    return own == null ? usual : own;
+  }
+
   @Override
   public WorkMeter meter() {
     return meter;
@@ -271,6 +291,12 @@ public final class RunningOperation implements Operation {
   public void examined(long keys, long documents) {
     keysExamined += keys;
     documentsExamined += documents;
+  }
+
+  /** Called when the request begins again on another thread. */
+  public void forgetExamined() {
+    keysExamined = 0;
+    documentsExamined = 0;
   }
 
   public long keysExamined() {

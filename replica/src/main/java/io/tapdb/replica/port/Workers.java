@@ -26,6 +26,11 @@ public interface Workers extends Executor {
     return tryExecute(task);
   }
 
+  /** Runs a later part of a request that may be long; it queues with the new ones. */
+  default void executeLong(Runnable task) {
+    execute(task);
+  }
+
   /**
    * The threads for elections, replication and an administrator's intervention, which the work of
    * clients cannot occupy. They stop with these.

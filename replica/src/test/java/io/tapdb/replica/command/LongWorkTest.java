@@ -22,6 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * answered earlier ran on the thread that received it.
  */
 class LongWorkTest {
+  private static final String CALCULATION =
+      "[{$set: {m: {$size: {$filter: {input: {$range: [0, 50000]}, cond: {$gt: ['$$this', 7]}}}}}}]";
+
   private final TestNode node = TestNode.with().largeLog().start();
   private final Connection other = new Connection(2, "127.0.0.1:50001");
 
@@ -125,9 +128,63 @@ class LongWorkTest {
   @Test
   void aLongCalculationGivesWay() {
     assertWaitsForWorker(
-        Json.parse(
-            "{update: 'c', updates: [{q: {_id: 'small'}, u: [{$set: {m: {$size: {$filter:"
-                + " {input: {$range: [0, 50000]}, cond: {$gt: ['$$this', 7]}}}}}}]}]}"));
+        Json.parse("{update: 'c', updates: [{q: {_id: 'small'}, u: " + CALCULATION + "}]}"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{update: 'c', updates: [{q: {}, u: {$set: {m: 1}}, multi: true}]}",
+        "{delete: 'c', deletes: [{q: {n: 1}, limit: 0}]}",
+        "{update: 'c', updates: [{q: {n: 0}, u: " + CALCULATION + "}]}",
+        "{findAndModify: 'c', query: {n: 0}, update: " + CALCULATION + "}",
+        "{update: 'c', updates: [{q: {_id: 'small'}, u: " + CALCULATION + "}]}"
+      })
+  void whatOnlyLooksShortWaitsWithTheLongOnes(String command) {
+    node.threads().holdLongOnes(true);
+    Pending waiting = begin(command);
+    Pending small = begin("{update: 'c', updates: [{q: {n: 0}, u: {$set: {k: 1}}}]}");
+    node.threads().settle();
+    assertThat(small.reply().get("n").int32()).isEqualTo(1);
+    assertThat(waiting.isDone()).isFalse();
+
+    node.threads().holdLongOnes(false);
+    node.threads().settle();
+    assertThat(waiting.reply().has("writeErrors")).isFalse();
+    assertThat(waiting.reply().get("ok").float64()).isEqualTo(1.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{update: 'c', updates: [{q: {}, u: {$set: {m: 1}}, multi: true}]}",
+        "{aggregate: 'c', pipeline: [{$merge: 'd'}], cursor: {}}"
+      })
+  void aRequestThatMayBeLongGoesOnAmongTheLongOnes(String command) {
+    Pending waiting = begin(command);
+    node.threads().holdLongOnes(true);
+    node.threads().settle();
+    assertThat(waiting.isDone()).isFalse();
+
+    node.threads().holdLongOnes(false);
+    node.threads().settle();
+    assertThat(waiting.reply().get("ok").float64()).isEqualTo(1.0);
+  }
+
+  @Test
+  void aRequestThatIsKilledOrOutOfTimeDoesNotWaitForLongOnes() {
+    node.threads().holdLongOnes(true);
+    String query = "{find: 'c', filter: {s: /a*a*a*a*a*a*a*a*b/}";
+    Pending killed = begin(query + "}");
+    Pending late = begin(query + ", maxTimeMS: 50}");
+
+    killed.operation().stop(ErrorCode.INTERRUPTED);
+    node.threads().settle();
+    assertThat(killed.reply().get("code").int32()).isEqualTo(11601);
+    assertThat(late.isDone()).isFalse();
+
+    node.threads().advance(200);
+    assertThat(late.reply().get("code").int32()).isEqualTo(50);
   }
 
   @Test

@@ -128,14 +128,14 @@ public final class NodeProcess implements AutoCloseable {
     port.setConnectionListener(node.log());
     port.chargeTo(new ConnectionAccount(node.memory(), node.log(), System::nanoTime));
     AtomicLong connectionIds = new AtomicLong();
-    this.grpc = new GrpcFrontEnd(port, node.dispatcher(), limits, connectionIds, workers);
+    this.grpc = new GrpcFrontEnd(port, node.dispatcher(), limits, connectionIds, workers.packers());
     this.wire =
         new WireFrontEnd(
             node.dispatcher(),
             limits,
             connectionIds,
             node.log(),
-            workers,
+            workers.packers(),
             Compressors.load(directory.part("scratch"), log));
     this.replication = network.service(node.dispatcher(), node.streams(), connectionIds);
     grpc.serveMembers(replication);

@@ -4,12 +4,14 @@ package io.tapdb.server.process;
 import io.tapdb.replica.port.Workers;
 import io.tapdb.server.process.PoolGrowth.Sizes;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The worker threads of a node. New requests have one pool; short requests and work that has begun
- * have another, so queries that run for minutes delay only their own kind. The reserve is a smaller
- * pair of the same kind: a costly {@code currentOp} does not delay the timers of elections.
+ * The worker threads of a node. Requests that may be long have one pool; short requests, timers and
+ * the node's own work have another, so requests that run for minutes delay only their own kind. The
+ * reserve is a smaller pair of the same kind: a costly {@code currentOp} does not delay the timers
+ * of elections.
  */
 final class NodeWorkers implements Workers {
   /** By how much a pool grows at most while its threads are held by long tasks. */
@@ -26,6 +28,7 @@ final class NodeWorkers implements Workers {
 
   private final WorkerPool requests;
   private final WorkerPool brief;
+  private final WorkerPool packers;
 
   /** Null in the reserve itself. */
   private final NodeWorkers reserve;
@@ -42,6 +45,7 @@ final class NodeWorkers implements Workers {
         new WorkerPool(prefix + "worker-", new Sizes(few, threads, maxThreads), queue, onFault);
     this.brief =
         new WorkerPool(prefix + "brief-", new Sizes(threads, threads, maxThreads), queue, onFault);
+    this.packers = new WorkerPool(prefix + "packer-", new Sizes(few, few, few), queue, onFault);
     this.reserve = reserve;
   }
 
@@ -88,6 +92,16 @@ final class NodeWorkers implements Workers {
   }
 
   @Override
+  public void executeLong(Runnable task) {
+    requests.execute(task);
+  }
+
+  /** The threads that parse and encode long messages, an administrator's among them. */
+  Executor packers() {
+    return packers;
+  }
+
+  @Override
   public void schedule(long afterMillis, Runnable task) {
     brief.schedule(afterMillis, task);
   }
@@ -101,8 +115,8 @@ final class NodeWorkers implements Workers {
   public boolean stop() {
     List<WorkerPool> pools =
         reserve == null
-            ? List.of(requests, brief)
-            : List.of(requests, brief, reserve.requests, reserve.brief);
+            ? List.of(requests, brief, packers)
+            : List.of(requests, brief, packers, reserve.requests, reserve.brief);
     pools.forEach(WorkerPool::shutDown);
     return pools.stream().allMatch(WorkerPool::stop);
   }

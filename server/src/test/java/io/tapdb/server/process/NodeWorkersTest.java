@@ -3,7 +3,6 @@ package io.tapdb.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.replica.port.Workers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tasks that do not end keep no other kind of task from a thread. */
 @Timeout(60)
 class NodeWorkersTest {
-  private final Workers workers = new NodeWorkers(2, 100, 1L << 30, Throwable::printStackTrace);
+  private final NodeWorkers workers = new NodeWorkers(2, 100, 1L << 30, Throwable::printStackTrace);
   private final CompletableFuture<Void> end = new CompletableFuture<>();
 
   @AfterEach
@@ -48,17 +47,19 @@ class NodeWorkersTest {
   void aLongQueueDelaysNeitherShortRequestsNorTimers() {
     for (int i = 0; i < 200; i++) {
       workers.tryExecute(end::join);
+      workers.executeLong(end::join);
     }
     runs(workers::tryExecuteShort);
     runs(task -> workers.schedule(1, task));
   }
 
   @Test
-  void theReserveRunsWhateverClientsDo() {
+  void theReserveAndThePackersRunWhateverClientsDo() {
     for (int i = 0; i < 200; i++) {
       workers.tryExecute(end::join);
       workers.execute(end::join);
     }
+    runs(workers.packers()::execute);
     runs(workers.reserve()::tryExecute);
     runs(task -> workers.reserve().schedule(1, task));
   }

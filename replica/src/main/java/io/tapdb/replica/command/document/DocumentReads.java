@@ -2,8 +2,8 @@
 package io.tapdb.replica.command.document;
 
 import io.tapdb.document.Namespace;
-import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.ShortOperation;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
@@ -23,10 +23,8 @@ public record DocumentReads(NodeData data, VirtualCollections virtual, CursorSig
     if (!VirtualCollections.has(request.namespace())) {
       return data.engine().reads().find(request, invocation.isMemoryOnly(), invocation.work());
     }
-    if (invocation.isMemoryOnly()) {
-      // there is no index, so it scans files
-      throw WouldBlock.INSTANCE;
-    }
+    // there is no index, so it scans files
+    ShortOperation.requireTime(invocation.work());
     return virtual.seenBy(invocation).find(request, invocation.operation());
   }
 

@@ -2,10 +2,10 @@
 package io.tapdb.replica.command.document;
 
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.ShortOperation;
 import io.tapdb.engine.request.FindAndModifyRequest;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
@@ -38,10 +38,8 @@ public record JobStep(
     if (levels.isSettled(FeatureLevel.LINKS) || !namesJobs(invocation)) {
       return true;
     }
-    if (invocation.isMemoryOnly()) {
-      // a write that has waited could no longer be moved to a worker
-      throw WouldBlock.INSTANCE;
-    }
+    // a write that has waited could no longer be moved to another thread
+    ShortOperation.requireTime(invocation.work());
     boolean[] waits = new boolean[1];
     if (!data.use(() -> waits[0] = storesJob(invocation))) {
       throw NodeData.dataUnavailable();
