@@ -64,7 +64,7 @@ public final class StoredImages {
   private void keepFrom(byte[] first) throws IOException {
     try (Snapshot now = replicated.store().open();
         EntryCursor old = now.scan(Tables.PRE_IMAGES, new KeyRange(null, first), false)) {
-      if (!old.next()) {
+      if (!old.next() && !stableStore.hasFilesBefore(Tables.PRE_IMAGES, first)) {
         return;
       }
     }

@@ -87,6 +87,11 @@ final class SplitStore implements StableStore {
   }
 
   @Override
+  public boolean hasFilesBefore(int table, byte[] key) {
+    return disk.hasFilesBefore(table, key);
+  }
+
+  @Override
   public byte[] keyOfLast(int table, long bytes) {
     return disk.keyOfLast(table, bytes);
   }

@@ -58,6 +58,11 @@ public interface StableStore extends AutoCloseable {
    */
   void dropBefore(int table, byte[] key) throws IOException;
 
+  /** Whether {@link #dropBefore} would free much space, even if it has been called before. */
+  default boolean hasFilesBefore(int table, byte[] key) {
+    return false;
+  }
+
   /**
    * A key from which on a table has about that many bytes, as {@link #sizeOf} counts them. Keys
    * that begin with the same eight bytes may not be told apart.

@@ -71,7 +71,7 @@ public final class TurnedLog {
       var unused = client.database().runCommand(statements(from));
     }
     long imageBytes = (long) updates * DOCUMENT_BYTES;
-    TestCluster.await("images on disk", TIMEOUT, () -> bytes() > imageBytes / 4);
+    TestCluster.await("images on disk", TIMEOUT, () -> bytes() > imageBytes * 3 / 4);
     long used = bytes();
     turn();
     long begun = System.nanoTime();

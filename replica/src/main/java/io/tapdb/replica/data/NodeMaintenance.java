@@ -49,6 +49,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final OplogSizeWarning watermark;
   private final AtomicReference<ImageLimits> imageLimits = new AtomicReference<>();
   private long imageBytes;
+  private long imagesDroppedAt;
   private volatile double minRetentionHours;
   private boolean full;
   private boolean shortOfRoom;
@@ -130,7 +131,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
             ? Long.MAX_VALUE
             : (nowMillis - (long) (minRetentionHours * MILLIS_PER_HOUR)) / 1000;
     boolean dropped = retire(keepFrom);
-    if (dropImages(dropped) || worked) {
+    if (dropImages(dropped, nowMillis) || worked) {
       imageBytes = engine.images().bytes();
     }
     watermark.look(oplog, engine.flushed());
@@ -192,8 +193,12 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   }
 
   /** Returns whether there was a reason to. */
-  private boolean dropImages(boolean entriesDropped) throws IOException {
-    if (entriesDropped) {
+  private boolean dropImages(boolean entriesDropped, long nowMillis) throws IOException {
+    // the store may have been unable to delete their files the last time
+    boolean due =
+        entriesDropped || (imageBytes > 0 && nowMillis - imagesDroppedAt >= REPEAT_MILLIS);
+    if (due) {
+      imagesDroppedAt = nowMillis;
       engine.images().dropBefore(oplog.first().timestamp());
     }
     ImageLimits limits = imageLimits.getAndSet(null);
@@ -203,7 +208,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
         engine.images().dropBeyond(limits.bytes());
       }
     }
-    return entriesDropped || limits != null;
+    return due || limits != null;
   }
 
   private void reportShortage() {

@@ -25,6 +25,8 @@ final class Garbage {
   /** Weighing a file looks at all others, so only those with most tombstones are weighed. */
   private static final int MAX_WEIGHED = 256;
 
+  private static final long WORTH_DELETING_BYTES = 1L << 20;
+
   private record Counts(long entries, long deletions, long droppedRanges) {}
 
   private record File(byte[] first, byte[] last, long sequence, Counts counts) {
@@ -70,6 +72,18 @@ final class Garbage {
         .map(File::first)
         .findFirst()
         .orElse(null);
+  }
+
+  /** Whether files of some size have only keys from {@code low} and below {@code high}. */
+  boolean hasFilesBetween(byte[] low, byte[] high) {
+    long bytes = 0;
+    for (LiveFileMetaData file : db.getLiveFilesMetaData()) {
+      if (Arrays.compareUnsigned(low, file.smallestKey()) <= 0
+          && Arrays.compareUnsigned(file.largestKey(), high) < 0) {
+        bytes += file.size();
+      }
+    }
+    return bytes >= WORTH_DELETING_BYTES;
   }
 
   /** Whether any file drops a range. */

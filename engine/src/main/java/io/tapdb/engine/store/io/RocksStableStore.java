@@ -337,6 +337,12 @@ public final class RocksStableStore implements StableStore {
     }
   }
 
+  /** RocksDB deletes no file that is at level 0 or being compacted. */
+  @Override
+  public boolean hasFilesBefore(int table, byte[] key) {
+    return garbage.hasFilesBetween(RocksKeys.first(table), RocksKeys.key(table, key));
+  }
+
   @Override
   public Compaction compact(List<Integer> tables) {
     return compactor.request(

@@ -174,6 +174,25 @@ class DeletedEntriesTest {
   }
 
   @Test
+  void filesThatADropCouldNotDeleteGoWithALaterOne() throws IOException {
+    byte[] key = Tables.recordKey(100 * ROWS);
+    // files that overlap each other fill the levels from below, and the last stays at level 0
+    for (int i = 0; store.statistics().get("filesAtLevel0") == 0 || i < 3; i++) {
+      write(TABLE, 0, 10 * ROWS, true);
+    }
+    try (StableSnapshot history = store.snapshot()) {
+      store.dropBefore(TABLE, key);
+      assertThat(store.hasFilesBefore(TABLE, key)).isTrue();
+      assertThat(store.hasFilesBefore(OTHER, key)).isFalse();
+      while (store.hasFilesBefore(TABLE, key)) {
+        store.dropBefore(TABLE, key);
+      }
+      assertThat(store.sizeOf(List.of(TABLE))).isLessThan(1 << 20);
+      assertThat(ids(false)).isEmpty();
+    }
+  }
+
+  @Test
   void aFewAreCompactedOnlyOnRequest() throws IOException {
     write(TABLE, 0, ROWS, true);
     write(TABLE, 0, ROWS / 20, false);
