@@ -90,6 +90,7 @@ record TopBottom(Kind kind, SortPattern pattern, Expression output, long count)
     @Override
     public long add(Doc row, Variables variables) {
       long before = bytes;
+      variables.meter().pass(row.length());
       byte[] key = pattern.keyOf(row);
       Row candidate = new Row(key, seen++, Value.NULL);
       if (rows.size() >= count && !isBetter(candidate)) {

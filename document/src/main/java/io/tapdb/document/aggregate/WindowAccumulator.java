@@ -36,7 +36,10 @@ record WindowAccumulator(Accumulator accumulator, Ranking ranking, long removesU
     if (accumulator instanceof TopBottom ranked) {
       boolean bottom = name.startsWith("$bottom");
       return new Ranking(
-          (row, variables) -> ranked.pattern().keyOf(row),
+          (row, variables) -> {
+            variables.meter().pass(row.length());
+            return ranked.pattern().keyOf(row);
+          },
           ranked.count(),
           bottom,
           bottom ? Ties.LATER : Ties.EARLIER);

@@ -154,26 +154,23 @@ public final class SortPattern {
    * element counts in an ascending sort and the greatest in a descending one.
    */
   public byte[] keyOf(Doc document) {
-    Smallest smallest = new Smallest();
-    tuplesOf(document, smallest);
-    return smallest.key;
+    Value[] values = smallestOf(document);
+    KeyWriter writer = new KeyWriter();
+    for (int i = 0; i < values.length; i++) {
+      collation.write(writer, values[i], parts.get(i).descending());
+    }
+    return writer.end().toByteArray();
   }
 
   /** The values by which a document is sorted, as an array. */
   public Value valuesOf(Doc document) {
+    return Value.arrayOf(Arrays.asList(smallestOf(document)));
+  }
+
+  private Value[] smallestOf(Doc document) {
     Smallest smallest = new Smallest();
-    List<Value> chosen = new ArrayList<>();
-    tuplesOf(
-        document,
-        values -> {
-          byte[] before = smallest.key;
-          smallest.tuple(values);
-          if (smallest.key != before) {
-            chosen.clear();
-            chosen.addAll(Arrays.asList(values));
-          }
-        });
-    return Value.arrayOf(chosen);
+    tuplesOf(document, smallest);
+    return smallest.least;
   }
 
   /**
@@ -219,20 +216,49 @@ public final class SortPattern {
         });
   }
 
+  /**
+   * Finds the first of the least tuples. A value outside the array is the same object in all of
+   * them and is never encoded here, so a long one does not multiply with the elements.
+   */
   private final class Smallest implements KeyTuples.Receiver {
-    private final KeyWriter writer = new KeyWriter();
-    private byte[] key;
+    private Value[] least;
+
+    /** Of the values of {@link #least}, as far as they were needed. */
+    private byte[][] keys;
+
+    private KeyWriter writer;
 
     @Override
     public void tuple(Value[] values) {
-      writer.reset();
+      if (least == null) {
+        least = values.clone();
+        return;
+      }
+      if (keys == null) {
+        keys = new byte[values.length][];
+        writer = new KeyWriter();
+      }
       for (int i = 0; i < values.length; i++) {
-        collation.write(writer, values[i], parts.get(i).descending());
+        if (values[i] == least[i]) {
+          continue;
+        }
+        keys[i] = keys[i] == null ? key(i, least[i]) : keys[i];
+        byte[] key = key(i, values[i]);
+        int order = Arrays.compareUnsigned(key, keys[i]);
+        if (order < 0) {
+          System.arraycopy(values, 0, least, 0, values.length);
+          keys[i] = key;
+          Arrays.fill(keys, i + 1, keys.length, null);
+        }
+        if (order != 0) {
+          return;
+        }
       }
-      byte[] candidate = writer.end().toByteArray();
-      if (key == null || Arrays.compareUnsigned(candidate, key) < 0) {
-        key = candidate;
-      }
+    }
+
+    private byte[] key(int part, Value value) {
+      collation.write(writer.reset(), value, parts.get(part).descending());
+      return writer.toByteArray();
     }
   }
 

@@ -33,6 +33,17 @@ class SortPatternTest {
   }
 
   @Test
+  void aLongValueIsNotEncodedForEachElementOfAnArray() {
+    DocWriter document = new DocWriter().put("s", "x".repeat(4_000_000)).openArray("a");
+    for (int i = 0; i < 500_000; i++) {
+      document.add(Value.of(i));
+    }
+    // two terabytes otherwise
+    Value values = SortPattern.parse(doc("{s: 1, a: -1}")).valuesOf(document.close().build());
+    assertThat(values.doc().get("1").int32()).isEqualTo(499_999);
+  }
+
+  @Test
   void documentsAreOrderedByTheirFields() {
     for (String[] row :
         table(
