@@ -503,13 +503,24 @@ public final class TestNode implements AutoCloseable {
     expectedInternalErrors++;
   }
 
+  private boolean hasStraySnapshot() {
+    if (stepped == null || !context().operations().all().isEmpty()) {
+      return false;
+    }
+    context().cursors().closeAll();
+    stopLeading();
+    return !engine().isUnused();
+  }
+
   /** Stops the node; it must not have reported a fault, and its collections must be valid. */
   @Override
   public void close() {
     if (node != null) {
       List<String> damage = node.data().validateAll();
+      boolean leaks = hasStraySnapshot();
       stop();
       assertThat(damage).as("damage").isEmpty();
+      assertThat(leaks).as("a snapshot that would keep a rollback waiting").isFalse();
     }
     assertThat(faults).isEmpty();
     assertThat(process.events())

@@ -35,6 +35,13 @@ class FindByKeysTest {
   }
 
   @Test
+  void aBadOptionLeavesNoSnapshotOpen() {
+    node.fails(14, "{find: 'c', noCursorTimeout: 'x'}");
+    node.fails(14, "{find: 'c', singleBatch: 'x'}");
+    assertThat(node.engine().isUnused()).isTrue();
+  }
+
+  @Test
   void minAndMaxBoundTheHintedIndexInItsOrder() {
     assertThat(ids("hint: 'ab', min: {a: 2, b: 'y'}")).containsExactly(3, 2, 5, 6);
     assertThat(ids("hint: 'ab', max: {a: 2, b: 'y'}")).containsExactly(1, 4);

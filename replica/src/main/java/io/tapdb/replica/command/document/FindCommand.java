@@ -10,7 +10,6 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.KeyRequest;
-import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -96,12 +95,8 @@ public final class FindCommand extends Command {
     Namespace namespace = Targets.collection(invocation, arguments);
     FindRequest asked = request(reads, options, namespace, arguments);
     FindRequest request = asked.withAt(invocation.readAt(asked.options().at()));
-    QueryCursor cursor = reads.find(request, invocation);
     long batchSize = arguments.count("batchSize", CursorReplies.FIRST_BATCH);
-    replies.first(
-        invocation,
-        namespace,
-        cursor,
+    CursorReplies.First first =
         new CursorReplies.First(
             (int) Math.min(batchSize, Integer.MAX_VALUE),
             arguments.flag("singleBatch", false),
@@ -111,7 +106,9 @@ public final class FindCommand extends Command {
                     ? reads.signal(namespace, request.options().at())
                     : Signal.NONE,
                 invocation.command()),
-            request.options().at()));
+            request.options().at());
+    // last, so that no bad option leaves the cursor open
+    replies.first(invocation, namespace, reads.find(request, invocation), first);
     counters.query.increment();
   }
 
