@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.update.DocumentRules;
 import io.tapdb.engine.catalog.ReadView;
@@ -199,8 +200,11 @@ public final class Insert {
       List<Integer> executed = new ArrayList<>();
       int count = 0;
       int next = first;
+      context.operation().checkForInterrupt();
+      WorkMeter meter = context.operation().meter();
       for (; next < given.size() && hasRoom(plan, given.get(next)); next++) {
-        context.operation().checkForInterrupt();
+        meter.step();
+        meter.pass(given.get(next).length());
         try {
           Doc document = prepare(next);
           if (session == null || isNew(session, next, plan, executed)) {

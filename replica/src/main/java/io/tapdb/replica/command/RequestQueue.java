@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Hands new requests to worker threads; the number of waiting requests is limited. A request that
- * may be long stays among its kind to its end, unless it is killed or out of time.
+ * may be long goes on among its kind, unless it is killed or out of time.
  */
 public record RequestQueue(Workers workers) {
   /**

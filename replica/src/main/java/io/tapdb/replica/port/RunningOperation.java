@@ -198,13 +198,11 @@ public final class RunningOperation implements Operation {
 
   /**
    * Sets what is called when the operation is killed, for one that waits and checks nothing; called
-   * at once if it was killed before. It must be fast.
+   * at once if it must end already. It must be fast.
    */
   public void onStop(Runnable callback) {
     onStop = callback;
-    if (stopped != null) {
-      callback.run();
-    }
+    wakeIfOverdue();
   }
 
   /** Calls what {@link #onStop} has set if the operation {@link #mustEnd}, as after its time. */

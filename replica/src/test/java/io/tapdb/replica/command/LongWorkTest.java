@@ -172,6 +172,14 @@ class LongWorkTest {
   }
 
   @Test
+  void anInsertOfAHundredSmallDocumentsIsShort() {
+    node.threads().holdLongOnes(true);
+    Pending insert = begin("{insert: 'c', documents: [" + "{n: 1}, ".repeat(99) + "{n: 1}]}");
+    node.threads().settle();
+    assertThat(insert.reply().get("n").int32()).isEqualTo(100);
+  }
+
+  @Test
   void aRequestThatIsKilledOrOutOfTimeDoesNotWaitForLongOnes() {
     node.threads().holdLongOnes(true);
     String query = "{find: 'c', filter: {s: /a*a*a*a*a*a*a*a*b/}";

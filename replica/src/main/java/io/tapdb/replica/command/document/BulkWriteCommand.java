@@ -97,6 +97,7 @@ public final class BulkWriteCommand extends Command {
     protected void run(int index) {
       BulkStep step = steps.get(index);
       try {
+        invocation.operation().checkForInterrupt();
         begin(step);
       } catch (TapdbException refused) {
         failed(step, refused);

@@ -82,6 +82,7 @@ abstract class StatementChain<S, R> extends TaskChain {
   protected final void run(int index) {
     counter.increment();
     try {
+      invocation.operation().checkForInterrupt();
       write(writes, request.statements().get(index), invocation.call(index), listener(index));
     } catch (TapdbException refused) {
       fail(index, refused);
