@@ -19,12 +19,15 @@ import io.tapdb.perf.ycsb.YcsbTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,6 +104,9 @@ public final class AgainstBenchmark implements Callable<Integer> {
     void run(TestCluster ours, TestCluster theirs) throws IOException, InterruptedException;
   }
 
+  /** The load of one build, and the CPU time that its nodes have used so far. */
+  private record Side(Alternation.Turn rate, Supplier<Duration> cpu) {}
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (!Files.isRegularFile(launcher) || !Files.isExecutable(launcher)) {
@@ -141,8 +147,8 @@ public final class AgainstBenchmark implements Callable<Integer> {
         for (int each : threads) {
           compareRates(
               "YCSB " + mix + ", " + each + " threads",
-              () -> ours.rate(each, seconds),
-              () -> theirs.rate(each, seconds));
+              new Side(() -> ours.rate(each, seconds), thisNode::cpuTime),
+              new Side(() -> theirs.rate(each, seconds), otherNode::cpuTime));
         }
       }
     }
@@ -166,10 +172,16 @@ public final class AgainstBenchmark implements Callable<Integer> {
       for (int each : inFlight) {
         compareRates(
             "majority inserts, " + each + " in flight",
-            () -> ours.rate(each, seconds),
-            () -> theirs.rate(each, seconds));
+            new Side(() -> ours.rate(each, seconds), () -> cpuTime(thisSet)),
+            new Side(() -> theirs.rate(each, seconds), () -> cpuTime(otherSet)));
       }
     }
+  }
+
+  private static Duration cpuTime(TestCluster set) {
+    return IntStream.range(0, set.size())
+        .mapToObj(member -> set.process(member).cpuTime())
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   private void failover(TestCluster ours, TestCluster theirs)
@@ -202,17 +214,35 @@ public final class AgainstBenchmark implements Callable<Integer> {
     return new Alternation().with(THIS, ours).with(OTHER, theirs);
   }
 
-  private void compareRates(String name, Alternation.Turn ours, Alternation.Turn theirs)
+  private void compareRates(String name, Side ours, Side theirs)
       throws IOException, InterruptedException {
-    Alternation rates = both(ours, theirs).run(pairs);
+    Alternation perCpu = new Alternation();
+    Alternation rates =
+        both(metered(THIS, ours, perCpu), metered(OTHER, theirs, perCpu)).run(pairs);
     judge(name, rates, "/s", rates.ratio(THIS, OTHER));
+    judge(name + ", by CPU time", perCpu, "/s", perCpu.ratio(THIS, OTHER));
+  }
+
+  /**
+   * Also notes the operations per second of the nodes' CPU time, which varies less than the rate.
+   * What they do between their turns, such as flushing, counts in the next one.
+   */
+  private Alternation.Turn metered(String build, Side side, Alternation perCpu) {
+    Duration[] before = {side.cpu().get()};
+    return () -> {
+      double rate = side.rate().measure();
+      Duration now = side.cpu().get();
+      perCpu.add(build, rate * seconds / (now.minus(before[0]).toNanos() / 1e9));
+      before[0] = now;
+      return rate;
+    };
   }
 
   private void judge(String name, Alternation values, String unit, PairedRatio speed) {
     report.line(
         String.format(
             Locale.ROOT,
-            "%-32s %,8.0f%s, the other build %,8.0f%s, speed %s",
+            "%-45s %,8.0f%s, the other build %,8.0f%s, speed %s",
             name,
             values.median(THIS),
             unit,
