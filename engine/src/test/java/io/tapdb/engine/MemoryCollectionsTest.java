@@ -102,6 +102,7 @@ class MemoryCollectionsTest {
     assertRefused(() -> primary.insert("{_id: 1}"));
     assertRefused(() -> primary.update("{}", "{$set: {a: 1}}", true, false));
     assertRefused(() -> primary.createIndex("{key: {a: 1}, unique: true}"));
+    assertThat(primary.engine().isUnused()).as("no snapshot stays open").isTrue();
     giveUp(primary);
     primary.insert("{_id: 1}");
 

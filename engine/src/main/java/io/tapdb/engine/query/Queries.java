@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
@@ -219,9 +220,8 @@ public final class Queries {
    */
   public RecordIds select(ParsedQuery query, Supplier<ReadView> views, Operation operation) {
     ReadView first = views.get();
-    CollectionEntry collection = first.find(query.request().namespace());
+    CollectionEntry collection = findOrClose(first, query.request().namespace());
     if (collection == null) {
-      first.close();
       first.catalog().refuseView(query.request().namespace());
       return RecordIds.none();
     }
@@ -236,12 +236,24 @@ public final class Queries {
     }
   }
 
+  /** The collection; if there is none, or it cannot be read, the view is closed. */
+  private static CollectionEntry findOrClose(ReadView view, Namespace namespace) {
+    CollectionEntry found = null;
+    try {
+      found = view.find(namespace);
+      return found;
+    } finally {
+      if (found == null) {
+        view.close();
+      }
+    }
+  }
+
   /** The number of matching documents, after skip and limit. */
   public long count(FindRequest request, Supplier<ReadView> views, Operation operation) {
     ReadView first = views.get();
-    CollectionEntry collection = first.find(request.namespace());
+    CollectionEntry collection = findOrClose(first, request.namespace());
     if (collection == null) {
-      first.close();
       // an invalid request fails whether the collection exists or not
       parse(request, operation);
       return 0;
@@ -288,9 +300,8 @@ public final class Queries {
       FindRequest request, String path, Supplier<ReadView> views, Operation operation) {
 
     ReadView first = views.get();
-    CollectionEntry collection = first.find(request.namespace());
+    CollectionEntry collection = findOrClose(first, request.namespace());
     if (collection == null) {
-      first.close();
       parse(request, operation);
       return Value.array(Doc.EMPTY);
     }

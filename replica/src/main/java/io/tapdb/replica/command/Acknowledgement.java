@@ -66,11 +66,12 @@ public final class Acknowledgement {
 
   /**
    * Runs the report when the write concern is satisfied or has failed; the reply then has the
-   * error.
+   * error. If the report throws, on whichever thread, only the request fails.
    *
    * @param at the optime of the write
    */
-  public void after(Invocation invocation, WriteConcern concern, OpTime at, Runnable report) {
+  public void after(Invocation invocation, WriteConcern concern, OpTime at, Runnable reporting) {
+    Runnable report = () -> invocation.guarded(reporting);
     invocation.operation().ended(OperationTimes.Part.COMMIT);
     if (invocation.transaction() != null) {
       // nothing is logged before the transaction commits

@@ -97,18 +97,23 @@ public final class CursorReplies {
    * @param options the {@code cursor} document of the command
    */
   public void list(Invocation invocation, Namespace namespace, List<Doc> documents, Doc options) {
-    String name = invocation.command().firstName() + ".cursor";
-    long batchSize =
-        Arguments.part(name, options, Set.of("batchSize")).count("batchSize", Integer.MAX_VALUE);
     first(
         invocation,
         namespace,
         new ListCursor(documents),
         new First(
-            (int) Math.min(batchSize, Integer.MAX_VALUE),
+            batchSizeOfList(invocation, options),
             false,
             new OpenCursor.Keeping(false, Signal.NONE, invocation.command()),
             ReadAt.NEWEST));
+  }
+
+  /** Parses the options of a {@link #list}. */
+  public static int batchSizeOfList(Invocation invocation, Doc options) {
+    String name = invocation.command().firstName() + ".cursor";
+    long batchSize =
+        Arguments.part(name, options, Set.of("batchSize")).count("batchSize", Integer.MAX_VALUE);
+    return (int) Math.min(batchSize, Integer.MAX_VALUE);
   }
 
   public QueryCursor.Batch batch(Invocation invocation, int documents) {

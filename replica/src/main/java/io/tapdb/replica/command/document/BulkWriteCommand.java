@@ -83,6 +83,8 @@ public final class BulkWriteCommand extends Command {
       // the first error ends a transaction
       this.ordered = arguments.flag("ordered", true) || invocation.transaction() != null;
       this.cursor = arguments.document("cursor", Doc.EMPTY);
+      // bad options fail before anything is written
+      var unused = CursorReplies.batchSizeOfList(invocation, cursor);
       this.concern = concern;
       this.results =
           new BulkResults(arguments.flag("errorsOnly", false), invocation.operation().memory());

@@ -44,6 +44,25 @@ class BulkWriteCommandTest {
   }
 
   @Test
+  void aBadCursorOptionIsRefusedBeforeAnyWrite() {
+    node.fails("admin", 40415, command("{insert: 0, document: {}}", ", cursor: {x: 1}"));
+    assertThat(node.find("{find: 'c'}")).isEmpty();
+  }
+
+  @Test
+  void aCursorThatIsRefusedAfterTheWaitForTheJournalFailsOnlyTheRequest() {
+    node.ok("{insert: 'c', documents: [{}]}");
+    boolean hasRoom = true;
+    while (hasRoom) {
+      hasRoom = !node.run("test", "{listIndexes: 'c', cursor: {batchSize: 0}}").has("code");
+    }
+    String options = ", cursor: {batchSize: 0}, writeConcern: {w: 1, j: true}";
+    Doc reply = node.run("admin", command("{insert: 0, document: {}}", options));
+    assertThat(reply.get("errmsg").string()).contains("cursors");
+    assertThat(node.faults()).isEmpty();
+  }
+
+  @Test
   void writesToAnyCollectionsInOrder() {
     Doc reply =
         bulk(
