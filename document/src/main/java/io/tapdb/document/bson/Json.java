@@ -2,8 +2,11 @@
 package io.tapdb.document.bson;
 
 import java.io.StringWriter;
+import java.util.Arrays;
 import org.bson.BSONException;
+import org.bson.BsonBinary;
 import org.bson.BsonBinaryReader;
+import org.bson.BsonBinarySubType;
 import org.bson.BsonBinaryWriter;
 import org.bson.BsonDocument;
 import org.bson.BsonInvalidOperationException;
@@ -12,6 +15,7 @@ import org.bson.BsonSerializationException;
 import org.bson.BsonType;
 import org.bson.ByteBufNIO;
 import org.bson.io.BasicOutputBuffer;
+import org.bson.io.BsonInput;
 import org.bson.io.ByteBufferBsonInput;
 import org.bson.json.JsonMode;
 import org.bson.json.JsonParseException;
@@ -35,7 +39,7 @@ public final class Json {
         java.nio.ByteBuffer.wrap(document.bytes(), document.offset(), document.length()).slice();
     bytes.order(java.nio.ByteOrder.LITTLE_ENDIAN);
     try (BsonBinaryReader reader =
-        new BsonBinaryReader(new ByteBufferBsonInput(new ByteBufNIO(bytes)))) {
+        new TolerantReader(new ByteBufferBsonInput(new ByteBufNIO(bytes)))) {
       new JsonWriter(text, RELAXED).pipe(reader);
     }
     return text.toString();
@@ -95,6 +99,26 @@ public final class Json {
       }
     }
     return new Doc(buffer.toByteArray());
+  }
+
+  /** Also reads old binary data that lack their second length, which a node stores as they are. */
+  private static final class TolerantReader extends BsonBinaryReader {
+    TolerantReader(BsonInput input) {
+      super(input);
+    }
+
+    @Override
+    protected BsonBinary doReadBinaryData() {
+      byte[] data = new byte[getBsonInput().readInt32()];
+      byte subtype = getBsonInput().readByte();
+      getBsonInput().readBytes(data);
+      boolean repeatsLength =
+          subtype == BsonBinarySubType.OLD_BINARY.getValue()
+              && data.length >= Integer.BYTES
+              && LittleEndian.getInt(data, 0) == data.length - Integer.BYTES;
+      return new BsonBinary(
+          subtype, repeatsLength ? Arrays.copyOfRange(data, Integer.BYTES, data.length) : data);
+    }
   }
 
   /** A reader that stops when the document built so far exceeds the limit. */

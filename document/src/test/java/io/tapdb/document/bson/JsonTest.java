@@ -21,6 +21,14 @@ class JsonTest {
   }
 
   @Test
+  void oldBinaryDataAreWrittenWithOrWithoutTheirSecondLength() {
+    String json = "{\"$binary\": {\"base64\": \"Bw==\", \"subType\": \"02\"}}";
+    assertThat(Json.write(Value.binary(2, new byte[] {1, 0, 0, 0, 7}))).isEqualTo(json);
+    assertThat(Json.write(Value.binary(2, new byte[] {7}))).isEqualTo(json);
+    assertThat(Json.write(Value.binary(2, new byte[] {-1, -1, -1, -1}))).contains("/////w==");
+  }
+
+  @Test
   void textThatIsNotOneDocumentIsMalformed() {
     for (String json :
         new String[] {

@@ -52,8 +52,9 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
 
   private static void attributes(DocWriter line, Doc attributes) {
     if (attributes.length() > MAX_ATTRIBUTE_BYTES) {
+      String text = Json.write(attributes);
       line.open("attr")
-          .put("text", Json.write(attributes).substring(0, MAX_ATTRIBUTE_BYTES))
+          .put("text", text.substring(0, Math.min(text.length(), MAX_ATTRIBUTE_BYTES)))
           .close();
       line.put("truncated", true).put("size", attributes.length());
     } else if (!attributes.isEmpty()) {
