@@ -53,6 +53,10 @@ final class Round {
   private static final int VISITS_PER_CLIENT = 3;
   private static final int MAX_REQUEST_LENGTH = 1_500_000;
   private static final int MAX_BYTES_PER_VISIT = 16 << 20;
+
+  /** A close shows only behind what was sent before, of which a node reads 8 MiB ahead. */
+  private static final int MAX_PIPELINED_BYTES = 6 << 20;
+
   private static final int MAX_PATIENCE_MILLIS = 1200;
 
   /** What a client does about requests that outlast its patience, before it disconnects. */
@@ -120,6 +124,9 @@ final class Round {
     int room = MAX_BYTES_PER_VISIT / connections / drawn.commands().getLast().length();
     int copies = Math.min(oneOf(own, 1, 1, 1, 1, 8, 60, 400 / connections), 1 + room);
     Protocol protocol = own.nextInt(4) == 0 ? Protocol.WIRE : oneOf(own, Protocol.values());
+    if (protocol == Protocol.WIRE) {
+      copies = Math.min(copies, 1 + MAX_PIPELINED_BYTES / drawn.commands().getLast().length());
+    }
     Reading reading = own.nextInt(3) == 0 ? Reading.AT_ONCE : oneOf(own, Reading.values());
     return new Plan(
         member,
