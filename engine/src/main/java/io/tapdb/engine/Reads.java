@@ -75,6 +75,21 @@ public final class Reads {
     }
   }
 
+  /**
+   * The document with that id in a collection of settings. A client may have put something else in
+   * the collection's place, such as a view, which counts as no setting.
+   */
+  public Optional<Doc> setting(Namespace namespace, String id, boolean memoryOnly) {
+    FindRequest request = FindRequest.ofSetting(namespace, id);
+    try (ReadView newest = sets.apply(namespace).readView()) {
+      CollectionEntry collection = newest.catalog().find(namespace);
+      if (collection == null || collection.isInMemory()) {
+        return Optional.empty();
+      }
+    }
+    return findOne(request, memoryOnly, Operation.UNSTOPPABLE);
+  }
+
   /** The catalog in the state that a request reads. */
   private Catalog catalog(Namespace namespace, FindRequest.Options options) {
     try (ReadView readView = sets.apply(namespace).readView(options.at())) {

@@ -57,7 +57,7 @@ public final class DispatcherAssembly {
             node.requestHooks().audit(),
             node.access().isEnforced(),
             node.process()::zone,
-            node.log());
+            node.bugs());
     Steps steps = new Steps(steps(node, commands, queue, admission), node.bugs());
     return new CommandDispatcher(
         node.limits(), node.operations(), node.counters(), queue, steps, end);

@@ -151,9 +151,18 @@ public final class MultiDocumentWrite {
     if (failure != null) {
       listener.failed(failure);
     } else if (total.matched() == 0 && change != null && change.statement().upsert()) {
-      environment.lane().submit(new UpdateOne(change.statement(), context), false, listener);
+      upsert();
     } else {
       listener.committed(total, last == null ? environment.lane().durabilityTarget() : last);
+    }
+  }
+
+  /** Parses the statement again, which evaluates its variables and may be interrupted. */
+  private void upsert() {
+    try {
+      environment.lane().submit(new UpdateOne(change.statement(), context), false, listener);
+    } catch (RuntimeException failed) {
+      listener.failed(failed);
     }
   }
 }

@@ -11,7 +11,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.replica.auth.audit.Audit;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OperationRegistry;
-import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
@@ -30,7 +30,7 @@ public final class RequestEnd implements Invocation.Consumer {
   private final Audit audit;
   private final boolean enforcesAccess;
   private final Supplier<ZoneId> zone;
-  private final NodeLog log;
+  private final InternalErrors bugs;
 
   public RequestEnd(
       CommandTable commands,
@@ -42,7 +42,7 @@ public final class RequestEnd implements Invocation.Consumer {
       Audit audit,
       boolean enforcesAccess,
       Supplier<ZoneId> zone,
-      NodeLog log) {
+      InternalErrors bugs) {
     this.commands = commands;
     this.operations = operations;
     this.counters = counters;
@@ -52,7 +52,7 @@ public final class RequestEnd implements Invocation.Consumer {
     this.audit = audit;
     this.enforcesAccess = enforcesAccess;
     this.zone = zone;
-    this.log = log;
+    this.bugs = bugs;
   }
 
   /** A run that ends here. */
@@ -89,14 +89,12 @@ public final class RequestEnd implements Invocation.Consumer {
     CommandTable.Entry entry = commands.find(ended.command());
     boolean writes = entry != null && entry.command().spec().writes();
     operations.end(ended.operation());
-    if (ended.clearance() != Clearance.NONE) {
-      // otherwise any client could fill the profile and the statistics
-      slow.ended(ended.operation(), writes, reply, failure);
+    try {
+      record(ended, writes, reply, failure);
+    } catch (RuntimeException bug) {
+      // the request has had its effect, and its client waits for the reply
+      var unused = bugs.errorFor(String.valueOf(ended.command().firstName()), bug);
     }
-    if (ended.found() != null) {
-      audit.ended(ended.spec().name(), ended.operation(), reply, failure);
-    }
-    ValidationFields.log(ended, log);
     Doc sent = reply;
     if (ended.isRetryable()) {
       RetriedStatements.count(reply, counters);
@@ -114,6 +112,17 @@ public final class RequestEnd implements Invocation.Consumer {
     } else {
       ended.sink().replyInAnyCase(sent);
     }
+  }
+
+  private void record(Invocation ended, boolean writes, Doc reply, TapdbException failure) {
+    if (ended.found() != null) {
+      audit.ended(ended.spec().name(), ended.operation(), reply, failure);
+    }
+    if (ended.clearance() != Clearance.NONE) {
+      // otherwise any client could fill the profile and the statistics
+      slow.ended(ended.operation(), writes, reply, failure);
+    }
+    ValidationFields.log(ended, bugs.log());
   }
 
   /** A failed statement ends its transaction. */

@@ -2,9 +2,7 @@
 package io.tapdb.replica.concern;
 
 import io.tapdb.document.Namespace;
-import io.tapdb.document.Operation;
 import io.tapdb.election.config.SetConfig;
-import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.SetView;
@@ -84,10 +82,9 @@ public final class ConcernDefaults {
   }
 
   private StoredConcerns read(boolean memoryOnly) {
-    FindRequest request = FindRequest.ofSetting(SETTINGS, StoredConcerns.ID);
     return data.engine()
         .reads()
-        .findOne(request, memoryOnly, Operation.UNSTOPPABLE)
+        .setting(SETTINGS, StoredConcerns.ID, memoryOnly)
         .map(StoredConcerns::parse)
         .orElse(StoredConcerns.NONE);
   }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.concern;
 
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -27,7 +29,7 @@ public record StoredConcerns(
   private static final String WRITE = "defaultWriteConcern";
   private static final String READ = "defaultReadConcern";
 
-  /** Reads the stored document. */
+  /** Reads the stored document. Clients can write it too, so what is not valid counts as absent. */
   public static StoredConcerns parse(Doc stored) {
     Value write = stored.get(WRITE);
     Value read = stored.get(READ);
@@ -35,14 +37,20 @@ public record StoredConcerns(
     Value updated = stored.get("updateOpTime");
     Value wall = stored.get("updateWallClockTime");
     return new StoredConcerns(
-        write.isDocument()
-            ? Optional.of(
-                WriteConcern.parse(write, WriteConcern.MAJORITY)
-                    .withProvenance(WriteConcern.Provenance.CUSTOM))
-            : Optional.empty(),
+        write.isDocument() ? writeConcern(write) : Optional.empty(),
         level.isString() ? Optional.of(level.string()) : Optional.empty(),
-        updated.isMissing() ? OpTime.NULL : new OpTime(updated.int64(), 0),
-        wall.isMissing() ? 0 : wall.int64());
+        updated.type() == BsonTypes.TIMESTAMP ? new OpTime(updated.int64(), 0) : OpTime.NULL,
+        wall.type() == BsonTypes.DATE ? wall.int64() : 0);
+  }
+
+  private static Optional<WriteConcern> writeConcern(Value stored) {
+    try {
+      return Optional.of(
+          WriteConcern.parse(stored, WriteConcern.MAJORITY)
+              .withProvenance(WriteConcern.Provenance.CUSTOM));
+    } catch (TapdbException invalid) {
+      return Optional.empty();
+    }
   }
 
   /** The document to store. */

@@ -3,13 +3,11 @@ package io.tapdb.replica.parameter;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
-import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.data.NodeData;
 
 /**
@@ -68,10 +66,9 @@ public final class ClusterParameters {
 
   /** The parameter as it is stored, or its default; to be called while the data are open. */
   public Doc changeStreamOptions() {
-    FindRequest request = FindRequest.ofSetting(STORED, CHANGE_STREAM_OPTIONS);
     return data.engine()
         .reads()
-        .findOne(request, false, Operation.UNSTOPPABLE)
+        .setting(STORED, CHANGE_STREAM_OPTIONS, false)
         .orElseGet(() -> setting(Value.of(OFF)));
   }
 

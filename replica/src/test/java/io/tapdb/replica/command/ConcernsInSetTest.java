@@ -59,6 +59,32 @@ class ConcernsInSetTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "{insert: 'settings', documents: [{_id: 'ReadWriteConcernDefaults', updateOpTime: true,"
+            + " defaultWriteConcern: {w: -1}}]",
+        "{create: 'settings', viewOn: 'c', pipeline: [{$set: {x: {$toInt: '$_id'}}}]",
+        "{create: 'clusterParameters', viewOn: 'c', pipeline: [{$set: {x: {$toInt: '$_id'}}}]"
+      })
+  void whatAClientPutsInThePlaceOfASettingIsIgnored(String command) {
+    String alone = ", writeConcern: {w: 1}}";
+    String ids = "[{_id: 'ReadWriteConcernDefaults'}, {_id: 'changeStreamOptions'}]";
+    node.ok("config", "{insert: 'c', documents: " + ids + alone);
+    Pending put = node.begin("config", command + alone);
+    // a view first raises the feature level, on a majority
+    for (int i = 0; i < 5 && !put.isDone(); i++) {
+      node.threads().advance(100);
+      replicate();
+    }
+    assertThat(put.reply().get("ok").float64()).isEqualTo(1.0);
+
+    node.threads().advance(11_000);
+
+    assertThat(node.faults()).isEmpty();
+    assertThat(node.ok("admin", "{getDefaultRWConcern: 1}").toString()).contains("implicit");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "{insert: 'd', documents: [{_id: 1}]}",
         "{update: 'c', updates: [{q: {_id: 1}, u: {$set: {a: 2}}}]}",
         "{delete: 'c', deletes: [{q: {_id: 1}, limit: 1}]}",

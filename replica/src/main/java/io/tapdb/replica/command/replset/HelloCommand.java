@@ -139,7 +139,7 @@ public final class HelloCommand extends Command {
       if (over.compareAndSet(false, true)) {
         member.forget(this);
         shutdownState.forget(this);
-        answer(invocation);
+        invocation.guarded(() -> answer(invocation));
       }
     }
   }

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.function.Consumer;
@@ -15,11 +16,13 @@ final class OwnSet implements FeedSource {
 
   private final Feeds feeds;
   private final NodePorts ports;
+  private final InternalErrors bugs;
   private final Consumer<Namespace> privileges;
   private volatile RunningOperation running;
   private volatile boolean closed;
 
-  OwnSet(Feeds feeds, NodePorts ports, Consumer<Namespace> privileges) {
+  OwnSet(Feeds feeds, NodePorts ports, InternalErrors bugs, Consumer<Namespace> privileges) {
+    this.bugs = bugs;
     this.privileges = privileges;
     this.feeds = feeds;
     this.ports = ports;
@@ -47,9 +50,7 @@ final class OwnSet implements FeedSource {
   }
 
   private void failed(RuntimeException failure, FeedRequest request, Listener listener) {
-    if (!(failure instanceof TapdbException refusal)) {
-      throw failure;
-    }
+    TapdbException refusal = bugs.errorFor("feed", failure);
     if (closed) {
       return;
     }
