@@ -24,6 +24,8 @@ final class DiffWriter {
   /** The size of {@code {$v: 2, diff: …}} around the diff. */
   private static final int WRAPPING = 19;
 
+  private static final char REPLACEMENT_CHARACTER = 0xFFFD;
+
   /** The paths that the diff follows; null to write as few bytes as possible. */
   private final PathNode paths;
 
@@ -46,7 +48,7 @@ final class DiffWriter {
         : documents(null, before, after, after.length() - WRAPPING);
   }
 
-  /** The diff that goes as deep as these paths; null if duplicate field names prevent it. */
+  /** The diff that goes as deep as these paths; null if ambiguous field names prevent it. */
   static Doc along(PathNode paths, Doc before, Doc after) {
     return documents(paths, before, after, Integer.MAX_VALUE);
   }
@@ -120,7 +122,8 @@ final class DiffWriter {
   }
 
   private void touch(String name) {
-    ambiguous |= !touched.add(name);
+    // bytes that are not UTF-8 are decoded to this character, so the name could not be found again
+    ambiguous |= !touched.add(name) || name.indexOf(REPLACEMENT_CHARACTER) >= 0;
   }
 
   private boolean isHopeless() {

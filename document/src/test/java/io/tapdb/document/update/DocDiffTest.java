@@ -55,6 +55,21 @@ class DocDiffTest {
   }
 
   @Test
+  void aNameThatIsNotUtf8IsInNoDifference() {
+    Doc one = withInvalidName("{'?': 1, " + PAD + "}");
+    Doc two = withInvalidName("{'?': 2, " + PAD + "}");
+    assertThat(DocDiff.between(one, two)).isNull();
+    assertThat(DocDiff.between(one, doc("{" + PAD + "}"))).isNull();
+  }
+
+  private static Doc withInvalidName(String json) {
+    byte[] bytes = doc(json).toByteArray();
+    // behind the length and the type
+    bytes[5] = (byte) 0xFF;
+    return new Doc(bytes);
+  }
+
+  @Test
   void aFieldThatMovesIsAddedAgain() {
     differ("a: 1, b: 2", "b: 2, a: 1", "{i: {a: 1}}");
     differ("a: 1, b: 2, c: 3", "b: 2, c: 3, a: 'x'", "{i: {a: 'x'}}");
