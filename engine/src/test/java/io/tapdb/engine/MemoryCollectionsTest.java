@@ -129,6 +129,28 @@ class MemoryCollectionsTest {
   }
 
   @Test
+  void aRefillWaitsForTheEndOfABuildThatItsDocumentsFail() {
+    follower.follow();
+    primary.create(MEMORY);
+    primary.insert("{_id: 1, a: [1, 2], b: [1, 2]}");
+    catchUp(primary, follower);
+    follower.restart();
+    MemoryApplier.Need need = need(follower);
+    MemoryPart part = primary.engine().memory().read(need.collection(), 0);
+    assertThatThrownBy(() -> primary.createIndex("{key: {a: 1, b: 1}}"))
+        .hasMessageContaining("parallel arrays");
+
+    follower.applyAll(List.of(primary.log.get(follower.log.size())));
+    assertThat(refill(follower, need, part)).isFalse();
+
+    catchUp(primary, follower);
+    assertThat(
+            refill(follower, need(follower), primary.engine().memory().read(need.collection(), 0)))
+        .isTrue();
+    assertThat(follower.find("{}")).hasSize(1);
+  }
+
+  @Test
   void documentsKeepTheirAgesThroughARefill() {
     follower.follow();
     primary.create("{storage: 'memory', expireAfterSeconds: 50}");

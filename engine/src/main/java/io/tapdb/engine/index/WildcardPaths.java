@@ -99,10 +99,29 @@ final class WildcardPaths {
   boolean areSame(Doc before, Doc after) {
     for (String path : included.paths()) {
       String name = FieldPath.of(path).first();
-      if (!before.get(name).sameBytes(after.get(name))) {
+      if (!areSame(name, before.fields(), after.fields())) {
         return false;
       }
     }
     return !included.isWhole();
+  }
+
+  /** A name may occur twice, and each of its fields is indexed. */
+  private static boolean areSame(String name, FieldCursor before, FieldCursor after) {
+    while (toNext(name, before)) {
+      if (!toNext(name, after) || !before.valueIsSame(after)) {
+        return false;
+      }
+    }
+    return !toNext(name, after);
+  }
+
+  private static boolean toNext(String name, FieldCursor fields) {
+    while (fields.next()) {
+      if (fields.nameIs(name)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

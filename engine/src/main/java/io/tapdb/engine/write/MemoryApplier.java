@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.catalog.WriteMemory;
 import io.tapdb.engine.link.LinkRows;
@@ -142,7 +144,7 @@ public final class MemoryApplier {
    * Adds documents, which are not logged.
    *
    * @param part as of an entry that this member has applied
-   * @return false if they came too late, or there is no room for them now
+   * @return false if they came too late, or cannot be stored now
    */
   public boolean refill(Need asked, MemoryPart part) {
     CollectionEntry collection = catalogs.newest().find(asked.collection());
@@ -155,15 +157,31 @@ public final class MemoryApplier {
         || heldUpTo(collection) != asked.after()) {
       return false;
     }
-    upToDate(part)
-        .forEach(
-            (id, document) ->
-                applier.refill(
-                    DocumentWrite.logged(collection, id, null, document, WriteMemory.NONE), now));
+    Map<Long, Doc> documents = upToDate(part);
+    if (failsBuild(collection, documents)) {
+      return false;
+    }
+    documents.forEach((id, document) -> applier.refill(insert(collection, id, document), now));
     HeldRecords.put(store, collection.recordTable(), part.upTo(), now);
     store.publish(now);
     need = null;
     return true;
+  }
+
+  /** Whether an index that is being built refuses one of them, so that it will be given up. */
+  private static boolean failsBuild(CollectionEntry collection, Map<Long, Doc> documents) {
+    try {
+      if (collection.indexes().stream().anyMatch(IndexEntry::building)) {
+        documents.forEach((id, document) -> insert(collection, id, document));
+      }
+      return false;
+    } catch (TapdbException refused) {
+      return true;
+    }
+  }
+
+  private static DocumentWrite insert(CollectionEntry collection, long id, Doc document) {
+    return DocumentWrite.logged(collection, id, null, document, WriteMemory.NONE);
   }
 
   private long heldUpTo(CollectionEntry collection) {

@@ -58,6 +58,16 @@ class IndexUpkeepTest {
   }
 
   @Test
+  void aWildcardIndexFollowsTheSecondOfTwoFieldsOfOneName() {
+    TestEngine engine = new TestEngine();
+    engine.createIndex("{key: {'a.$**': 1}}");
+    engine.insert("{_id: 1, a: 1, a: 2}");
+    engine.update("{_id: 1}", "{_id: 1, a: 1, a: 3}", false, false);
+    assertThat(engine.find("{}").getFirst()).contains("3");
+    assertThat(engine.problems()).isEmpty();
+  }
+
+  @Test
   void indexesFollowRandomWrites() {
     Seeds.forEach(
         8,
