@@ -186,9 +186,13 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
   }
 
   private Doc changingFields(Doc result) {
-    DocWriter fields = new DocWriter().put(path.first(), result.get(path.first()));
-    if (indexPath != null && !indexPath.first().equals(path.first())) {
-      fields.put(indexPath.first(), result.get(indexPath.first()));
+    // copied with the bytes of their names, which need not be UTF-8
+    DocWriter fields = new DocWriter();
+    FieldCursor field = result.fields();
+    while (field.next()) {
+      if (field.nameIs(path.first()) || (indexPath != null && field.nameIs(indexPath.first()))) {
+        fields.copy(field);
+      }
     }
     return fields.build();
   }

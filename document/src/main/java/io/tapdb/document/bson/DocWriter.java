@@ -63,16 +63,17 @@ public final class DocWriter {
     }
   }
 
+  /** A NUL would end the name, so it is written as U+FFFD. */
   private void element(byte type, String name) {
     int length = name.length();
     reserve(2 + length * 3);
     bytes[size++] = type;
     int i = 0;
-    for (; i < length && name.charAt(i) < 128; i++) {
+    for (; i < length && name.charAt(i) > 0 && name.charAt(i) < 128; i++) {
       bytes[size++] = (byte) name.charAt(i);
     }
     if (i < length) {
-      byte[] rest = name.substring(i).getBytes(StandardCharsets.UTF_8);
+      byte[] rest = name.substring(i).replace('\0', (char) 0xFFFD).getBytes(StandardCharsets.UTF_8);
       System.arraycopy(rest, 0, bytes, size, rest.length);
       size += rest.length;
     }

@@ -239,6 +239,17 @@ class BoundedWorkTest {
   }
 
   @Test
+  void aWideRowIsUnwoundAtANameThatIsNotUtf8() {
+    byte[] row = doc("'é?': ['long one', ''], w: '" + "w".repeat(3000) + "'").toByteArray();
+    // behind the length, the type and the first letter
+    row[7] = (byte) 0xFF;
+    Doc last =
+        run("{$unwind: '$é\\ufffd'}", List.of(new Doc(row)), new CountingOperation()).getLast();
+    assertThat(last.length()).isEqualTo(last.detached().length());
+    assertThat(last.toString()).doesNotContain("long one");
+  }
+
+  @Test
   void wideRowsAreUnwoundAsNarrowOnes() {
     String wide = "w".repeat(3000);
     String row =

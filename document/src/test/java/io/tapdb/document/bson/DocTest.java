@@ -9,6 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class DocTest {
   @Test
+  void aNulInANameCannotEndIt() {
+    Doc written = new DocWriter().put("a\0b", 1).build();
+    assertThat(written.sameBytes(Json.parse("{'a\\ufffdb': 1}"))).isTrue();
+  }
+
+  @Test
   void fieldsAreFoundByNameAlsoBeyondAscii() {
     Doc doc = Json.parse("{a: 1, 'é': 2, 'éa': 3, '': 4}");
     assertThat(doc.get("a").int32()).isEqualTo(1);

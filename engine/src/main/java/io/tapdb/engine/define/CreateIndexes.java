@@ -58,6 +58,10 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
   public CreateIndexes(Namespace namespace, List<Doc> specs, UUID newCollection) {
     this.namespace = namespace;
     this.specs = specs.stream().filter(spec -> !isClustered(spec)).map(IndexSpecs::check).toList();
+    if (this.specs.stream().anyMatch(spec -> spec.get("name").string().indexOf(0) >= 0)) {
+      throw new TapdbException(
+          ErrorCode.CANNOT_CREATE_INDEX, "index name cannot contain NUL bytes");
+    }
     this.clustered = specs.stream().filter(CreateIndexes::isClustered).toList();
     this.newCollection = newCollection;
   }

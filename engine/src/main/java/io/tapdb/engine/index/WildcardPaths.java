@@ -118,7 +118,7 @@ final class WildcardPaths {
 
   private static boolean toNext(String name, FieldCursor fields) {
     while (fields.next()) {
-      if (fields.nameIs(name)) {
+      if (fields.name().equals(name)) {
         return true;
       }
     }

@@ -92,6 +92,11 @@ class IndexSpecsTest {
   }
 
   @Test
+  void aNameHasNoNul() {
+    failsWith(67, "NUL", () -> engine.createIndex("{key: {a: 1}, name: 'a\\u0000b'}"));
+  }
+
+  @Test
   void anIndexHasAtMost32Fields() {
     engine.createIndex(keyOf(32));
     assertThat(definer.names()).containsExactly("_id_", "many");
