@@ -180,7 +180,8 @@ class DeletedEntriesTest {
     for (int i = 0; store.statistics().get("filesAtLevel0") == 0 || i < 3; i++) {
       write(TABLE, 0, 10 * ROWS, true);
     }
-    try (StableSnapshot history = store.snapshot()) {
+    StableSnapshot history = store.snapshot();
+    try (history) {
       store.dropBefore(TABLE, key);
       assertThat(store.hasFilesBefore(TABLE, key)).isTrue();
       assertThat(store.hasFilesBefore(OTHER, key)).isFalse();
