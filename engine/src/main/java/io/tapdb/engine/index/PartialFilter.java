@@ -18,6 +18,7 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Implication;
 import io.tapdb.document.filter.Or;
 import io.tapdb.document.filter.PathFilter;
+import io.tapdb.engine.index.io.DeepStack;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -112,7 +113,15 @@ public final class PartialFilter {
     if (meter.mayRefuse() && !collation.isSimple()) {
       fields.forEach(name -> collation.checkMarks(document.get(name)));
     }
-    return matches(filter, document, meter.work());
+    try {
+      return matches(filter, document, meter.work());
+    } catch (TapdbException failed) {
+      if (meter.mayRefuse() || failed.code() != ErrorCode.BAD_VALUE) {
+        throw failed;
+      }
+      // a regular expression has run out of stack on a document that was accepted
+      return DeepStack.get(() -> matches(filter, document, WorkMeter.NONE));
+    }
   }
 
   private static boolean matches(Filter part, Doc document, WorkMeter work) {

@@ -14,6 +14,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.CatalogChanges;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.Writes;
+import io.tapdb.engine.index.io.DeepStack;
 import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.request.WriteError;
 import io.tapdb.engine.session.RetryableWrite;
@@ -270,6 +271,20 @@ class ManyKeysTest {
         "{key: {k: 1}, collation: {locale: 'en'}, partialFilterExpression: {s: {$gt: 'm'}}}");
     InsertResult result = engine.insert("{s: ['" + "\u0f71".repeat(3000) + "']}");
     assertThat(result.errors().getFirst().error()).hasMessageContaining("combining marks");
+  }
+
+  @Test
+  void aSecondaryAppliesWhatAPartialFilterMatchedWithMoreStack() {
+    engine.createIndex("{key: {k: 1}, partialFilterExpression: {s: {$in: [/^(a|b)*$/]}}}");
+    String document = "{_id: 1, k: 1, s: '" + "ab".repeat(25_000) + "'}";
+    assertThat(engine.insert(document).errors().getFirst().error())
+        .hasMessageContaining("recurses too deeply");
+    assertThat(DeepStack.get(() -> engine.insert(document)).errors()).isEmpty();
+
+    TestEngine follower = new TestEngine(ROOMY, Runnable::run);
+    follower.follow();
+    follower.applyAll(engine.log);
+    assertThat(follower.find("{k: 1}")).hasSize(1);
   }
 
   @Test
