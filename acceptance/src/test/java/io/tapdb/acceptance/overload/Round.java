@@ -156,12 +156,17 @@ final class Round {
       bystander.awaitWrites(2);
       if (plan.ending() != Ending.NOTHING) {
         List<Doc> running = member.operations(visit.comment());
-        if (plan.ending() == Ending.KILL_OP) {
-          running.forEach(member::kill);
-        }
+        running.stream()
+            .filter(each -> plan.ending() == Ending.KILL_OP || awaitsData(each))
+            .forEach(member::kill);
         member.awaitEnd(running);
       }
     }
+  }
+
+  /** As in MongoDB, the {@code maxTimeMS} of such a cursor ends with its first batch. */
+  private static boolean awaitsData(Doc operation) {
+    return operation.has("cursor") && operation.get("cursor").doc().get("awaitData").bool();
   }
 
   private Doc fields(Plan plan) {
