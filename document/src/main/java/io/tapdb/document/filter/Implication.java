@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.collation.Collation;
@@ -13,19 +14,14 @@ import java.util.List;
  *
  * <p>A condition on a path holds if any value there passes, and two conditions may be met by
  * different elements of an array. So each conclusion is drawn from a single condition.
+ *
+ * @param sameCollation whether the filters compare strings alike; if not, nothing follows from them
+ * @param meter counts the work, which is the product of the filters' sizes
  */
-public enum Implication {
-  /** For filters that compare strings alike. */
-  SAME_COLLATION,
-  /** For filters that do not, so that nothing follows from their strings. */
-  OTHER_COLLATION;
-
-  public static Implication between(Collation one, Collation other) {
-    return one.equals(other) ? SAME_COLLATION : OTHER_COLLATION;
-  }
-
+public record Implication(boolean sameCollation, WorkMeter meter) {
   /** Whether the conclusion certainly matches wherever the premise does. */
   public boolean holds(Filter premise, Filter conclusion) {
+    meter.pass(0);
     if (conclusion == Always.TRUE) {
       return true;
     }
@@ -46,6 +42,7 @@ public enum Implication {
   }
 
   private boolean ofLeaf(PathFilter premise, Filter conclusion) {
+    meter.pass(premise.argument().length());
     if (conclusion instanceof PathFilter leaf && !leaf.isNegated()) {
       if (leaf.operator().equals("$exists")) {
         return needs(premise, leaf.path());
@@ -53,7 +50,8 @@ public enum Implication {
       if (!leaf.path().text().equals(premise.path().text())) {
         return false;
       }
-      if ((this == SAME_COLLATION || !Collation.hasString(leaf.argument()))
+      meter.pass(leaf.argument().length());
+      if ((sameCollation || !Collation.hasString(leaf.argument()))
           && Filters.describe(leaf).sameBytes(Filters.describe(premise))) {
         return true;
       }
@@ -74,11 +72,11 @@ public enum Implication {
     if (filter instanceof PathFilter leaf
         && !leaf.isNegated()
         && leaf.path().text().equals(path.text())) {
+      meter.step();
+      meter.count(leaf.argument().length());
       Intervals intervals = leaf.intervals();
       boolean exact = intervals != null && intervals.isExact();
-      return exact && (this == SAME_COLLATION || !intervals.dependsOnCollation())
-          ? intervals
-          : null;
+      return exact && (sameCollation || !intervals.dependsOnCollation()) ? intervals : null;
     }
     return null;
   }

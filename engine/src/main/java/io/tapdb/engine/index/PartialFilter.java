@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
@@ -29,6 +30,9 @@ public final class PartialFilter {
   public static final String OPTION = "partialFilterExpression";
 
   private static final int MAX_DEPTH = 4;
+
+  /** Enough to compare two filters of a hundred conditions, in some milliseconds. */
+  private static final int MAX_PROOF_CHECKS = 300;
 
   private static final Set<String> OPERATORS =
       Set.of(
@@ -98,10 +102,19 @@ public final class PartialFilter {
     if (one.isMissing() || other.isMissing()) {
       return one.isMissing() && other.isMissing();
     }
+    if (one.sameBytes(other)) {
+      return true;
+    }
     Filter first = of(one, Collation.SIMPLE).filter;
     Filter second = of(other, Collation.SIMPLE).filter;
-    return Implication.SAME_COLLATION.holds(first, second)
-        && Implication.SAME_COLLATION.holds(second, first);
+    WorkMeter limited = new WorkMeter(Operation.UNSTOPPABLE);
+    limited.limit(MAX_PROOF_CHECKS);
+    Implication rules = new Implication(true, limited);
+    try {
+      return rules.holds(first, second) && rules.holds(second, first);
+    } catch (WouldBlock notEvident) {
+      return false;
+    }
   }
 
   public Filter filter() {

@@ -42,7 +42,8 @@ final class AccessPaths {
     implied.removeIf(
         index ->
             index.isPartial()
-                && !Implication.between(spec.collation(), index.collation())
+                && !new Implication(
+                        spec.collation().equals(index.collation()), reader.operation().meter())
                     .holds(spec.filter(), index.definition().partial().filter()));
     this.scope =
         new PlanningScope(reader.collection(), spec, predicates, implied, memoryBytes, reader);

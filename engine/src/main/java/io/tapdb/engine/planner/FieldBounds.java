@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
@@ -125,9 +126,10 @@ final class FieldBounds {
   }
 
   /** Whether every document in the index meets that condition of the query. */
-  boolean isImplied(Filter condition) {
-    Implication rules = sameCollation ? Implication.SAME_COLLATION : Implication.OTHER_COLLATION;
-    return index.isPartial() && rules.holds(index.definition().partial().filter(), condition);
+  boolean isImplied(Filter condition, WorkMeter meter) {
+    return index.isPartial()
+        && new Implication(sameCollation, meter)
+            .holds(index.definition().partial().filter(), condition);
   }
 
   /** The conditions that bound a field. */

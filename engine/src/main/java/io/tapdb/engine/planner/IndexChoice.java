@@ -156,13 +156,7 @@ final class IndexChoice {
     }
     List<Filter> left = new ArrayList<>(scope.conditions());
     WorkMeter meter = scope.reader().operation().meter();
-    left.removeIf(
-        each -> {
-          if (index.isPartial()) {
-            meter.step();
-          }
-          return proven.contains(each) || fields.isImplied(each);
-        });
+    left.removeIf(each -> proven.contains(each) || fields.isImplied(each, meter));
     return left.isEmpty() ? null : Filters.and(left);
   }
 

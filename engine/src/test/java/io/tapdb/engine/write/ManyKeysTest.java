@@ -3,6 +3,7 @@ package io.tapdb.engine.write;
 
 import static io.tapdb.document.QueryFixture.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
@@ -14,7 +15,9 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.CatalogChanges;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.Writes;
+import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.index.io.DeepStack;
+import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.request.WriteError;
 import io.tapdb.engine.session.RetryableWrite;
@@ -26,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -295,6 +299,34 @@ class ManyKeysTest {
     TestRequest request = new TestRequest();
     request.killAfter(10);
     assertThat(begin(List.of(withKeys(1, 600)), true, request).code()).isEqualTo(11601);
+  }
+
+  @Test
+  void provingThatAPartialIndexServesAQueryCanBeInterrupted() {
+    engine.createIndex("{key: {b: 1}, partialFilterExpression: " + anyAtLeast(0, 300) + "}");
+    FindRequest query = TestEngine.query(anyAtLeast(0, 300));
+    TestRequest request = new TestRequest();
+    request.killAfter(100);
+    assertThatThrownBy(() -> engine.engine().reads().find(query, false, request).close())
+        .hasMessageContaining("interrupted");
+  }
+
+  @Test
+  void onlyPartialFiltersOfAUsualSizeAreProvedEquivalent() {
+    assertThat(PartialFilter.areEquivalent(option(0, 100), option(1, 100))).isTrue();
+    assertThat(PartialFilter.areEquivalent(option(0, 3000), option(1, 3000))).isFalse();
+    assertThat(PartialFilter.areEquivalent(option(0, 3000), option(0, 3000))).isTrue();
+  }
+
+  private static Value option(int first, int count) {
+    return Value.of(Json.parse(anyAtLeast(first, count)));
+  }
+
+  /** The same conditions in an order that begins with that one. */
+  private static String anyAtLeast(int first, int count) {
+    return IntStream.range(first, first + count)
+        .mapToObj(i -> "{n: {$gte: " + (count - i % count) + "}}")
+        .collect(Collectors.joining(", ", "{$or: [", "]}"));
   }
 
   @Test
