@@ -60,13 +60,16 @@ public final class MirroredReadCommand extends Command {
         new RunningOperation(
                 outer.id(), outer.connection(), copy.requiredString("database"), read, clock)
             .charging(outer.memory());
-    inner.limitMillis(outer.millisLeft() == Long.MAX_VALUE ? 0 : Math.max(1, outer.millisLeft()));
+    inner.limitNanos(outer.nanosLeft());
+    outer.onStop(() -> inner.stop(ErrorCode.INTERRUPTED));
     mirror.processed();
     try {
       commands.find(name).command().run(Invocation.withoutReply(inner));
     } catch (TapdbException failed) {
       // the client got the error from the primary; the other reads still warm the caches
-      return;
+      if (outer.isStopped()) {
+        outer.checkForInterrupt();
+      }
     }
   }
 }
