@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -59,7 +60,8 @@ class GeneratedOverloadsTest {
           "_replSetCheckpoint",
           "_replSetHasEntries");
 
-  @TempDir private Path directory;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
 
   private final Map<Integer, Integer> visitsByCode = new TreeMap<>();
   private TestCluster set;
@@ -134,6 +136,7 @@ class GeneratedOverloadsTest {
       assertThat(bytes(directory.toFile())).as("bytes on disk").isLessThan(MAX_DISK_BYTES);
     } catch (RuntimeException | AssertionError failure) {
       StringBuilder report = new StringBuilder("failed with -Dseed=" + seed + ": " + failure);
+      report.append("\nthe members' logs and data are kept in ").append(directory);
       members.forEach(member -> report.append('\n').append(member.condition()));
       throw new AssertionError(report.append('\n').append(round).toString(), failure);
     }
