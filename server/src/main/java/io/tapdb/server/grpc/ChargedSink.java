@@ -59,10 +59,31 @@ abstract class ChargedSink implements ReplySink {
 
   private void take(Doc reply, boolean inAnyCase) {
     ended(reply);
-    long room = call.caller().memory().reserveReply(factor() * reply.length(), inAnyCase);
+    ConnectionMemory memory = call.caller().memory();
+    long room = memory.reserveReply(factor() * reply.length(), inAnyCase);
     if (room == ConnectionMemory.NO_ROOM) {
       send(DroppedReply.replace(reply, context.dispatcher(), call.connection()), 0);
-    } else if (json && reply.length() > WouldBlock.SHORT_BYTES) {
+    } else if (inAnyCase && room > 0) {
+      // These come in bursts, and get room by having sockets closed. A socket keeps its buffers
+      // until its event loop has closed it, so the reply is copied only after that.
+      memory.soon(() -> sendIfOpen(reply, room));
+    } else {
+      encodeAndSend(reply, room);
+    }
+  }
+
+  private void sendIfOpen(Doc reply, long room) {
+    ConnectionMemory memory = call.caller().memory();
+    if (memory.isOpen()) {
+      encodeAndSend(reply, room);
+    } else {
+      memory.releaseReply(room);
+      DroppedReply.killCursor(reply, context.dispatcher(), call.connection());
+    }
+  }
+
+  private void encodeAndSend(Doc reply, long room) {
+    if (json && reply.length() > WouldBlock.SHORT_BYTES) {
       context.workers().execute(() -> send(reply, room));
     } else {
       send(reply, room);

@@ -148,7 +148,7 @@ public final class ConnectionMemory {
     }
     // the next reply has to see this one as a backlog
     synchronized (this) {
-      if (closed || evicted || !account.tryChargeReply(this, room)) {
+      if (!isOpen() || !account.tryChargeReply(this, room)) {
         noteRefusal(room);
         return NO_ROOM;
       }
@@ -191,9 +191,7 @@ public final class ConnectionMemory {
   private boolean fits(long bytes) {
     return bytes <= SHORT_REPLY_BYTES
         || ofMember
-        || (!closed
-            && !evicted
-            && account.makeRoomForReply(this, Math.min(bytes, account.maxMessageBytes())));
+        || (isOpen() && account.makeRoomForReply(this, Math.min(bytes, account.maxMessageBytes())));
   }
 
   /** Gives that memory back, after the event loop has metered what was written so far. */
@@ -299,6 +297,11 @@ public final class ConnectionMemory {
   /** Whether the socket is closed, or about to be, because others need its memory. */
   public boolean isEvicted() {
     return evicted;
+  }
+
+  /** Whether a reply can still reach the client. */
+  public boolean isOpen() {
+    return !closed && !evicted;
   }
 
   /** Runs a task on the event loop, after those that wait there. */

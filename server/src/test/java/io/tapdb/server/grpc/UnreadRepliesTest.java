@@ -185,6 +185,21 @@ class UnreadRepliesTest {
   }
 
   @Test
+  void aBurstOfAcknowledgementsIsNotCopiedForASocketThatIsClosedForIt() {
+    running.clear();
+    client.caller().memory().open();
+    TapDbService service = new TapDbService(context, () -> client);
+    FakeCall<RunReply> replies = new FakeCall<>();
+    for (int i = 0; i < 100; i++) {
+      service.run(RawClient.request("test", SMALL.toByteArray()), replies);
+    }
+    running.forEach(sink -> sink.replyInAnyCase(LARGE));
+    assertThat(client.caller().memory().isEvicted()).isTrue();
+    assertThat(held()).isZero();
+    assertThat(replies.sent).isEmpty();
+  }
+
+  @Test
   void otherClientsCostNeitherAReaderItsRepliesNorAnybodyAnAcknowledgement() {
     Caller other = account.callerAt(new EmbeddedChannel());
     other.memory().reserveReply((long) FITTING * LARGE.length(), true);
@@ -193,6 +208,7 @@ class UnreadRepliesTest {
     for (int i = 0; i < FITTING; i++) {
       running.remove().replyInAnyCase(LARGE);
     }
+    socket.runPendingTasks();
     answerAll(SMALL);
 
     assertThat(sent(LARGE)).isEqualTo(1 + FITTING);
