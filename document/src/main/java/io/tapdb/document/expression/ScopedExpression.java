@@ -11,9 +11,11 @@ abstract class ScopedExpression implements Expression {
   @Override
   public final Value evaluate(Doc root, Variables variables) {
     long before = variables.enter();
+    int bound = variables.bound();
     try {
       return variables.keepOnly(compute(root, variables), before);
     } finally {
+      variables.unbind(bound);
       variables.leave();
     }
   }

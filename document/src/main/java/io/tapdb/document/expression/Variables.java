@@ -24,6 +24,10 @@ public final class Variables {
   private final WorkMeter meter;
   private final RandomGenerator random;
   private Value[] slots = {};
+
+  /** The slots from this one on are empty. */
+  private int bound;
+
   private ArrayElementCache elements;
 
   /**
@@ -62,6 +66,19 @@ public final class Variables {
       slots = Arrays.copyOf(slots, Math.max(4, slot * 2));
     }
     slots[slot] = value;
+    bound = Math.max(bound, slot + 1);
+  }
+
+  /** The number of slots in use, for {@link #unbind}. */
+  int bound() {
+    return bound;
+  }
+
+  /** Empties the later slots, whose values are no longer counted and must not be kept alive. */
+  void unbind(int kept) {
+    while (bound > kept) {
+      slots[--bound] = null;
+    }
   }
 
   /**
@@ -150,8 +167,6 @@ public final class Variables {
     if (--scopes == 0) {
       holdOnly(0);
       claim = null;
-      // variables may refer to large values, and a stage keeps them from row to row
-      Arrays.fill(slots, null);
       elements = null;
     }
   }

@@ -1,14 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import static io.tapdb.document.QueryFixture.context;
+import static io.tapdb.document.QueryFixture.doc;
+import static io.tapdb.document.QueryFixture.value;
 import static io.tapdb.document.expression.ExpressionFixture.fails;
 import static io.tapdb.document.expression.ExpressionFixture.gives;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.Operation;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ArrayOperatorsTest {
   private static final String DOCUMENT =
       "{a: [3, 1, 2], e: [], d: [{x: 2, y: 'b'}, {x: 1, y: 'c'}, {y: 'a'}], n: null, i: 5}";
+
+  @Test
+  void variablesLetGoOfTheirValuesAtTheEndOfTheirScope() {
+    for (String inner :
+        List.of(
+            "{$reduce: {input: '$a', initialValue: 0, in: '$$value'}}",
+            "{$map: {input: '$a', in: '$$this'}}",
+            "{$filter: {input: '$a', cond: '$$this'}}",
+            "{$let: {vars: {x: '$a'}, in: '$$x'}}")) {
+      Variables variables = new Variables(Operation.UNSTOPPABLE);
+      // as within an expression that goes on
+      variables.enter();
+      ExpressionParser.parse(value(inner), context()).evaluate(doc(DOCUMENT), variables);
+      assertThat(variables.get(0)).as(inner).isNull();
+      assertThat(variables.get(1)).as(inner).isNull();
+    }
+  }
 
   @Test
   void elementsAreFound() {
