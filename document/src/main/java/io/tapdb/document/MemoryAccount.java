@@ -11,11 +11,15 @@ import java.util.concurrent.atomic.AtomicLong;
  * them through a {@link Reservation}. Thread-safe.
  */
 public final class MemoryAccount {
+  /** A holder of so much is a large one. */
+  private static final long LARGE_BYTES = 1 << 20;
+
   private final String name;
   private final MemoryAccount parent;
   private final long limit;
   private final List<MemoryAccount> children = new CopyOnWriteArrayList<>();
   private final AtomicLong used = new AtomicLong();
+  private volatile boolean tight;
 
   private MemoryAccount(String name, MemoryAccount parent, long limit) {
     this.name = name;
@@ -52,6 +56,19 @@ public final class MemoryAccount {
     return used.get();
   }
 
+  /** Sets whether large holders get only half of the limit. They keep what they have. */
+  public void tighten(boolean halved) {
+    tight = halved;
+  }
+
+  public boolean isTight() {
+    return tight;
+  }
+
+  private long limitFor(long holderBytes) {
+    return tight && holderBytes >= LARGE_BYTES ? limit / 2 : limit;
+  }
+
   public List<MemoryAccount> children() {
     return List.copyOf(children);
   }
@@ -59,12 +76,13 @@ public final class MemoryAccount {
   /**
    * Adds bytes here and above, or nowhere.
    *
+   * @param holderBytes all that their holder would then have
    * @param end the first account above that is left out; null for none
    * @return the account that has no room; null if all have
    */
-  MemoryAccount tryAdd(long bytes, MemoryAccount end) {
+  MemoryAccount tryAdd(long bytes, long holderBytes, MemoryAccount end) {
     for (MemoryAccount each = this; each != end; each = each.parent) {
-      if (!each.tryAddHere(bytes)) {
+      if (!each.tryAddHere(bytes, each.limitFor(holderBytes))) {
         add(-bytes, each);
         return each;
       }
@@ -77,11 +95,11 @@ public final class MemoryAccount {
     return bytes <= limit - limit / 3 - used() && (parent == null || parent.hasToSpare(bytes));
   }
 
-  private boolean tryAddHere(long bytes) {
+  private boolean tryAddHere(long bytes, long most) {
     long before;
     do {
       before = used.get();
-      if (bytes > limit - before) {
+      if (bytes > most - before) {
         return false;
       }
     } while (!used.compareAndSet(before, before + bytes));
@@ -120,6 +138,7 @@ public final class MemoryAccount {
             + used()
             + " of their limit of "
             + limit
-            + " bytes; ask for less at a time, or start the node with a larger --memoryMB");
+            + (tight ? " bytes, which is halved because the heap is short" : " bytes")
+            + "; ask for less at a time, or start the node with a larger --memoryMB");
   }
 }

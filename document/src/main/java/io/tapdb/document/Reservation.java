@@ -88,7 +88,7 @@ public final class Reservation implements AutoCloseable {
   public synchronized void moveTo(MemoryAccount other, String purpose) {
     if (account != null) {
       MemoryAccount common = account.commonWith(other);
-      MemoryAccount full = other.tryAdd(bytes, common);
+      MemoryAccount full = other.tryAdd(bytes, bytes, common);
       if (full != null) {
         throw full.refusal(purpose, bytes);
       }
@@ -116,7 +116,7 @@ public final class Reservation implements AutoCloseable {
       if (account == null) {
         return null;
       }
-      MemoryAccount full = account.tryAdd(more, null);
+      MemoryAccount full = account.tryAdd(more, bytes + more, null);
       if (full == null) {
         bytes = bytes + more;
       }

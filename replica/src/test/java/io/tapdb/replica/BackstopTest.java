@@ -91,6 +91,26 @@ class BackstopTest {
   }
 
   @Test
+  void aHeapThatIsThreeQuartersFullHalvesTheRoomOfLargeOperationsForAWhile() {
+    long half = operations.memory().operations().limit() / 2;
+    RunningOperation large = running(half, 0);
+    live = 760 * MB;
+    backstop.collected(live, false);
+    assertThat(large.memory().tryGrow(MB)).as("after a collection that leaves garbage").isTrue();
+
+    backstop.collected(live, true);
+    assertThatThrownBy(() -> large.memory().grow(1, "a test")).hasMessageContaining("halved");
+    assertThat(running(0, 0).memory().tryGrow(1000)).as("a small one").isTrue();
+    assertThat(large.isStopped()).isFalse();
+    assertThat(backstop.wantsSamples()).isTrue();
+
+    node.threads().advance(5001);
+    backstop.sample();
+    assertThat(large.memory().tryGrow(MB)).isTrue();
+    assertThat(backstop.wantsSamples()).isFalse();
+  }
+
+  @Test
   void anOperationThatDoesNotEndIsWaitedForOnlySoLong() {
     running(0, 300 * MB);
     RunningOperation next = running(0, 200 * MB);

@@ -2,6 +2,7 @@
 package io.tapdb.replica.node;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.Heap;
 import io.tapdb.replica.port.NodeLog;
@@ -14,7 +15,9 @@ import java.util.List;
 /**
  * Saves the node from memory that was not charged to an account. While {@link HeapPressure} finds
  * the heap nearly full, it refuses new work and ends the operations and cursors that hold or have
- * allocated most. One thread calls it, and not a worker, because all of those may be busy.
+ * allocated most. Before that, it tightens the account of operations: in a heap that is three
+ * quarters full, many large allocations each cause a full collection, and no heartbeat is answered
+ * in between. One thread calls it, and not a worker, because all of those may be busy.
  */
 public final class Backstop {
   /** How often {@link #sample} is called while {@link #wantsSamples}. */
@@ -24,6 +27,7 @@ public final class Backstop {
   private static final int LOG_ENDED = 7310711;
   private static final int LOG_SERVING = 7310712;
   private static final long PATIENCE_NANOS = 1_000_000_000;
+  private static final long TIGHT_NANOS = 5_000_000_000L;
 
   /** Ending a smaller holder would hurt its client and help nobody. */
   private static final long MIN_BYTES = 64 << 10;
@@ -39,6 +43,7 @@ public final class Backstop {
   private final List<RunningOperation> ending = new ArrayList<>();
 
   private long patientUntil;
+  private long tightUntil;
 
   /** Holders ended in this shortage; 0 while there is none. */
   private int ended;
@@ -57,15 +62,30 @@ public final class Backstop {
    * @param full whether it covered the whole heap
    */
   public void collected(long usedBytes, boolean full) {
-    act(pressure.collected(usedBytes, full));
+    act(pressure.collected(full ? noteLive(usedBytes) : usedBytes, full));
+  }
+
+  private long noteLive(long bytes) {
+    if (bytes >= heap.maxBytes() / 4 * 3) {
+      account().tighten(true);
+      tightUntil = node.clock().nanos() + TIGHT_NANOS;
+    }
+    return bytes;
+  }
+
+  private MemoryAccount account() {
+    return node.operations().memory().operations();
   }
 
   public boolean wantsSamples() {
-    return pressure.wantsSamples();
+    return pressure.wantsSamples() || account().isTight();
   }
 
   /** Looks at the heap between two collections. */
   public void sample() {
+    if (node.clock().nanos() - tightUntil > 0) {
+      account().tighten(false);
+    }
     ending.removeIf(RunningOperation::hasEnded);
     boolean settled = ending.isEmpty() || node.clock().nanos() - patientUntil > 0;
     act(pressure.sampled(heap.usedBytes(), settled));
@@ -74,7 +94,7 @@ public final class Backstop {
   private void act(HeapPressure.Action action) {
     switch (action) {
       case NOTHING -> {}
-      case COLLECT -> act(pressure.verified(heap.collect()));
+      case COLLECT -> act(pressure.verified(noteLive(heap.collect())));
       case RELIEVE -> relieve();
       case SERVE -> serve();
     }
