@@ -2,7 +2,9 @@
 package io.tapdb.document;
 
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.io.SideCall;
 import java.util.Comparator;
+import java.util.function.Supplier;
 
 /**
  * Adds up the work of an operation, and checks for interruption after about every millisecond of
@@ -21,6 +23,9 @@ public final class WorkMeter {
 
   private static final int STEP = BETWEEN_CHECKS / 128;
   private static final int START_OF_PASS = 32;
+
+  /** Beside this much work, a thread costs next to nothing. */
+  private static final int LONG_CALL = 8 * BETWEEN_CHECKS;
 
   /** A pass skips or copies most bytes in bulk. */
   private static final int BYTES_PER_UNIT = 4;
@@ -74,6 +79,28 @@ public final class WorkMeter {
   /** Checks at once, as after work that may take milliseconds. */
   public void checkNow() {
     count(BETWEEN_CHECKS);
+  }
+
+  /** Whether {@link #call} takes a thread for this much work. */
+  public boolean isLong(long estimate) {
+    return operation != null && estimate >= LONG_CALL;
+  }
+
+  /**
+   * Makes a call of a library that cannot be interrupted. A long one runs as a {@link SideCall}, so
+   * it must not change what the operation goes on to use after a failure.
+   *
+   * @param estimate its work, in the unit of {@link #count}
+   */
+  public <T> T call(long estimate, Supplier<T> call) {
+    if (!isLong(estimate)) {
+      return call.get();
+    }
+    // an operation that is allowed only a few checks gives up before the call
+    for (long left = estimate; left > 0; left -= BETWEEN_CHECKS) {
+      checkNow();
+    }
+    return SideCall.run(call, operation::checkForInterrupt);
   }
 
   /** The same order, with each comparison counted. */

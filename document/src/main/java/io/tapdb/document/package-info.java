@@ -7,6 +7,7 @@
  * <p>The packages, from the bottom up:
  *
  * <ul>
+ *   <li>{@code io}: a thread for a long call of a library
  *   <li>{@code bson}: values and documents read in place, their order, keys of indexes
  *   <li>{@code collation}: the order of strings in a language
  *   <li>{@code geo}, {@code text}: shapes and distances; words, their stems and scores

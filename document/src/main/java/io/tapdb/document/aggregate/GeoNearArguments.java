@@ -148,7 +148,7 @@ final class GeoNearArguments {
   /** A search that any geospatial index can begin, in place of one that is invalid. */
   NearFilter anywhere() {
     Value origin = DocWriter.array().add(Value.of(0)).add(Value.of(0)).buildArray();
-    return new NearFilter(key, NearQuery.around(origin, true, 0, 0), Doc.EMPTY);
+    return new NearFilter(key, NearQuery.around(origin, true, 0, 0), Doc.EMPTY, operation.meter());
   }
 
   private NearFilter around(Value point, double min, double max) {
@@ -158,7 +158,8 @@ final class GeoNearArguments {
             .put("$minDistance", minDistance == null ? Value.MISSING : Value.of(min))
             .put("$maxDistance", maxDistance == null ? Value.MISSING : Value.of(max))
             .build();
-    return new NearFilter(key, NearQuery.around(point, spherical, min, max), shown);
+    return new NearFilter(
+        key, NearQuery.around(point, spherical, min, max), shown, operation.meter());
   }
 
   private Value evaluate(Expression constant) {

@@ -3,6 +3,7 @@ package io.tapdb.document.collation;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -24,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Collation implements Comparator<Value> {
   /** Compares strings by their UTF-8 bytes. */
   public static final Collation SIMPLE =
-      new Collation(new DocWriter().put("locale", CollationOptions.SIMPLE).build(), null, null);
+      new Collation(new DocWriter().put("locale", CollationOptions.SIMPLE).build(), null);
 
   /**
    * The version of ICU whose sort keys are stored in indexes. It is recorded with every stored
@@ -42,13 +43,9 @@ public final class Collation implements Comparator<Value> {
   private final Doc spec;
   private final IcuOrder strings;
 
-  /** Null in a collation that is one for stored documents itself. */
-  private final Collation forStored;
-
-  private Collation(Doc spec, IcuOrder strings, Collation forStored) {
+  private Collation(Doc spec, IcuOrder strings) {
     this.spec = spec;
     this.strings = strings;
-    this.forStored = forStored;
   }
 
   /** The collation in stored options or a stored index specification. */
@@ -100,8 +97,7 @@ public final class Collation implements Comparator<Value> {
 
   private static Collation create(CollationOptions given) {
     IcuOrder order = new IcuOrder(given);
-    Doc spec = order.options().describe();
-    return new Collation(spec, order, new Collation(spec, new IcuOrder(order), null));
+    return new Collation(order.options().describe(), order);
   }
 
   /**
@@ -109,7 +105,12 @@ public final class Collation implements Comparator<Value> {
    * that have been accepted: they must stay deletable, and every member has to apply them.
    */
   public Collation forStored() {
-    return forStored == null ? this : forStored;
+    return isSimple() ? this : new Collation(spec, strings.withoutLimit());
+  }
+
+  /** An equal collation for one operation, which can be interrupted at a long string. */
+  public Collation metered(WorkMeter meter) {
+    return isSimple() ? this : new Collation(spec, strings.metered(meter));
   }
 
   /** Throws if a value has more combining marks than a collation takes from new documents. */

@@ -8,6 +8,7 @@ import com.ibm.icu.text.RuleBasedCollator;
 import com.ibm.icu.util.ULocale;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
@@ -46,12 +47,15 @@ final class IcuOrder implements Comparator<Value> {
   /** ICU holds all elements of a string at once, and one character can expand to 18 of them. */
   private static final int MAX_ELEMENTS = 2_000_000;
 
+  private static final int WORK_PER_BYTE = 32;
+
   private final RuleBasedCollator original;
   private final CollationOptions options;
   private final boolean limitsMarks;
+  private final WorkMeter meter;
 
   /** A shared collator would make threads wait for its lock, so each use takes a copy from here. */
-  private final Queue<RuleBasedCollator> idle = new ConcurrentLinkedQueue<>();
+  private final Queue<RuleBasedCollator> idle;
 
   IcuOrder(CollationOptions given) {
     original = collatorOf(given.locale());
@@ -60,13 +64,25 @@ final class IcuOrder implements Comparator<Value> {
     checkCombination();
     original.freeze();
     limitsMarks = true;
+    meter = WorkMeter.NONE;
+    idle = new ConcurrentLinkedQueue<>();
+  }
+
+  private IcuOrder(IcuOrder same, boolean limitsMarks, WorkMeter meter) {
+    this.original = same.original;
+    this.options = same.options;
+    this.idle = same.idle;
+    this.limitsMarks = limitsMarks;
+    this.meter = meter;
   }
 
   /** The same order without the limit of {@link MarkRuns}. */
-  IcuOrder(IcuOrder limited) {
-    original = limited.original;
-    options = limited.options;
-    limitsMarks = false;
+  IcuOrder withoutLimit() {
+    return new IcuOrder(this, false, meter);
+  }
+
+  IcuOrder metered(WorkMeter other) {
+    return new IcuOrder(this, limitsMarks, other);
   }
 
   private static RuleBasedCollator collatorOf(String locale) {
@@ -166,6 +182,10 @@ final class IcuOrder implements Comparator<Value> {
 
   /** The sort key of a string, as a string of bytes that are not UTF-8. */
   Value sortKey(Value string) {
+    return meter.call((long) WORK_PER_BYTE * string.length(), () -> computeKey(string));
+  }
+
+  private Value computeKey(Value string) {
     if (limitsMarks && string.length() > MarkRuns.SAFE_BYTES) {
       MarkRuns.check(string.string());
     }

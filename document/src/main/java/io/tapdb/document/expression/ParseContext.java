@@ -41,7 +41,8 @@ public record ParseContext(
   public ParseContext withCollation(Collation other) {
     return other.equals(collation)
         ? this
-        : new ParseContext(operation, nowMillis, random, variables, other, cost);
+        : new ParseContext(
+            operation, nowMillis, random, variables, other.metered(operation.meter()), cost);
   }
 
   /** The same context with a cost of its own, for what is parsed again for each row. */

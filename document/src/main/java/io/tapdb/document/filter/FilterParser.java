@@ -125,7 +125,7 @@ final class FilterParser {
   private Filter atPath(String name, Value value) {
     FieldPath path = path(name);
     if (isOperators(value)) {
-      Filter near = inElement ? null : NearFilter.parse(path, value.doc());
+      Filter near = inElement ? null : NearFilter.parse(path, value.doc(), meter());
       return near == null ? atPath(path, operators(value.doc())) : near;
     }
     if (value.type() == BsonTypes.REGEX) {

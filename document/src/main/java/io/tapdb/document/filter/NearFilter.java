@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -20,15 +21,17 @@ import java.util.Set;
  *     filter is only ever answered by a plan
  * @param operators the condition as it was written
  */
-public record NearFilter(FieldPath path, NearQuery query, Doc operators) implements Filter {
+public record NearFilter(FieldPath path, NearQuery query, Doc operators, WorkMeter meter)
+    implements Filter {
   static final Set<String> NAMES = Set.of("$near", "$nearSphere", "$geoNear");
 
   /** Parses a document of operators; null if none of them asks for the nearest. */
-  static NearFilter parse(FieldPath path, Doc operators) {
+  static NearFilter parse(FieldPath path, Doc operators, WorkMeter meter) {
     FieldCursor field = operators.fields();
     while (field.next()) {
       if (field.nameIs("$near") || field.nameIs("$nearSphere") || field.nameIs("$geoNear")) {
-        return new NearFilter(path, query(field.name(), field.value(), operators), operators);
+        return new NearFilter(
+            path, query(field.name(), field.value(), operators), operators, meter);
       }
     }
     return null;
@@ -87,7 +90,7 @@ public record NearFilter(FieldPath path, NearQuery query, Doc operators) impleme
     if (path == null) {
       throw SearchFilters.nearNotAllowed();
     }
-    return query.nearest(Locations.at(path, document)) != null;
+    return query.nearest(Locations.at(path, document, meter), meter) != null;
   }
 
   @Override

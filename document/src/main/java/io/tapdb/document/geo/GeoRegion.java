@@ -71,10 +71,10 @@ public abstract sealed class GeoRegion permits PlaneRegion, SphereCircle, Sphere
   /** Whether the value is a valid shape that meets the condition. */
   public final boolean matches(Value value, WorkMeter meter) {
     Geometry shape = Geometry.storedOrNull(value, meter);
-    return shape != null && matches(shape);
+    return shape != null && matches(shape, meter);
   }
 
-  abstract boolean matches(Geometry shape);
+  abstract boolean matches(Geometry shape, WorkMeter meter);
 
   /** Ranges in which every matching shape has a key; null if the grid cannot tell. */
   public abstract List<KeySpan> cover(Grid grid);

@@ -17,7 +17,9 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +38,9 @@ public final class Geometry {
   private final List<S2Polyline> lines;
   private final List<S2Polygon> polygons;
 
+  /** Of a call that looks at each vertex. */
+  private final long work;
+
   /** Built when it is first needed; races build equal ones. */
   private volatile S2ShapeIndex index;
 
@@ -45,6 +50,22 @@ public final class Geometry {
     this.points = points;
     this.lines = lines;
     this.polygons = polygons;
+    long all = (long) WORK_PER_POINT * points.size();
+    for (S2Polyline line : lines) {
+      all += work(line);
+    }
+    for (S2Polygon polygon : polygons) {
+      all += work(polygon);
+    }
+    this.work = all;
+  }
+
+  private static long work(S2Polyline line) {
+    return (long) WORK_PER_POINT * line.numVertices();
+  }
+
+  private static long work(S2Polygon polygon) {
+    return (long) WORK_PER_POINT * polygon.getNumVertices();
   }
 
   static Geometry of(Position position) {
@@ -57,11 +78,7 @@ public final class Geometry {
    *
    * @throws TapdbException with the reason if the value is neither
    */
-  static Geometry stored(Value value) {
-    return stored(value, WorkMeter.NONE);
-  }
-
-  private static Geometry stored(Value value, WorkMeter meter) {
+  static Geometry stored(Value value, WorkMeter meter) {
     if (!value.isDocument() && !value.isArray()) {
       throw GeoJson.invalid("geo element must be an array or object: " + value);
     }
@@ -71,10 +88,6 @@ public final class Geometry {
   }
 
   /** Like {@link #stored}, but null if the value is not a valid shape. */
-  static Geometry storedOrNull(Value value) {
-    return storedOrNull(value, WorkMeter.NONE);
-  }
-
   static Geometry storedOrNull(Value value, WorkMeter meter) {
     try {
       return value.isDocument() || value.isArray() ? stored(value, meter) : null;
@@ -105,43 +118,82 @@ public final class Geometry {
   }
 
   /** The shape for tests against cells, which err only towards touching; not thread-safe. */
-  S2Region region() {
-    return new S2ShapeIndexRegion(index());
+  S2Region region(WorkMeter meter) {
+    return new S2ShapeIndexRegion(index(meter));
   }
 
-  /** A polygon's own index will not do, as it has each hole as an area. */
-  private S2ShapeIndex index() {
-
+  private S2ShapeIndex index(WorkMeter meter) {
     S2ShapeIndex built = index;
     if (built == null) {
-      built = new S2ShapeIndex();
-      if (!points.isEmpty()) {
-        built.add(S2Point.Shape.fromList(points));
-      }
-      lines.forEach(built::add);
-      for (S2Polygon polygon : polygons) {
-        built.add(polygon.shape());
-      }
+      built = meter.call(work, this::buildIndex);
       index = built;
     }
     return built;
   }
 
+  /** A polygon's own index will not do, as it has each hole as an area. */
+  private S2ShapeIndex buildIndex() {
+    S2ShapeIndex built = new S2ShapeIndex();
+    if (!points.isEmpty()) {
+      built.add(S2Point.Shape.fromList(points));
+    }
+    lines.forEach(built::add);
+    for (S2Polygon polygon : polygons) {
+      built.add(polygon.shape());
+    }
+    return complete(built);
+  }
+
+  /** S2 builds an index when it is first read. */
+  private static S2ShapeIndex complete(S2ShapeIndex index) {
+    var unused = index.iterator();
+    return index;
+  }
+
   /** Whether the point's smallest cell, about a centimetre wide, touches this shape. */
-  private boolean touches(S2Point point) {
+  private boolean touches(S2Point point, WorkMeter meter) {
     S2CellId leaf = S2CellId.fromPoint(point);
-    return position == null ? region().mayIntersect(new S2Cell(leaf)) : leaf.equals(leaf());
+    return position == null ? region(meter).mayIntersect(new S2Cell(leaf)) : leaf.equals(leaf());
   }
 
   /** Whether both have a point in common. */
   boolean intersects(Geometry other, WorkMeter meter) {
-    return any(other.points, this::touches, meter)
-        || any(points, other::touches, meter)
+    Predicate<S2Polygon> polygonMeets =
+        theirs ->
+            any(polygons, ours -> test(ours, theirs, () -> theirs.intersects(ours), meter), meter);
+    return any(other.points, point -> touches(point, meter), meter)
+        || any(points, point -> other.touches(point, meter), meter)
         || (!lines.isEmpty()
             && (any(other.lines, line -> isCrossedBy(line, meter), meter)
                 || any(lines, line -> other.overlaps(line, meter), meter)))
-        || any(other.polygons, polygon -> any(polygons, polygon::intersects, meter), meter)
+        || any(other.polygons, polygonMeets, meter)
         || any(other.lines, line -> overlaps(line, meter), meter);
+  }
+
+  /** With their indexes, the work follows from the smaller polygon and from the pairs of rings. */
+  private static boolean test(
+      S2Polygon one, S2Polygon other, Supplier<Boolean> relation, WorkMeter meter) {
+    prepare(one, meter);
+    prepare(other, meter);
+    long pairs = (long) one.numLoops() * other.numLoops();
+    return meter.call(Math.min(work(one), work(other)) + WORK_PER_POINT * pairs, relation);
+  }
+
+  /** Whether the clipping of a line by a polygon leaves nothing. */
+  private static boolean leavesNothing(
+      S2Polygon polygon,
+      S2Polyline line,
+      Function<S2Polyline, List<S2Polyline>> clip,
+      WorkMeter meter) {
+    prepare(polygon, meter);
+    return meter.call(work(line), () -> clip.apply(line)).isEmpty();
+  }
+
+  /** Builds the index of a large polygon, which any test would do on its way. */
+  private static void prepare(S2Polygon polygon, WorkMeter meter) {
+    if (meter.isLong(work(polygon)) && !polygon.index().isFresh()) {
+      meter.call(work(polygon), () -> complete(polygon.index()));
+    }
   }
 
   /** Tests the parts one by one, since a call of S2 cannot be interrupted. */
@@ -157,7 +209,7 @@ public final class Geometry {
 
   /** Asks the index, since comparing all pairs of edges takes minutes for long lines. */
   private boolean isCrossedBy(S2Polyline line, WorkMeter meter) {
-    S2EdgeQuery edges = new S2EdgeQuery(index());
+    S2EdgeQuery edges = new S2EdgeQuery(index(meter));
     for (int i = 1; i < line.numVertices(); i++) {
       meter.step();
       for (S2EdgeQuery.Edges crossed :
@@ -171,22 +223,35 @@ public final class Geometry {
   }
 
   private boolean overlaps(S2Polyline line, WorkMeter meter) {
-    return any(polygons, polygon -> !polygon.intersectWithPolyline(line).isEmpty(), meter);
+    return any(
+        polygons,
+        polygon -> !leavesNothing(polygon, line, polygon::intersectWithPolyline, meter),
+        meter);
   }
 
   /** Whether each part of the other shape lies in one part of this one. */
   boolean contains(Geometry other, WorkMeter meter) {
     Predicate<S2Polyline> lineLeaves =
-        line -> !any(polygons, polygon -> polygon.subtractFromPolyline(line).isEmpty(), meter);
+        line ->
+            !any(
+                polygons,
+                polygon -> leavesNothing(polygon, line, polygon::subtractFromPolyline, meter),
+                meter);
     Predicate<S2Polygon> polygonLeaves =
-        inner -> !any(polygons, polygon -> polygon.contains(inner), meter);
-    return !any(other.points, point -> !touches(point), meter)
+        inner ->
+            !any(polygons, outer -> test(outer, inner, () -> outer.contains(inner), meter), meter);
+    return !any(other.points, point -> !touches(point, meter), meter)
         && !any(other.lines, lineLeaves, meter)
         && !any(other.polygons, polygonLeaves, meter);
   }
 
   /** The angle in radians to the nearest point of this shape. */
-  double angleTo(S2Point origin) {
+  double angleTo(S2Point origin, WorkMeter meter) {
+    meter.count(work);
+    return meter.call(work, () -> angleTo(origin));
+  }
+
+  private double angleTo(S2Point origin) {
     double least = Double.POSITIVE_INFINITY;
     for (S2Point point : points) {
       least = Math.min(least, origin.angle(point));
@@ -207,7 +272,11 @@ public final class Geometry {
   }
 
   /** Whether no point of this shape is further from the centre than this angle in radians. */
-  boolean isWithin(S2Point centre, double radius) {
+  boolean isWithin(S2Point centre, double radius, WorkMeter meter) {
+    return meter.call(work, () -> isWithin(centre, radius));
+  }
+
+  private boolean isWithin(S2Point centre, double radius) {
     if (position != null) {
       return centre.angle(points.getFirst()) <= radius;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.geo;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -16,7 +17,7 @@ public sealed interface Grid permits PlaneGrid, SphereGrid {
    * @return whether one of the cells is not of the smallest size
    * @throws TapdbException if the value cannot be indexed
    */
-  boolean addKeys(Value shape, LongConsumer keys);
+  boolean addKeys(Value shape, LongConsumer keys, WorkMeter meter);
 
   /** The largest cells, which together are all of the space. */
   List<Cell> roots();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.geo;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
@@ -11,23 +12,26 @@ import java.util.List;
 /** Finds the values at a path that are meant as shapes. */
 public final class Locations {
   private final FieldPath path;
+  private final WorkMeter meter;
   private final List<Value> found = new ArrayList<>(1);
 
-  private Locations(FieldPath path) {
+  private Locations(FieldPath path, WorkMeter meter) {
     this.path = path;
+    this.meter = meter;
   }
 
   /**
    * The values at the path that are not null, through arrays; an array at the end is a list of
    * shapes unless it begins with a number. They include every shape that a filter can match there.
    */
-  public static List<Value> at(FieldPath path, Doc document) {
-    Locations locations = new Locations(path);
+  public static List<Value> at(FieldPath path, Doc document, WorkMeter meter) {
+    Locations locations = new Locations(path, meter);
     locations.follow(Value.of(document), 0);
     return locations.found;
   }
 
   private void follow(Value value, int part) {
+    meter.pass(value.length());
     if (part == path.size()) {
       collect(value);
     } else if (value.isDocument()) {
@@ -57,7 +61,7 @@ public final class Locations {
       if (i == 0 && element.value().isNumber()) {
         pair = true;
         add(value);
-      } else if (!pair || Geometry.storedOrNull(element.value()) != null) {
+      } else if (!pair || Geometry.storedOrNull(element.value(), meter) != null) {
         add(element.value());
       }
     }

@@ -2,6 +2,7 @@
 package io.tapdb.document.geo;
 
 import com.google.common.geometry.S2Point;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -66,11 +67,11 @@ public final class NearQuery {
   }
 
   /** The nearest valid shape among the values, or null if there is none or it is out of range. */
-  public Nearest nearest(List<Value> shapes) {
+  public Nearest nearest(List<Value> shapes, WorkMeter meter) {
     Nearest best = null;
     for (Value shape : shapes) {
-      Geometry geometry = Geometry.storedOrNull(shape);
-      double distance = geometry == null ? Double.NaN : distance(geometry);
+      Geometry geometry = Geometry.storedOrNull(shape, meter);
+      double distance = geometry == null ? Double.NaN : distance(geometry, meter);
       if (!Double.isNaN(distance) && (best == null || distance < best.distance())) {
         best = new Nearest(shape, distance);
       }
@@ -78,9 +79,9 @@ public final class NearQuery {
     return best != null && best.distance() >= min && best.distance() <= max ? best : null;
   }
 
-  private double distance(Geometry shape) {
+  private double distance(Geometry shape, WorkMeter meter) {
     if (isSpherical()) {
-      return shape.isOnSphere() ? shape.angleTo(onSphere) * scale() : Double.NaN;
+      return shape.isOnSphere() ? shape.angleTo(onSphere, meter) * scale() : Double.NaN;
     }
     return shape.position() == null ? Double.NaN : origin.distanceInPlane(shape.position());
   }

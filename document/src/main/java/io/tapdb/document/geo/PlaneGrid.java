@@ -3,6 +3,7 @@ package io.tapdb.document.geo;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -22,11 +23,11 @@ public record PlaneGrid(int bits, double min, double max) implements Grid {
   private static final int CELLS_OF_QUERY = 16;
 
   @Override
-  public boolean addKeys(Value shape, LongConsumer keys) {
+  public boolean addKeys(Value shape, LongConsumer keys, WorkMeter meter) {
     if ((!shape.isDocument() && !shape.isArray()) || shape.doc().isEmpty()) {
       return false;
     }
-    Geometry pair = Position.isPair(shape) ? Geometry.storedOrNull(shape) : null;
+    Geometry pair = Position.isPair(shape) ? Geometry.storedOrNull(shape, meter) : null;
     if (pair == null) {
       throw new TapdbException(
           QueryErrorCode.GEO_PAIR_EXPECTED,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.geo;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 import java.util.function.Predicate;
@@ -64,7 +65,7 @@ final class PlaneRegion extends GeoRegion {
   }
 
   @Override
-  boolean matches(Geometry shape) {
+  boolean matches(Geometry shape, WorkMeter meter) {
     return shape.position() != null && contains.test(shape.position());
   }
 

@@ -15,10 +15,21 @@ import java.util.List;
 
 /** Validates the rings of GeoJSON polygons, and makes polygons of them. */
 final class Rings {
+  /** A vertex has about 30 bytes, and is checked in some microseconds. */
+  private static final int WORK_PER_BYTE = 8;
+
   private Rings() {}
 
   /** The area inside the first ring and outside the others; a ring encloses its smaller side. */
   static S2Polygon polygon(Value coordinates, WorkMeter meter) {
+    return meter.call(work(coordinates), () -> checkedPolygon(coordinates, meter));
+  }
+
+  private static long work(Value coordinates) {
+    return (long) WORK_PER_BYTE * coordinates.length();
+  }
+
+  private static S2Polygon checkedPolygon(Value coordinates, WorkMeter meter) {
     List<S2Loop> loops = new ArrayList<>();
     for (Value ring : GeoJson.members(coordinates, "Polygon coordinates")) {
       S2Loop loop = loop(ring, meter);
@@ -84,7 +95,7 @@ final class Rings {
     if (rings.size() > 1) {
       throw GeoJson.invalid("Only one simple loop is allowed in a big polygon");
     }
-    return new S2Polygon(loop(rings.getFirst(), meter));
+    return meter.call(work(coordinates), () -> new S2Polygon(loop(rings.getFirst(), meter)));
   }
 
   private static S2Loop loop(Value ring, WorkMeter meter) {

@@ -4,6 +4,7 @@ package io.tapdb.document.geo;
 import com.google.common.geometry.S1Angle;
 import com.google.common.geometry.S2Cap;
 import com.google.common.geometry.S2Point;
+import io.tapdb.document.WorkMeter;
 import java.util.List;
 
 /** {@code $centerSphere}: the shapes that lie entirely within an angle of a point. */
@@ -17,8 +18,8 @@ final class SphereCircle extends GeoRegion {
   }
 
   @Override
-  boolean matches(Geometry shape) {
-    return shape.isOnSphere() && shape.isWithin(centre, radius);
+  boolean matches(Geometry shape, WorkMeter meter) {
+    return shape.isOnSphere() && shape.isWithin(centre, radius, meter);
   }
 
   @Override

@@ -8,6 +8,7 @@ import com.google.common.geometry.S2LatLngRect;
 import com.google.common.geometry.S2Point;
 import com.google.common.geometry.S2Region;
 import com.google.common.geometry.S2RegionCoverer;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,18 +25,18 @@ public final class SphereGrid implements Grid {
   private static final int CELLS_OF_QUERY = 16;
 
   @Override
-  public boolean addKeys(Value shape, LongConsumer keys) {
-    Geometry geometry = Geometry.stored(shape);
+  public boolean addKeys(Value shape, LongConsumer keys, WorkMeter meter) {
+    Geometry geometry = Geometry.stored(shape, meter);
     if (geometry.position() != null) {
       geometry.position().checkOnSphere();
     }
-    cells(geometry, CELLS_OF_SHAPE).forEach(cell -> keys.accept(cell.id()));
+    cells(geometry, CELLS_OF_SHAPE, meter).forEach(cell -> keys.accept(cell.id()));
     return geometry.position() == null;
   }
 
-  private static List<S2CellId> cells(Geometry geometry, int most) {
+  private static List<S2CellId> cells(Geometry geometry, int most, WorkMeter meter) {
     return geometry.position() == null
-        ? cells(new Unbounded(geometry.region()), most)
+        ? cells(new Unbounded(geometry.region(meter)), most)
         : List.of(geometry.leaf());
   }
 
@@ -43,8 +44,8 @@ public final class SphereGrid implements Grid {
     return S2RegionCoverer.builder().setMaxCells(most).build().getCovering(region).cellIds();
   }
 
-  static List<KeySpan> cover(Geometry geometry) {
-    return overlapping(cells(geometry, CELLS_OF_QUERY));
+  static List<KeySpan> cover(Geometry geometry, WorkMeter meter) {
+    return overlapping(cells(geometry, CELLS_OF_QUERY, meter));
   }
 
   static List<KeySpan> cover(S2Cap circle) {

@@ -24,13 +24,13 @@ final class SphereRegion extends GeoRegion {
   }
 
   @Override
-  boolean matches(Geometry shape) {
+  boolean matches(Geometry shape, WorkMeter meter) {
     return shape.isOnSphere()
         && (within ? geometry.contains(shape, meter) : geometry.intersects(shape, meter));
   }
 
   @Override
   public List<KeySpan> cover(Grid grid) {
-    return grid instanceof SphereGrid ? SphereGrid.cover(geometry) : null;
+    return grid instanceof SphereGrid ? SphereGrid.cover(geometry, meter) : null;
   }
 }

@@ -33,7 +33,7 @@ class GeometryTest {
 
   private static double distance(String from, String shape) {
     NearQuery query = NearQuery.around(value(from), true, 0, Double.POSITIVE_INFINITY);
-    return query.nearest(List.of(value(shape))).distance();
+    return query.nearest(List.of(value(shape)), WorkMeter.NONE).distance();
   }
 
   private static double anyAngle(RandomGenerator random) {
@@ -307,7 +307,7 @@ class GeometryTest {
           List<Long> keys = new ArrayList<>();
           GeoRegion region;
           try {
-            grid.addKeys(shape, keys::add);
+            grid.addKeys(shape, keys::add, WorkMeter.NONE);
             region = region("$geometry", wanted, random.nextBoolean());
           } catch (TapdbException invalid) {
             assertThat(invalid.code().code()).isEqualTo(2);

@@ -5,6 +5,7 @@ import static io.tapdb.document.QueryFixture.table;
 import static io.tapdb.document.QueryFixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.Test;
 class StoredCellsTest {
   private static String keys(Grid grid, String shape) {
     List<String> keys = new ArrayList<>();
-    grid.addKeys(value(shape), key -> keys.add(Long.toHexString(key).replaceAll("0+$", "")));
+    grid.addKeys(
+        value(shape), key -> keys.add(Long.toHexString(key).replaceAll("0+$", "")), WorkMeter.NONE);
     return String.join(" ", keys);
   }
 

@@ -16,9 +16,9 @@ public interface KeyMeter {
     return false;
   }
 
-  /** The collation with its limits if the document may be refused, else without. */
+  /** The collation for this work: with its limits if the document may be refused, else without. */
   default Collation limiting(Collation collation) {
-    return mayRefuse() ? collation : collation.forStored();
+    return (mayRefuse() ? collation : collation.forStored()).metered(work());
   }
 
   /** Counts the work besides adding keys. */

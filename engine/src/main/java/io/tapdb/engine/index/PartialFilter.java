@@ -34,6 +34,9 @@ public final class PartialFilter {
   /** Enough to compare two filters of a hundred conditions, in some milliseconds. */
   private static final int MAX_PROOF_CHECKS = 300;
 
+  /** Of a collation's sort key, or of a shape. */
+  private static final int LIBRARY_WORK_PER_BYTE = 32;
+
   private static final Set<String> OPERATORS =
       Set.of(
           "$eq",
@@ -51,9 +54,13 @@ public final class PartialFilter {
   private final Collation collation;
   private final List<String> fields;
 
+  /** All operations share the filter, so its conditions cannot meter their calls of ICU and S2. */
+  private final int workPerByte;
+
   private PartialFilter(Filter filter, Collation collation) {
     this.collation = collation;
     this.filter = filter;
+    this.workPerByte = !collation.isSimple() || isGeospatial(filter) ? LIBRARY_WORK_PER_BYTE : 0;
     this.fields =
         Filters.dependencies(filter).paths().stream()
             .map(path -> FieldPath.of(path).first())
@@ -89,6 +96,12 @@ public final class PartialFilter {
       throw KeyPatterns.refused(
           "Expression not supported in partial index: " + Filters.describe(filter));
     }
+  }
+
+  private static boolean isGeospatial(Filter part) {
+    return part instanceof PathFilter leaf
+        ? leaf.geo() != null
+        : part.children().stream().anyMatch(PartialFilter::isGeospatial);
   }
 
   private static boolean isAllowed(Filter filter) {
@@ -127,7 +140,8 @@ public final class PartialFilter {
       fields.forEach(name -> collation.checkMarks(document.get(name)));
     }
     try {
-      return matches(filter, document, meter.work());
+      WorkMeter work = meter.work();
+      return work.call(libraryWork(document), () -> matches(filter, document, work));
     } catch (TapdbException failed) {
       if (meter.mayRefuse() || failed.code() != ErrorCode.BAD_VALUE) {
         throw failed;
@@ -135,6 +149,12 @@ public final class PartialFilter {
       // a regular expression has run out of stack on a document that was accepted
       return DeepStack.get(() -> matches(filter, document, WorkMeter.NONE));
     }
+  }
+
+  private long libraryWork(Doc document) {
+    return workPerByte == 0
+        ? 0
+        : workPerByte * fields.stream().mapToLong(name -> document.get(name).length()).sum();
   }
 
   private static boolean matches(Filter part, Doc document, WorkMeter work) {

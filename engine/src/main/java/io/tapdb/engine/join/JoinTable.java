@@ -51,7 +51,7 @@ final class JoinTable {
    */
   static JoinTable build(
       FieldPath path, Collation collation, Reader reader, long maxBytes, LongPredicate room) {
-    JoinTable table = new JoinTable(collation, maxBytes, room);
+    JoinTable table = new JoinTable(collation.metered(reader.operation().meter()), maxBytes, room);
     List<IndexField> fields = List.of(new IndexField(path, false, IndexField.Form.VALUE));
     Row row = new Row();
     try (Stage scan = new CollectionScan(reader.collection(), null, false).open(reader)) {

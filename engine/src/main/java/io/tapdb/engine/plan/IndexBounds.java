@@ -3,6 +3,7 @@ package io.tapdb.engine.plan;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -54,11 +55,11 @@ public final class IndexBounds {
    *
    * @throws TapdbException when they are not keys of this index, or in the wrong order
    */
-  public IndexBounds(IndexEntry index, KeyRequest keys) {
+  public IndexBounds(IndexEntry index, KeyRequest keys, WorkMeter meter) {
     this.index = index;
     this.fields = Collections.nCopies(index.fields().size(), null);
-    byte[] low = keys.min().isEmpty() ? null : before(keys.min());
-    byte[] high = keys.max().isEmpty() ? null : before(keys.max());
+    byte[] low = keys.min().isEmpty() ? null : before(keys.min(), meter);
+    byte[] high = keys.max().isEmpty() ? null : before(keys.max(), meter);
     if (low != null && high != null && Arrays.compareUnsigned(low, high) >= 0) {
       throw new TapdbException(
           ErrorCode.KEY_BOUNDS_REVERSED,
@@ -75,14 +76,14 @@ public final class IndexBounds {
             .build();
   }
 
-  private byte[] before(Doc key) {
+  private byte[] before(Doc key, WorkMeter meter) {
     KeyWriter bound = new KeyWriter();
     FieldCursor value = key.fields();
     for (IndexField field : index.fields()) {
       if (!value.next() || !value.nameIs(field.path().text())) {
         throw ofOtherIndex();
       }
-      bound.add(index.collation().comparable(value.value()), field.descending());
+      bound.add(index.collation().metered(meter).comparable(value.value()), field.descending());
     }
     if (value.next()) {
       throw ofOtherIndex();

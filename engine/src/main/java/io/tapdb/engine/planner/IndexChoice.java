@@ -70,14 +70,15 @@ final class IndexChoice {
   }
 
   /** The part of an index between given keys; all conditions remain to be tested. */
-  static IndexChoice between(IndexEntry index, KeyRequest keys, Collation collation) {
+  static IndexChoice between(
+      IndexEntry index, KeyRequest keys, Collation collation, WorkMeter meter) {
     if (!hasOneKeyPerValue(index)) {
       throw new TapdbException(
           ErrorCode.KEY_BOUNDS_OF_OTHER_INDEX, "min and max need an ordinary or a hashed index");
     }
     FieldBounds open = new FieldBounds(index, collation);
     index.fields().forEach(field -> open.addGiven(null));
-    return new IndexChoice(index.name(), index, open, new IndexBounds(index, keys));
+    return new IndexChoice(index.name(), index, open, new IndexBounds(index, keys, meter));
   }
 
   String name() {

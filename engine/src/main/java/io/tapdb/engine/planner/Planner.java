@@ -4,6 +4,7 @@ package io.tapdb.engine.planner;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -160,8 +161,9 @@ public final class Planner {
           ErrorCode.KEY_BOUNDS_WITHOUT_HINT,
           "When using min()/max() a hint of which index to use must be provided");
     }
-    return new IndexAccess(IndexChoice.between(hint.index(), keys, spec.collation()), paths.scope())
-        .access();
+    WorkMeter meter = paths.scope().reader().operation().meter();
+    IndexChoice choice = IndexChoice.between(hint.index(), keys, spec.collation(), meter);
+    return new IndexAccess(choice, paths.scope()).access();
   }
 
   /** The whole plan over a way of access: with sort, skip and limit. */

@@ -28,7 +28,7 @@ final class DistinctValues implements AutoCloseable {
 
   DistinctValues(Collation collation, Operation operation) {
     this.claim = new MemoryClaim(operation);
-    this.collation = collation;
+    this.collation = collation.metered(operation.meter());
   }
 
   void add(Value value) {

@@ -381,7 +381,8 @@ public final class Queries {
 
   /** A sort returns documents only; their ids lead back to the records. */
   private static long recordId(Doc document, CollectionEntry collection, Reader reader) {
-    byte[] key = collection.collation().keyOf(document.get("_id"));
+    byte[] key =
+        collection.collation().metered(reader.operation().meter()).keyOf(document.get("_id"));
     return Tables.recordId(reader.get(collection.idIndex().table(), key), 0);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.search;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.filter.Filter;
@@ -42,9 +43,9 @@ record NearScan(FieldBounds bounds, int field, NearQuery query, Filter filter, l
   }
 
   /** The nearest shape of a document, or null if the document does not match. */
-  NearQuery.Nearest measure(Doc document) {
+  NearQuery.Nearest measure(Doc document, WorkMeter meter) {
     return filter == null || filter.matches(document)
-        ? query.nearest(Locations.at(index().fields().get(field).path(), document))
+        ? query.nearest(Locations.at(index().fields().get(field).path(), document, meter), meter)
         : null;
   }
 

@@ -158,7 +158,8 @@ final class NearestFirst extends Stage {
   /** The document with its distance and its nearest shape, or null if it does not match. */
   private Doc measured(long recordId) {
     Doc document = reader.document(recordId);
-    NearQuery.Nearest nearest = document == null ? null : node.measure(document);
+    NearQuery.Nearest nearest =
+        document == null ? null : node.measure(document, reader.operation().meter());
     if (nearest == null) {
       return null;
     }

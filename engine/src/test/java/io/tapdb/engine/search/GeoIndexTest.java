@@ -5,6 +5,7 @@ import static io.tapdb.document.QueryFixture.doc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
@@ -141,7 +142,8 @@ class GeoIndexTest {
     NearQuery query = NearQuery.around(Value.of(doc(origin)), true, 0, Double.MAX_VALUE);
     Map<Integer, Double> distances = new HashMap<>();
     for (Doc row : scene.db.find(TestEngine.query("{}"))) {
-      NearQuery.Nearest nearest = query.nearest(Locations.at(FieldPath.of("g"), row));
+      NearQuery.Nearest nearest =
+          query.nearest(Locations.at(FieldPath.of("g"), row, WorkMeter.NONE), WorkMeter.NONE);
       distances.put(row.get("_id").int32(), nearest == null ? Double.NaN : nearest.distance());
     }
     return distances;

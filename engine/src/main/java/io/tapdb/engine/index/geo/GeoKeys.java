@@ -93,10 +93,10 @@ public final class GeoKeys implements KeySource {
     void addCells(int field, Doc document) {
       List<Value> found = new ArrayList<>(1);
       boolean extended = false;
-      for (Value shape : Locations.at(fields.get(field).path(), document)) {
+      for (Value shape : Locations.at(fields.get(field).path(), document, work)) {
         work.step();
         try {
-          extended |= grid.addKeys(shape, cell -> found.add(Value.of(cell)));
+          extended |= grid.addKeys(shape, cell -> found.add(Value.of(cell)), work);
         } catch (TapdbException invalid) {
           throw invalid.code() == ErrorCode.BAD_VALUE ? unfit(field, document, invalid) : invalid;
         }
