@@ -80,7 +80,7 @@ public record WriteContext(
 
       @Override
       public UnaryOperator<Doc> pipeline(Value stages) {
-        return pipelines.apply(stages, parsing);
+        return pipelines.apply(stages, parsing.apart());
       }
 
       @Override

@@ -84,6 +84,10 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
         } catch (TapdbException refused) {
           // unless the request has been stopped
           context.operation().checkForInterrupt();
+          if (refused.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT) {
+            // each further row would take all that is free again
+            throw refused;
+          }
           failure = failure == null ? refused : failure;
         }
         taken++;

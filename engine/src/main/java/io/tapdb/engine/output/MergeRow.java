@@ -21,9 +21,15 @@ import org.bson.types.ObjectId;
  * @param query finds that document; null if rows are only inserted
  * @param update changes that document; null if it stays as it is
  * @param freshId the {@code _id} of a new document if nothing else gives one
+ * @param parsedBytes the memory of the update, with its variables and computed constants
  */
 record MergeRow(
-    Doc document, List<Upsert.Equality> on, ParsedQuery query, Update update, ObjectId freshId) {
+    Doc document,
+    List<Upsert.Equality> on,
+    ParsedQuery query,
+    Update update,
+    ObjectId freshId,
+    long parsedBytes) {
 
   /** The identifying values as bytes, which are the same for equal values. */
   ByteBuffer key(Collation collation) {

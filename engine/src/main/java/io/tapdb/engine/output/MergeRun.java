@@ -60,6 +60,11 @@ public final class MergeRun extends OutputRun<MergeRow> {
   }
 
   @Override
+  long parsedBytes(MergeRow prepared) {
+    return prepared.parsedBytes();
+  }
+
+  @Override
   WriteTask<Written> write(List<MergeRow> prepared) {
     return new MergeChunk(prepared, merger, context);
   }

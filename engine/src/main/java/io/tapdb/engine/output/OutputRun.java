@@ -76,6 +76,11 @@ public abstract class OutputRun<R> {
   /** Prepares a row, so that however often its write is planned, the result is the same. */
   abstract R prepare(Doc row);
 
+  /** The memory of a prepared row that does not follow from its length. */
+  long parsedBytes(R prepared) {
+    return 0;
+  }
+
   /** The task that writes as many of these rows as it can at once. */
   abstract WriteTask<Written> write(List<R> prepared);
 
@@ -107,11 +112,16 @@ public abstract class OutputRun<R> {
             new StoppableTask<>(task, environment.operation()),
             false,
             WriteListener.of(
-                (answer, at) -> {
-                  // not on the lane, which must not wait for the disk
-                  environment.workers().execute(() -> guarded(() -> took(answer, at, then)));
-                },
-                failure -> environment.workers().execute(() -> fail(failure))));
+                (answer, at) -> onWorker(() -> took(answer, at, then)), this::failOnWorker));
+  }
+
+  /** Neither the lane nor the thread that hands out tickets has time for a step. */
+  private void onWorker(Runnable step) {
+    environment.workers().execute(() -> guarded(step));
+  }
+
+  private void failOnWorker(RuntimeException failure) {
+    environment.workers().execute(() -> fail(failure));
   }
 
   private <T> void took(T answer, OpTime at, BiConsumer<T, OpTime> then) {
@@ -146,7 +156,7 @@ public abstract class OutputRun<R> {
           if (portion.isEmpty()) {
             finish();
           } else {
-            monitor().admit(portion.size(), () -> guarded(this::writePortion), this::fail);
+            monitor().admit(portion.size(), () -> onWorker(this::writePortion), this::failOnWorker);
           }
         });
   }
@@ -165,17 +175,21 @@ public abstract class OutputRun<R> {
       if (row == null) {
         break;
       }
-      bytes += row.length();
-      hasRoom = charge(row, prepared.isEmpty());
-      prepared.add(prepare(row));
+      R ready = prepare(row);
+      long parsed = parsedBytes(ready);
+      bytes += row.length() + parsed;
+      hasRoom =
+          charge(
+              ROW_OVERHEAD_BYTES + (long) COPIES_OF_ROW * row.length() + parsed,
+              prepared.isEmpty());
+      prepared.add(ready);
     }
     return prepared;
   }
 
   /** Returns whether there is room to spare for more. Only a first row can be refused. */
-  private boolean charge(Doc row, boolean isFirst) {
+  private boolean charge(long bytes, boolean isFirst) {
     Reservation memory = environment.operation().memory();
-    long bytes = ROW_OVERHEAD_BYTES + (long) COPIES_OF_ROW * row.length();
     boolean spare = memory.tryGrowSparingly(bytes);
     if (!spare && isFirst) {
       memory.grow(bytes, "a row of $merge or $out");

@@ -20,6 +20,7 @@ import io.tapdb.document.update.Upsert;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.ReadAt;
@@ -55,7 +56,7 @@ final class RowMerger {
     stage.on().forEach(path -> on.add(path.text()));
     if (stage.whenMatched() == WhenMatched.PIPELINE) {
       // reports an invalid pipeline at once, not with the first row
-      transformation(stage.placeholders());
+      transformation(stage.placeholders(), parsing.apart());
     }
   }
 
@@ -104,7 +105,9 @@ final class RowMerger {
 
   /** How rows are matched in the target, which may be null: as its unique index compares them. */
   Collation matching(CollectionEntry collection) {
-    return isOnId() && collection != null ? collection.collation() : parsing.collation();
+    return isOnId() && collection != null
+        ? parsing.withCollation(collection.collation()).collation()
+        : parsing.collation();
   }
 
   private static Set<String> pathsOf(IndexEntry index) {
@@ -127,15 +130,13 @@ final class RowMerger {
       filter.open(path.text()).put("$eq", value).close();
     }
     if (stage.whenMatched() == WhenMatched.FAIL) {
-      return new MergeRow(row, equalities, null, null, freshId);
+      return new MergeRow(row, equalities, null, null, freshId, 0);
     }
     FindRequest request = FindRequest.of(target, filter.build(), options).withWindow(0, 1);
-    return new MergeRow(
-        row,
-        equalities,
-        context.queries().parse(request, context.operation()),
-        update(row),
-        freshId);
+    ParsedQuery query = context.queries().parse(request, context.operation());
+    ParseContext ofRow = parsing.apart();
+    Update update = update(row, ofRow);
+    return new MergeRow(row, equalities, query, update, freshId, ofRow.cost().bytes());
   }
 
   private static Value valueOf(FieldPath path, Doc row) {
@@ -155,24 +156,25 @@ final class RowMerger {
     return value;
   }
 
-  private Update update(Doc row) {
+  private Update update(Doc row, ParseContext ofRow) {
     return switch (stage.whenMatched()) {
       case REPLACE -> Update.byTransform(old -> row);
-      case MERGE -> operator("$set", row);
-      case KEEP_EXISTING -> operator("$setOnInsert", row);
-      case PIPELINE -> transformation(stage.variables(row, context.operation()));
+      case MERGE -> operator("$set", row, ofRow);
+      case KEEP_EXISTING -> operator("$setOnInsert", row, ofRow);
+      case PIPELINE -> transformation(stage.variables(row, context.operation()), ofRow);
       case FAIL -> throw new IllegalStateException("rows are only inserted");
     };
   }
 
-  private Update operator(String name, Doc fields) {
-    Doc update = new DocWriter(fields.length() + 32).put(name, fields).build();
-    return Update.parse(Value.of(update), UpdateOptions.of(context.language(parsing)));
+  private Update operator(String name, Doc fields, ParseContext ofRow) {
+    Value update = Value.of(new DocWriter(fields.length() + 32).put(name, fields).build());
+    ofRow.cost().addUpdate(update);
+    return Update.parse(update, UpdateOptions.of(context.language(ofRow)));
   }
 
-  private Update transformation(Map<String, Value> variables) {
-
-    return Update.byTransform(context.pipelines().apply(stage.pipeline(), parsing.with(variables)));
+  private Update transformation(Map<String, Value> variables, ParseContext ofRow) {
+    variables.values().forEach(value -> ofRow.cost().add(value.length()));
+    return Update.byTransform(context.pipelines().apply(stage.pipeline(), ofRow.with(variables)));
   }
 
   /** The new document for a row that matches none; null if there is to be none. */

@@ -212,7 +212,7 @@ public final class Aggregations {
    * @throws TapdbException when it is malformed or has stages that an update must not have
    */
   public UnaryOperator<Doc> transformation(Value stages, ParseContext parsing) {
-    Pipeline pipeline = Pipeline.parse(stages, new PipelineContext(parsing.apart(), Map.of()));
+    Pipeline pipeline = Pipeline.parse(stages, new PipelineContext(parsing, Map.of()));
     pipeline
         .stages()
         .forEach(

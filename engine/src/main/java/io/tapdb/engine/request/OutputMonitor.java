@@ -9,7 +9,7 @@ public interface OutputMonitor {
    * Called before some documents are written.
    *
    * @param documents how many
-   * @param write writes them; called now, or later on a worker
+   * @param write writes them; called now or later, on any thread
    * @param refuse called instead with the reason why they must not be written
    */
   void admit(int documents, Runnable write, Consumer<RuntimeException> refuse);

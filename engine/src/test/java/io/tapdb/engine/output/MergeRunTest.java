@@ -4,9 +4,12 @@ package io.tapdb.engine.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tapdb.document.CountingOperation;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Json;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MergeRunTest {
@@ -46,6 +49,37 @@ class MergeRunTest {
         catchThrowableOfType(TapdbException.class, () -> fixture.run(pipeline));
     assertThat(failure).as(pipeline).isNotNull();
     return failure;
+  }
+
+  @Test
+  void whatIsParsedForEachRowIsChargedAndShortensThePortion() {
+    for (int i = 0; i < 40; i++) {
+      fixture.engine.insert(List.of(Json.parse("{_id: " + i + "}")));
+    }
+    String range = "{$range: [0, 30000]}";
+    for (String options :
+        List.of(
+            "whenMatched: [{$set: {x: {$in: ['$x', " + range + "]}}}]",
+            "let: {v: " + range + "}, whenMatched: [{$set: {x: 1}}]")) {
+      CountingOperation operation = new CountingOperation();
+      List<Long> charged = new ArrayList<>();
+      fixture.beforeWrite = () -> charged.add(operation.memory().bytes());
+      fixture.run("[{$merge: {into: 't', " + options + "}}]", operation);
+      assertThat(charged).as(options).hasSizeGreaterThan(2);
+      assertThat(charged.getFirst()).as(options).isBetween(4L << 20, 6L << 20);
+    }
+  }
+
+  @Test
+  void aRowThatLacksMemoryEndsTheRun() {
+    fill();
+    String range = "{$size: {$range: [0, {$multiply: ['$x', 100000]}]}}";
+    String pipeline = "[{$merge: {into: 't', whenMatched: [{$set: {x: " + range + "}}]}}]";
+    TapdbException failure =
+        catchThrowableOfType(
+            TapdbException.class, () -> fixture.run(pipeline, new CountingOperation(4 << 20)));
+    assertThat(failure.code().code()).isEqualTo(146);
+    assertThat(fixture.target()).hasToString(target(MATCHING, OTHER));
   }
 
   @Test

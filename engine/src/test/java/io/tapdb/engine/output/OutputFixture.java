@@ -45,7 +45,11 @@ final class OutputFixture implements OutputMonitor {
       refuse.accept(refused);
       return;
     }
+    int logged = engine.log.size();
     write.run();
+    if (engine.log.size() != logged) {
+      throw new AssertionError("a portion was written by the thread that admitted it");
+    }
   }
 
   @Override

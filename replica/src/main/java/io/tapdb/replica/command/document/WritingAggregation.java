@@ -135,28 +135,9 @@ public final class WritingAggregation {
   }
 
   /** Some documents that wait for tickets. */
-  private final class Portion implements WaitingWrite {
-    private final RunningOperation operation;
-    private final int documents;
-    private final Runnable write;
-    private final Consumer<RuntimeException> refuse;
-
-    Portion(
-        RunningOperation operation,
-        int documents,
-        Runnable write,
-        Consumer<RuntimeException> refuse) {
-      this.operation = operation;
-      this.documents = documents;
-      this.write = write;
-      this.refuse = refuse;
-    }
-
-    @Override
-    public RunningOperation operation() {
-      return operation;
-    }
-
+  private record Portion(
+      RunningOperation operation, int documents, Runnable write, Consumer<RuntimeException> refuse)
+      implements WaitingWrite {
     @Override
     public long cost() {
       return documents;
@@ -164,13 +145,12 @@ public final class WritingAggregation {
 
     @Override
     public void admitted() {
-      // planning may read from disk, for which the thread that hands out tickets has no time
-      services.workers().execute(write);
+      write.run();
     }
 
     @Override
     public void refuse(TapdbException why) {
-      services.workers().execute(() -> refuse.accept(why));
+      refuse.accept(why);
     }
   }
 }
