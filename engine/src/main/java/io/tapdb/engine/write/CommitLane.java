@@ -18,10 +18,11 @@ import java.util.function.Consumer;
  * it to readers.
  *
  * <p><b>Threads.</b> The lane has none. A thread that submits a plan and finds the lane free does
- * the work, for itself and for all plans submitted meanwhile; other threads leave their plan and
- * return ({@link LaneQueue}). While there is no room in the log or in memory ({@link Admission}),
- * nothing is processed and the plans wait; {@link #resume} must be called when there may be room
- * again.
+ * the work, for itself and for plans submitted meanwhile; other threads leave their plan and return
+ * ({@link LaneQueue}). That thread may be an event loop, on which heartbeats arrive, so after a
+ * short stint it leaves the rest to a worker. While there is no room in the log or in memory
+ * ({@link Admission}), nothing is processed and the plans wait; {@link #resume} must be called when
+ * there may be room again.
  *
  * <p><b>Nothing long.</b> Writes of many documents come in parts ({@link PlanBuilder#isFull}), and
  * costly ones are never planned here ({@link Turns}). Large ones wait aside when memory is short
@@ -34,6 +35,12 @@ import java.util.function.Consumer;
  * handler; the lane then stays occupied, so nothing more is written.
  */
 public final class CommitLane implements Writer {
+  /** What a thread commits for others before it hands the lane to a worker: a few milliseconds. */
+  private static final long STINT_BYTES = 1 << 20;
+
+  /** The most items in a stint, however small they are. */
+  static final int STINT_ITEMS = 256;
+
   private final VersionStore store;
   private final CatalogHistory catalogs;
   private final Applier applier;
@@ -333,7 +340,13 @@ public final class CommitLane implements Writer {
   }
 
   private void drain() {
+    drain(STINT_BYTES);
+  }
+
+  /** Does the first item, and those after it as far as they fit into the stint. */
+  private void drain(long stintBytes) {
     try {
+      long left = stintBytes;
       LaneItem item = queue.next();
       while (item != null) {
         boolean done = true;
@@ -348,7 +361,16 @@ public final class CommitLane implements Writer {
             done = passed(batch);
           }
         }
-        item = !done || queue.done() ? queue.next() : null;
+        if (done && !queue.done()) {
+          return;
+        }
+        left -= Math.max(queue.first().bytes(), STINT_BYTES / STINT_ITEMS);
+        // the workers of a closed lane may have stopped
+        if (left < 0 && !admission.isClosed()) {
+          planners.execute(() -> drain(Long.MAX_VALUE));
+          return;
+        }
+        item = queue.next();
       }
     } catch (Throwable fault) {
       onFault.accept(fault);

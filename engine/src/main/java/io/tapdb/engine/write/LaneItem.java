@@ -11,6 +11,11 @@ sealed interface LaneItem permits WriteJob, TransactionStatement, LaneItem.Erran
     return false;
   }
 
+  /** About how many bytes it adds to the log and the memtable; 0 if that is not known yet. */
+  default long bytes() {
+    return 0;
+  }
+
   /** Work to be done between two writes. */
   record Errand(Runnable work) implements LaneItem {}
 }

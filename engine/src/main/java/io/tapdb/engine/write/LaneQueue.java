@@ -40,6 +40,11 @@ final class LaneQueue {
     return stalled.get();
   }
 
+  /** The item that is next, which must exist. */
+  LaneItem first() {
+    return items.element();
+  }
+
   /**
    * Takes the next item, which must exist, or returns null if it has to wait; then the lane is
    * released. A batch stays in the queue until it has {@link #passed}.

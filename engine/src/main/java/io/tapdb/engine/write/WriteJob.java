@@ -117,6 +117,11 @@ final class WriteJob<R> implements LaneItem {
     return claimed.get();
   }
 
+  @Override
+  public long bytes() {
+    return planned.writes().handledBytes() + planned.writes().keyBytes();
+  }
+
   void returnClaim() {
     claimed.set(false);
   }

@@ -10,6 +10,8 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.write.LaneScene.End;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +33,36 @@ class LongPlansTest {
     assertThat(calls[0]).isEqualTo(2);
     assertThat(scene.documents().getFirst()).startsWith(expected);
     assertThat(scene.faults).isEmpty();
+  }
+
+  /** Writes that arrive while this thread has the lane. */
+  private List<End<Integer>> arriveMeanwhile(int count, String padding) {
+    List<End<Integer>> others = new ArrayList<>();
+    scene.lane.runBetweenWrites(
+        () -> {
+          for (int i = 0; i < count; i++) {
+            others.add(scene.insert("{_id: " + i + ", p: '" + padding + "'}"));
+          }
+        });
+    return others;
+  }
+
+  @Test
+  void aThreadLeavesLargeWritesOfOthersToAWorker() {
+    List<End<Integer>> others = arriveMeanwhile(3, "x".repeat(1_100_000));
+    assertThat(others).noneMatch(end -> end.calls > 0);
+    scene.planners.remove().run();
+    assertThat(others).allMatch(end -> end.calls == 1);
+    assertThat(scene.planners).isEmpty();
+  }
+
+  @Test
+  void aThreadCommitsOnlySoManySmallWritesOfOthers() {
+    List<End<Integer>> others = arriveMeanwhile(3 * CommitLane.STINT_ITEMS, "");
+    assertThat(others).filteredOn(end -> end.calls == 1).hasSize(CommitLane.STINT_ITEMS);
+    scene.planners.remove().run();
+    assertThat(others).allMatch(end -> end.calls == 1);
+    assertThat(scene.documents()).hasSameSizeAs(others);
   }
 
   @Test

@@ -126,6 +126,7 @@ class WaitingWritesTest {
     scene.lane.failKilledWrites();
     assertThat(all.getFirst().code()).isEqualTo(ErrorCode.INTERRUPTED.code());
     scene.lane.follow(last -> {});
+    scene.runPlanners();
     assertThat(all).allMatch(end -> end.calls == 1 && end.failure != null);
   }
 }
