@@ -3,13 +3,13 @@ package io.tapdb.engine;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
@@ -120,7 +120,7 @@ public final class Reads {
   public Projection parseFields(List<String> paths, Operation operation) {
     DocWriter specification = new DocWriter();
     // strings may contain characters that are not allowed in field names
-    paths.forEach(path -> specification.put(ExpressionPaths.parse(path).text(), 1));
+    paths.forEach(path -> specification.put(QueryPaths.parse(path).text(), 1));
     return Projection.stage(specification.build(), queries.parsing(operation));
   }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -34,7 +34,7 @@ final class BucketAuto implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40240),
           "The argument to $bucketAuto must be an object, but found type: "
               + BsonTypes.name(specification.type()));
     }
@@ -45,8 +45,7 @@ final class BucketAuto implements Stage {
     }
     if (stage.groupBy == null || stage.buckets == 0) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
-          "$bucketAuto requires 'groupBy' and 'buckets' to be specified.");
+          AnyErrorCode.of(40246), "$bucketAuto requires 'groupBy' and 'buckets' to be specified.");
     }
     if (stage.fields.isEmpty()) {
       stage.fields.add(
@@ -62,7 +61,7 @@ final class BucketAuto implements Stage {
       case "output" -> {
         if (!value.isDocument()) {
           throw new TapdbException(
-              ErrorCode.FAILED_TO_PARSE,
+              AnyErrorCode.of(40244),
               "The $bucketAuto 'output' field must be an object, but found type: "
                   + BsonTypes.name(value.type()));
         }
@@ -74,21 +73,21 @@ final class BucketAuto implements Stage {
       case "granularity" -> granularity = Granularity.parse(value);
       default ->
           throw new TapdbException(
-              ErrorCode.FAILED_TO_PARSE, "Unrecognized option to $bucketAuto: " + name);
+              AnyErrorCode.of(40245), "Unrecognized option to $bucketAuto: " + name);
     }
   }
 
   private static int bucketCount(Value value) {
     if (!value.isNumber()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40241),
           "The $bucketAuto 'buckets' field must be a numeric value, but found type: "
               + BsonTypes.name(value.type()));
     }
     long count = Numbers.toLong(value);
     if (!Numbers.isIntegral(value) || count != (int) count) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40242),
           "The $bucketAuto 'buckets' field must be representable as a 32-bit integer, but found "
               + value);
     }

@@ -2,7 +2,6 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.AnyErrorCode;
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
@@ -42,7 +41,7 @@ final class Buckets {
   static List<Stage> parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40201),
           "Argument to $bucket stage must be an object, but found type: "
               + BsonTypes.name(specification.type()));
     }
@@ -73,7 +72,7 @@ final class Buckets {
       case "output" -> {
         if (!value.isDocument()) {
           throw new TapdbException(
-              ErrorCode.FAILED_TO_PARSE,
+              AnyErrorCode.of(40196),
               "The $bucket 'output' field must be an object, but found type: "
                   + BsonTypes.name(value.type()));
         }
@@ -81,7 +80,7 @@ final class Buckets {
       }
       default ->
           throw new TapdbException(
-              ErrorCode.FAILED_TO_PARSE, "Unrecognized option to $bucket: " + name);
+              AnyErrorCode.of(40197), "Unrecognized option to $bucket: " + name);
     }
   }
 
@@ -97,7 +96,7 @@ final class Buckets {
   private void boundaries(Value value) {
     if (!value.isArray()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40200),
           "The $bucket 'boundaries' field must be an array, but found type: "
               + BsonTypes.name(value.type()));
     }
@@ -142,8 +141,7 @@ final class Buckets {
   private List<Stage> stages() {
     if (groupBy == null || boundaries.isEmpty()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
-          "$bucket requires 'groupBy' and 'boundaries' to be specified.");
+          AnyErrorCode.of(40198), "$bucket requires 'groupBy' and 'boundaries' to be specified.");
     }
     if (otherwise != null) {
       checkDefault();

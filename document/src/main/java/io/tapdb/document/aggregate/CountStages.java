@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -30,13 +30,13 @@ final class CountStages {
     }
     if (field.indexOf('\0') >= 0) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE, "the count field cannot contain a null byte");
+          AnyErrorCode.of(40159), "the count field cannot contain a null byte");
     }
     if (field.indexOf('.') >= 0) {
       throw new TapdbException(QueryErrorCode.COUNT_WITH_DOT, "the count field cannot contain '.'");
     }
     if (field.equals("_id")) {
-      throw new TapdbException(ErrorCode.BAD_VALUE, "the count field cannot be '_id'");
+      throw new TapdbException(AnyErrorCode.of(15948), "the count field cannot be '_id'");
     }
     Doc group = new DocWriter().putNull("_id").open(field).put("$sum", 1).close().build();
     Doc project = new DocWriter().put("_id", 0).build();
@@ -49,19 +49,19 @@ final class CountStages {
     String first = specification.isDocument() ? specification.doc().firstName() : null;
     if (specification.isDocument() && (first == null || !first.startsWith("$"))) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40147),
           "the sortByCount field must be defined as a $-prefixed path or an expression inside an"
               + " object");
     }
     if (specification.isString() && !path) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40148),
           "the sortByCount field must be defined as a $-prefixed path or an expression inside an"
               + " object");
     }
     if (!specification.isString() && !specification.isDocument()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40149),
           "the sortByCount field must be specified as a string or as an object");
     }
     Doc group =

@@ -11,10 +11,15 @@ final class Counts {
   private Counts() {}
 
   static long parse(String stage, Value value, AnyErrorCode notNumber) {
-    if (!value.isNumber() || !Numbers.isIntegral(value)) {
+    if (!value.isNumber() || !Numbers.isIntegral(value) || Numbers.toLong(value) < 0) {
       throw new TapdbException(
           notNumber,
-          "invalid argument to " + stage + " stage: Expected an integer: " + stage + ": " + value);
+          "invalid argument to "
+              + stage
+              + " stage: Expected a non-negative integer: "
+              + stage
+              + ": "
+              + value);
     }
     return Numbers.toLong(value);
   }

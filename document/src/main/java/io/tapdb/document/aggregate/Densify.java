@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Fields;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -14,7 +15,6 @@ import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.sort.SortPattern;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ record Densify(
   static List<Stage> parse(Value specification, PipelineContext context) {
     Fields fields =
         StageSpecification.fields("$densify", specification, "field", "partitionByFields", "range");
-    FieldPath field = ExpressionPaths.parse(fields.required("field", BsonTypes.STRING).string());
+    FieldPath field = QueryPaths.parse(fields.required("field", BsonTypes.STRING).string());
     DensifyRange range = DensifyRange.parse(fields.required("range", BsonTypes.DOCUMENT));
     List<PartitionField> partitionBy = new ArrayList<>();
     DocWriter writer = new DocWriter();

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -12,7 +13,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ValueLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ final class Facet implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument() || specification.doc().isEmpty()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40169),
           "the $facet specification must be a non-empty object, but found: " + specification);
     }
     Facet facet = new Facet(specification);
@@ -46,14 +46,14 @@ final class Facet implements Stage {
   }
 
   private void add(String name, Value stages, PipelineContext context) {
-    if (ExpressionPaths.parse(name).size() > 1) {
+    if (QueryPaths.parse(name).size() > 1) {
       throw new TapdbException(
           QueryErrorCode.DOT_IN_PATH_PART,
           "a name in $facet may not contain '.', as '" + name + "' does");
     }
     if (!stages.isArray()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40170),
           "arguments to $facet must be arrays, "
               + name
               + " is type "

@@ -5,6 +5,7 @@ import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -15,7 +16,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Truth;
 import io.tapdb.document.expression.Variables;
@@ -95,7 +95,7 @@ final class GeoNearArguments {
     if (!value.isString()) {
       throw new TapdbException(code, "$geoNear requires that '" + name + "' option is a String");
     }
-    return ExpressionPaths.parse(value.string());
+    return QueryPaths.parse(value.string());
   }
 
   private static FieldPath key(Value value) {

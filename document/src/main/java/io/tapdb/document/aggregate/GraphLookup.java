@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -14,7 +15,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.filter.Filter;
@@ -86,7 +86,7 @@ final class GraphLookup implements Stage {
         QueryErrorCode.GRAPH_PATH_NOT_STRING,
         name,
         "a string");
-    return path.isMissing() ? null : ExpressionPaths.parse(path.string());
+    return path.isMissing() ? null : QueryPaths.parse(path.string());
   }
 
   private Filter restriction() {

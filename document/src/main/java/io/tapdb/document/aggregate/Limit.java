@@ -13,7 +13,7 @@ import io.tapdb.document.expression.Dependencies;
 record Limit(long count) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     long count = Counts.parse("$limit", specification, QueryErrorCode.LIMIT_NOT_NUMBER);
-    if (count <= 0) {
+    if (count == 0) {
       throw new TapdbException(QueryErrorCode.LIMIT_NOT_POSITIVE, "the limit must be positive");
     }
     return new Limit(count);

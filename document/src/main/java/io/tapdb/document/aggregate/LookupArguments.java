@@ -2,6 +2,7 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -10,7 +11,6 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
-import io.tapdb.document.expression.ExpressionPaths;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,9 +61,9 @@ final class LookupArguments {
       }
       case "let" -> let(value, context);
       case "from" -> from = text(name, value);
-      case "as" -> as = ExpressionPaths.parse(text(name, value));
-      case "localField" -> localField = ExpressionPaths.parse(text(name, value));
-      case "foreignField" -> foreignField = ExpressionPaths.parse(text(name, value));
+      case "as" -> as = QueryPaths.parse(text(name, value));
+      case "localField" -> localField = QueryPaths.parse(text(name, value));
+      case "foreignField" -> foreignField = QueryPaths.parse(text(name, value));
       default -> throw failed("unknown argument to $lookup: " + name);
     }
   }

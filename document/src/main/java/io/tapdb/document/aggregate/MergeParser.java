@@ -4,6 +4,7 @@ package io.tapdb.document.aggregate;
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.Merge.WhenMatched;
 import io.tapdb.document.aggregate.Merge.WhenNotMatched;
@@ -15,7 +16,6 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
-import io.tapdb.document.expression.ExpressionPaths;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,9 +58,10 @@ final class MergeParser {
     switch (name) {
       case "into" -> into = into(value);
       case "on" -> on = on(value);
-      case "let" -> let = object(value);
+      case "let" -> let = value.isNullish() ? null : object(value);
       case "whenMatched" -> whenMatched(value);
-      case "whenNotMatched" -> whenNotMatched = whenNotMatched(value);
+      case "whenNotMatched" ->
+          whenNotMatched = value.isNullish() ? whenNotMatched : whenNotMatched(value);
       default ->
           throw new TapdbException(
               ErrorCode.IDL_UNKNOWN_FIELD, "BSON field '$merge." + name + "' is an unknown field.");
@@ -101,7 +102,7 @@ final class MergeParser {
 
   private static List<FieldPath> on(Value value) {
     if (value.isString()) {
-      return List.of(ExpressionPaths.parse(value.string()));
+      return List.of(QueryPaths.parse(value.string()));
     }
     if (!value.isArray()) {
       throw wrongForm(QueryErrorCode.MERGE_ON_FORM, "on", "a string or an array of strings", value);
@@ -122,7 +123,7 @@ final class MergeParser {
             QueryErrorCode.MERGE_ON_TWICE, "Found a duplicate field '" + name + "'");
       }
       names.add(name);
-      paths.add(ExpressionPaths.parse(name));
+      paths.add(QueryPaths.parse(name));
     }
     if (paths.isEmpty()) {
       throw new TapdbException(

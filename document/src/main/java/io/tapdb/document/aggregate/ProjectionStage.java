@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -57,8 +58,11 @@ record ProjectionStage(String name, Value specification, Projection projection) 
             QueryErrorCode.UNSET_EMPTY,
             "$unset specification must be a string or an array with at least one field");
       }
+    } else if (specification.isString()) {
+      paths.add(specification.string());
     } else {
-      paths.add(path(specification));
+      throw new TapdbException(
+          AnyErrorCode.of(31002), "$unset specification must be a string or an array");
     }
     return new ProjectionStage(
         "$unset", specification, Projection.without(paths, context.expressions()));
@@ -68,7 +72,7 @@ record ProjectionStage(String name, Value specification, Projection projection) 
     if (!value.isString()) {
       throw new TapdbException(
           QueryErrorCode.UNSET_NOT_STRING,
-          "$unset specification must be a string or an array containing only string values");
+          "$unset specification must be an array that contains only strings");
     }
     return value.string();
   }

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.bson.ValueSummary;
@@ -34,23 +33,8 @@ final class ReplaceRoot implements Stage {
           "expected an object as specification for $replaceRoot stage, got "
               + BsonTypes.name(specification.type()));
     }
-    Value root = null;
-    FieldCursor option = specification.doc().fields();
-    while (option.next()) {
-      if (!option.nameIs("newRoot")) {
-        throw new TapdbException(
-            ErrorCode.FAILED_TO_PARSE,
-            "unrecognized option to $replaceRoot stage: "
-                + option.name()
-                + ", only valid option is 'newRoot'.");
-      }
-      root = option.value();
-    }
-    if (root == null) {
-      throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE, "no newRoot specified for the $replaceRoot stage");
-    }
-    return new ReplaceRoot(root, context);
+    Fields fields = StageSpecification.fields("$replaceRoot", specification, "newRoot");
+    return new ReplaceRoot(fields.required("newRoot"), context);
   }
 
   static Stage replaceWith(Value specification, PipelineContext context) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -10,36 +10,41 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Metadata;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.sort.KeyedDoc;
 import io.tapdb.document.sort.Sorter;
+import java.util.List;
 
 /** {@code $sample}: a uniform random sample of the rows. */
 record Sample(long size) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE, "the $sample stage specification must be an object");
+          AnyErrorCode.of(28745), "the $sample stage specification must be an object");
     }
     Value size = null;
     FieldCursor option = specification.doc().fields();
     while (option.next()) {
       if (!option.nameIs("size")) {
         throw new TapdbException(
-            ErrorCode.FAILED_TO_PARSE, "unrecognized option to $sample: " + option.name());
+            AnyErrorCode.of(28748), "unrecognized option to $sample: " + option.name());
       }
       size = option.value();
     }
     if (size == null) {
-      throw new TapdbException(ErrorCode.FAILED_TO_PARSE, "$sample stage must specify a size");
+      throw new TapdbException(AnyErrorCode.of(28749), "$sample stage must specify a size");
     }
-    long count = Counts.parse("$sample", size, ErrorCode.FAILED_TO_PARSE);
-    if (count <= 0) {
+    if (!size.isNumber()) {
+      throw new TapdbException(AnyErrorCode.of(28746), "size argument to $sample must be a number");
+    }
+    // MongoDB takes NaN for 0, which empties the target of a later $out
+    if (!(Numbers.toDouble(size) >= 0)) {
       throw new TapdbException(
-          QueryErrorCode.SAMPLE_SIZE_NEGATIVE, "size argument to $sample must be positive");
+          QueryErrorCode.SAMPLE_SIZE_NEGATIVE, "size argument to $sample must be 0 or more");
     }
-    return new Sample(count);
+    return new Sample(Numbers.toLong(size));
   }
 
   @Override
@@ -47,6 +52,9 @@ record Sample(long size) implements Stage {
     return new BlockingRows(input, context.operation()) {
       @Override
       Rows consume() {
+        if (size == 0) {
+          return new ListRows(List.of());
+        }
         // the first rows in a random order
         try (Sorter sorter = context.sorter(size)) {
           for (Doc row = pull(); row != null; row = pull()) {

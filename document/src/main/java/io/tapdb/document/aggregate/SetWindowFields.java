@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Fields;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -15,7 +16,6 @@ import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.document.window.WindowFunction;
@@ -54,7 +54,7 @@ final class SetWindowFields implements Stage {
     Dependencies written = new Dependencies();
     FieldCursor field = output.doc().fields();
     while (field.next()) {
-      paths.add(ExpressionPaths.parse(field.name()));
+      paths.add(QueryPaths.parse(field.name()));
       if (written.overlaps(field.name())) {
         throw new TapdbException(
             QueryErrorCode.WINDOW_OUTPUT_CONFLICT,

@@ -3,7 +3,6 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -12,12 +11,7 @@ import io.tapdb.document.expression.Dependencies;
 /** {@code $skip}: all rows except the first n. */
 record Skip(long count) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
-    long count = Counts.parse("$skip", specification, QueryErrorCode.SKIP_NOT_NUMBER);
-    if (count < 0) {
-      throw new TapdbException(
-          QueryErrorCode.SKIP_NEGATIVE, "Argument to $skip cannot be negative: " + count);
-    }
-    return new Skip(count);
+    return new Skip(Counts.parse("$skip", specification, QueryErrorCode.SKIP_NOT_NUMBER));
   }
 
   @Override

@@ -3,11 +3,11 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Fields;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.expression.ExpressionPaths;
 import java.util.List;
 
 /** Checks an object in the specification of a stage, with the errors that commands have. */
@@ -33,6 +33,6 @@ final class StageSpecification {
 
   /** An optional array of field paths. */
   static List<FieldPath> paths(Fields fields, String name) {
-    return fields.elements(name, BsonTypes.STRING, path -> ExpressionPaths.parse(path.string()));
+    return fields.elements(name, BsonTypes.STRING, path -> QueryPaths.parse(path.string()));
   }
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
@@ -15,7 +16,6 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ValueLimits;
 
 /** {@code $unwind}: one row per element of an array. */
@@ -45,12 +45,11 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
         case "preserveNullAndEmptyArrays" -> preserve = flag(option.value());
         default ->
             throw new TapdbException(
-                ErrorCode.FAILED_TO_PARSE,
-                "unrecognized option to $unwind stage: " + option.name());
+                AnyErrorCode.of(28811), "unrecognized option to $unwind stage: " + option.name());
       }
     }
     if (path == null) {
-      throw new TapdbException(ErrorCode.FAILED_TO_PARSE, "no path specified to $unwind stage");
+      throw new TapdbException(AnyErrorCode.of(28812), "no path specified to $unwind stage");
     }
     return new Unwind(specification, path, indexPath, preserve);
   }
@@ -58,22 +57,22 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
   private static FieldPath path(Value value) {
     if (!value.isString()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(28808),
           "expected a string as the path for $unwind stage, got " + BsonTypes.name(value.type()));
     }
     String text = value.string();
     if (!text.startsWith("$")) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(28818),
           "path option to $unwind stage should be prefixed with a '$': " + text);
     }
-    return ExpressionPaths.parse(text.substring(1));
+    return QueryPaths.parse(text.substring(1));
   }
 
   private static FieldPath indexPath(Value value) {
     if (!value.isString() || value.string().isEmpty()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(28810),
           "expected a non-empty string for the includeArrayIndex option to $unwind stage, got "
               + value);
     }
@@ -83,13 +82,13 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
           "includeArrayIndex option to $unwind stage should not be prefixed with a '$': "
               + value.string());
     }
-    return ExpressionPaths.parse(value.string());
+    return QueryPaths.parse(value.string());
   }
 
   private static boolean flag(Value value) {
     if (value.type() != BsonTypes.BOOLEAN) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(28809),
           "expected a boolean for the preserveNullAndEmptyArrays option to $unwind stage, got "
               + BsonTypes.name(value.type()));
     }

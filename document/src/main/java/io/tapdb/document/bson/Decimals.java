@@ -7,10 +7,13 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import org.bson.types.Decimal128;
 
-/** Sums and products of 128-bit decimals: 34 digits, rounded half to even, keeping signed zeros. */
+/**
+ * Arithmetic on 128-bit decimals as IEEE 754 defines it: 34 digits, rounded half to even, with
+ * trailing zeros, signed zeros, infinities and NaN.
+ */
 public final class Decimals {
+  private static final MathContext DIGITS = MathContext.DECIMAL128;
   private static final long SIGN = Long.MIN_VALUE;
-  private static final int DIGITS = 34;
   private static final int MIN_EXPONENT = -6176;
   private static final int MAX_EXPONENT = 6111;
 
@@ -26,8 +29,12 @@ public final class Decimals {
     if (b.isInfinite()) {
       return b;
     }
-    boolean bothNegative = a.isNegative() && b.isNegative();
-    return rounded(signed(a).add(signed(b)), bothNegative);
+    Decimal128 sum = of(exact(a).add(exact(b), DIGITS));
+    return a.isNegative() && b.isNegative() ? withSign(sum, true) : sum;
+  }
+
+  public static Decimal128 subtract(Decimal128 a, Decimal128 b) {
+    return add(a, withSign(b, !b.isNegative()));
   }
 
   public static Decimal128 multiply(Decimal128 a, Decimal128 b) {
@@ -38,45 +45,110 @@ public final class Decimals {
     if (a.isInfinite() || b.isInfinite()) {
       return isZero(a) || isZero(b) ? Decimal128.NaN : infinity(negative);
     }
-    return rounded(signed(a).multiply(signed(b)), negative);
+    return withSign(of(exact(a).multiply(exact(b))), negative);
+  }
+
+  /** The quotient; the divisor must not be zero. */
+  public static Decimal128 divide(Decimal128 a, Decimal128 b) {
+    if (a.isNaN() || b.isNaN() || (a.isInfinite() && b.isInfinite())) {
+      return Decimal128.NaN;
+    }
+    boolean negative = a.isNegative() != b.isNegative();
+    if (a.isInfinite()) {
+      return infinity(negative);
+    }
+    return withSign(
+        b.isInfinite() ? zero(MIN_EXPONENT) : of(exact(a).divide(exact(b), DIGITS)), negative);
+  }
+
+  /** The remainder with the sign of the dividend; the divisor must not be zero. */
+  public static Decimal128 remainder(Decimal128 a, Decimal128 b) {
+    if (!a.isFinite() || b.isNaN()) {
+      return Decimal128.NaN;
+    }
+    if (b.isInfinite()) {
+      return a;
+    }
+    int scale = Math.max(exact(a).scale(), exact(b).scale());
+    BigInteger rest = units(a, scale).remainder(units(b, scale));
+    return withSign(of(new BigDecimal(rest, scale)), a.isNegative());
+  }
+
+  private static BigInteger units(Decimal128 finite, int scale) {
+    return exact(finite).setScale(scale, RoundingMode.UNNECESSARY).unscaledValue();
+  }
+
+  public static Decimal128 abs(Decimal128 number) {
+    return withSign(number, false);
+  }
+
+  /** The number with that sign; NaN has none. */
+  public static Decimal128 withSign(Decimal128 number, boolean negative) {
+    long high = number.getHigh() & ~SIGN;
+    return number.isNaN()
+        ? number
+        : Decimal128.fromIEEE754BIDEncoding(negative ? high | SIGN : high, number.getLow());
+  }
+
+  /**
+   * Rounds or pads to this many digits after the decimal point, or before it when negative. A
+   * number that has no room for the padding stays as it is.
+   */
+  public static Decimal128 round(Decimal128 number, int place, RoundingMode mode) {
+    if (!number.isFinite()) {
+      return number;
+    }
+    BigDecimal exact = exact(number);
+    if (exact.signum() != 0 && exact.precision() - exact.scale() + place > DIGITS.getPrecision()) {
+      return number;
+    }
+    return withSign(of(exact.setScale(place, mode)), number.isNegative());
+  }
+
+  /** The value of a finite decimal; negative zero becomes zero, as BigDecimal has none. */
+  public static BigDecimal exact(Decimal128 finite) {
+    BigDecimal size = abs(finite).bigDecimalValue();
+    return finite.isNegative() ? size.negate() : size;
+  }
+
+  /** The nearest decimal; out of range it is an infinity or zero. */
+  public static Decimal128 of(BigDecimal number) {
+    boolean negative = number.signum() < 0;
+    BigDecimal rounded = number.round(DIGITS);
+    long magnitude = (long) rounded.precision() - rounded.scale();
+    if (number.signum() == 0 || magnitude < MIN_EXPONENT) {
+      // rounding it would divide by a power of ten with as many digits as the exponent says
+      return withSign(zero(-(long) rounded.scale()), negative);
+    }
+    if (magnitude > MAX_EXPONENT + DIGITS.getPrecision()) {
+      return infinity(negative);
+    }
+    int scale = Math.clamp(rounded.scale(), -MAX_EXPONENT, -MIN_EXPONENT);
+    BigDecimal fitting =
+        scale == rounded.scale() ? rounded : number.setScale(scale, RoundingMode.HALF_EVEN);
+    return withSign(new Decimal128(fitting), negative);
+  }
+
+  /** The decimal nearest to a double, with all its digits; see also {@link Numbers#toDecimal}. */
+  public static Decimal128 of(double number) {
+    if (Double.isNaN(number)) {
+      return Decimal128.NaN;
+    }
+    boolean negative = Math.copySign(1, number) < 0;
+    return Double.isInfinite(number)
+        ? infinity(negative)
+        : withSign(of(new BigDecimal(number)), negative);
   }
 
   private static boolean isZero(Decimal128 number) {
-    return number.isFinite() && magnitude(number).signum() == 0;
+    return number.isFinite() && exact(number).signum() == 0;
   }
 
-  /** The absolute value; needed as BigDecimal cannot represent a negative zero. */
-  private static BigDecimal magnitude(Decimal128 finite) {
-    return Decimal128.fromIEEE754BIDEncoding(finite.getHigh() & ~SIGN, finite.getLow())
-        .bigDecimalValue();
-  }
-
-  private static BigDecimal signed(Decimal128 finite) {
-    BigDecimal magnitude = magnitude(finite);
-    return finite.isNegative() ? magnitude.negate() : magnitude;
+  private static Decimal128 zero(long exponent) {
+    return new Decimal128(BigDecimal.valueOf(0, -Math.clamp(exponent, MIN_EXPONENT, MAX_EXPONENT)));
   }
 
   private static Decimal128 infinity(boolean negative) {
     return negative ? Decimal128.NEGATIVE_INFINITY : Decimal128.POSITIVE_INFINITY;
-  }
-
-  private static Decimal128 rounded(BigDecimal exact, boolean zeroIsNegative) {
-    BigDecimal number = exact.round(MathContext.DECIMAL128);
-    if (-number.scale() < MIN_EXPONENT) {
-      number = exact.setScale(-MIN_EXPONENT, RoundingMode.HALF_EVEN);
-    }
-    boolean zero = number.signum() == 0;
-    if (zero) {
-      int exponent = Math.clamp(-(long) number.scale(), MIN_EXPONENT, MAX_EXPONENT);
-      Decimal128 plain = new Decimal128(new BigDecimal(BigInteger.ZERO, -exponent));
-      return zeroIsNegative
-          ? Decimal128.fromIEEE754BIDEncoding(plain.getHigh() | SIGN, plain.getLow())
-          : plain;
-    }
-    int above = -number.scale() - MAX_EXPONENT;
-    if (above > 0 && number.precision() + above > DIGITS) {
-      return infinity(number.signum() < 0);
-    }
-    return new Decimal128(number);
   }
 }

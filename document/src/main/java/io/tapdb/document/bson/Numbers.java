@@ -85,15 +85,12 @@ public final class Numbers {
   }
 
   private static Decimal128 toDecimal(double d) {
-    if (Double.isNaN(d)) {
-      return Decimal128.NaN;
-    }
-    if (Double.isInfinite(d)) {
-      return d > 0 ? Decimal128.POSITIVE_INFINITY : Decimal128.NEGATIVE_INFINITY;
+    if (d == 0 || !Double.isFinite(d)) {
+      return Decimals.of(d);
     }
     // a double is accurate to 15 significant digits, which is also what users see
     BigDecimal rounded = new BigDecimal(d, DOUBLE_DIGITS);
-    int padding = d == 0 ? 0 : DOUBLE_DIGITS.getPrecision() - rounded.precision();
+    int padding = DOUBLE_DIGITS.getPrecision() - rounded.precision();
     return new Decimal128(rounded.setScale(rounded.scale() + padding));
   }
 
@@ -168,24 +165,9 @@ public final class Numbers {
   static BigDecimal exact(Value number) {
     return switch (number.type()) {
       case BsonTypes.DOUBLE -> new BigDecimal(number.float64());
-      case BsonTypes.DECIMAL128 -> {
-        Decimal128 decimal = number.decimal128();
-        // BigDecimal has no negative zero
-        yield isZero(decimal) ? BigDecimal.ZERO : decimal.bigDecimalValue();
-      }
+      case BsonTypes.DECIMAL128 -> Decimals.exact(number.decimal128());
       default -> BigDecimal.valueOf(toLong(number));
     };
-  }
-
-  private static boolean isZero(Decimal128 decimal) {
-    if (decimal.doubleValue() != 0.0) {
-      return false;
-    }
-    String text = decimal.toString();
-    int exponent = text.indexOf('E');
-    return text.substring(0, exponent < 0 ? text.length() : exponent)
-        .chars()
-        .noneMatch(c -> c >= '1' && c <= '9');
   }
 
   private static IllegalStateException notANumber(Value value) {

@@ -45,15 +45,7 @@ final class ArrayAccess {
       return Value.NULL;
     }
     require(array, QueryErrorCode.ELEMENT_OF_NON_ARRAY, "$arrayElemAt's first argument");
-    if (!index.isNumber()) {
-      throw new TapdbException(
-          QueryErrorCode.ELEMENT_INDEX_NOT_NUMBER,
-          "$arrayElemAt's second argument must be a numeric value, but is "
-              + BsonTypes.name(index.type()));
-    }
-    int at =
-        Numeric.int32(
-            index, QueryErrorCode.ELEMENT_INDEX_NOT_INT, "$arrayElemAt's second argument");
+    int at = Numeric.int32(index, 28690, 28691, "$arrayElemAt's second argument");
     return ArrayElementCache.at(array, at, variables);
   }
 
@@ -115,15 +107,14 @@ final class ArrayAccess {
     }
     Value array =
         require(operands[0], QueryErrorCode.SLICE_OF_NON_ARRAY, "First argument to $slice");
-    int first =
-        Numeric.int32(operands[1], QueryErrorCode.SLICE_POSITION, "Second argument to $slice");
+    int first = Numeric.int32(operands[1], 28725, 28726, "Second argument to $slice");
     int size = array.doc().size();
     if (operands.length == 2) {
       return first >= 0
           ? slice(array, 0, first, variables)
           : slice(array, Math.max(0L, size + (long) first), size, variables);
     }
-    int count = Numeric.int32(operands[2], QueryErrorCode.SLICE_COUNT, "Third argument to $slice");
+    int count = Numeric.int32(operands[2], 28727, 28728, "Third argument to $slice");
     if (count <= 0) {
       throw new TapdbException(
           QueryErrorCode.SLICE_COUNT_NOT_POSITIVE,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -74,12 +75,10 @@ final class ArrayBuilding {
   }
 
   private static Value range(Value[] operands, Variables variables) {
-    int start = Numeric.int32(operands[0], QueryErrorCode.RANGE_START, "$range starting value");
-    int end = Numeric.int32(operands[1], QueryErrorCode.RANGE_END, "$range ending value");
+    int start = Numeric.int32(operands[0], 34443, 34444, "$range starting value");
+    int end = Numeric.int32(operands[1], 34445, 34446, "$range ending value");
     int step =
-        operands.length < 3
-            ? 1
-            : Numeric.int32(operands[2], QueryErrorCode.RANGE_STEP, "$range step value");
+        operands.length < 3 ? 1 : Numeric.int32(operands[2], 34447, 34448, "$range step value");
     if (step == 0) {
       throw new TapdbException(
           QueryErrorCode.RANGE_STEP_ZERO, "$range requires a non-zero step value");
@@ -106,12 +105,12 @@ final class ArrayBuilding {
       variables.holdElement();
       variables.holdInBuffer(pair.length());
       if (pair.isArray() && pair.doc().size() == 2) {
-        fields.put(name(ArrayAccess.at(pair, 0)), ArrayAccess.at(pair, 1));
+        fields.put(name(ArrayAccess.at(pair, 0), 40395, 4940400), ArrayAccess.at(pair, 1));
       } else if (pair.isDocument() && isKeyAndValue(pair.doc())) {
-        fields.put(name(pair.doc().get("k")), pair.doc().get("v"));
+        fields.put(name(pair.doc().get("k"), 40394, 4940401), pair.doc().get("v"));
       } else {
         throw new TapdbException(
-            QueryErrorCode.ARRAY_TO_OBJECT_PAIR,
+            AnyErrorCode.of(codeOfBadPair(ArrayAccess.at(array, 0), pair)),
             "$arrayToObject requires arrays of two elements or objects with the keys 'k' and 'v',"
                 + " found: "
                 + ValueSummary.value(pair));
@@ -126,13 +125,27 @@ final class ArrayBuilding {
     return pair.size() == 2 && pair.has("k") && pair.has("v");
   }
 
-  private static String name(Value key) {
-    StringOperands.require(key, QueryErrorCode.ARRAY_TO_OBJECT_KEY, "a key for $arrayToObject");
+  /** MongoDB expects all pairs in the form of the first. */
+  private static int codeOfBadPair(Value first, Value pair) {
+    if (first.isArray()) {
+      return pair.isArray() ? 40397 : 40396;
+    }
+    if (!first.isDocument()) {
+      return 40398;
+    }
+    return !pair.isDocument() ? 40391 : pair.doc().size() == 2 ? 40393 : 40392;
+  }
+
+  private static String name(Value key, int ifNoString, int ifNul) {
+    if (!key.isString()) {
+      throw new TapdbException(
+          AnyErrorCode.of(ifNoString),
+          "a key for $arrayToObject must be a string, found: " + BsonTypes.name(key.type()));
+    }
     String name = key.string();
     if (name.indexOf('\0') >= 0) {
       throw new TapdbException(
-          QueryErrorCode.ARRAY_TO_OBJECT_KEY_NUL,
-          "a key for $arrayToObject cannot contain a null byte");
+          AnyErrorCode.of(ifNul), "a key for $arrayToObject cannot contain a null byte");
     }
     return name;
   }

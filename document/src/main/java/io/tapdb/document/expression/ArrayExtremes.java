@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -19,18 +20,21 @@ final class ArrayExtremes {
     few(
         registry,
         "$firstN",
+        5787801,
         (array, n, collation, variables) -> ArrayAccess.slice(array, 0, n, variables));
     few(
         registry,
         "$lastN",
+        5787801,
         (array, n, collation, variables) -> {
           int size = array.doc().size();
           return ArrayAccess.slice(array, Math.max(0, size - n), size, variables);
         });
-    few(registry, "$minN", ArrayExtremes::extremes);
+    few(registry, "$minN", 5787900, ArrayExtremes::extremes);
     few(
         registry,
         "$maxN",
+        5787900,
         (array, n, collation, variables) -> extremes(array, n, collation.reversed(), variables));
   }
 
@@ -38,9 +42,11 @@ final class ArrayExtremes {
     Value of(Value array, long count, Collation collation, Variables variables);
   }
 
-  private static void few(OperatorRegistry registry, String name, Few few) {
+  private static void few(OperatorRegistry registry, String name, int ifNoObject, Few few) {
     registry.named(
-        NamedArguments.of(name).required("input").required("n"),
+        NamedArguments.of(name, ifNoObject, 5787901)
+            .required("input", 5787907)
+            .required("n", 5787906),
         ComparingFunction.of(
             (operands, variables, collation) -> {
               long count = count(operands[1], name);
@@ -53,7 +59,7 @@ final class ArrayExtremes {
   static long count(Value n, String operator) {
     if (!n.isNumber() || !Numbers.isIntegral(n)) {
       throw new TapdbException(
-          QueryErrorCode.FEW_COUNT_NOT_WHOLE,
+          n.isNumber() ? Numeric.notWhole(n, 5787903) : AnyErrorCode.of(5787902),
           String.format(
               Locale.ROOT,
               "Value for 'n' of %s must be of integral type, but found %s of type %s",

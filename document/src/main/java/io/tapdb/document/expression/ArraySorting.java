@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
@@ -17,7 +18,9 @@ import java.util.List;
 /** {@code $sortArray}: sorts an array by its elements, or by fields of the documents in it. */
 final class ArraySorting {
   private static final NamedArguments ARGUMENTS =
-      NamedArguments.of("$sortArray").required("input").required("sortBy");
+      NamedArguments.of("$sortArray", 2942500, 2942501)
+          .required("input", 2942502)
+          .required("sortBy", 2942503);
 
   private record Keyed(byte[] key, Value element) {}
 
@@ -33,6 +36,9 @@ final class ArraySorting {
     Collation collation = parser.context().collation();
     ValueFunction sort;
     if (sortBy.isDocument()) {
+      if (sortBy.doc().isEmpty()) {
+        throw new TapdbException(AnyErrorCode.of(2942505), "the 'sortBy' of $sortArray is empty");
+      }
       SortPattern pattern = SortPattern.parse(sortBy.doc(), collation);
       if (pattern.readsMetadata()) {
         throw new TapdbException(
@@ -50,7 +56,7 @@ final class ArraySorting {
     boolean whole = direction.isNumber() && Numbers.isIntegral(direction);
     if (!whole || Math.abs(Numbers.toLong(direction)) != 1) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE,
+          AnyErrorCode.of(direction.isNumber() ? 2942506 : 2942507),
           "Invalid sort direction for $sortArray: must be 1 or -1 or a sort pattern, found "
               + direction);
     }

@@ -2,7 +2,6 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.AnyErrorCode;
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -17,8 +16,8 @@ import java.util.List;
  */
 final class ArrayZip extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
-      NamedArguments.of("$zip")
-          .required("inputs")
+      NamedArguments.of("$zip", 34460, 34464)
+          .required("inputs", 34465)
           .optional("useLongestLength")
           .optional("defaults");
 
@@ -38,19 +37,17 @@ final class ArrayZip extends ScopedExpression {
 
   private static Expression parse(Value argument, ExpressionParser parser) {
     Value[] values = ARGUMENTS.values(argument);
-    Expression[] inputs = arrayOf("inputs", values[0], ErrorCode.FAILED_TO_PARSE, parser);
+    Expression[] inputs = arrayOf("inputs", values[0], 34461, parser);
     Expression[] defaults =
-        values[2] == null
-            ? new Expression[0]
-            : arrayOf("defaults", values[2], ErrorCode.FAILED_TO_PARSE, parser);
+        values[2] == null ? new Expression[0] : arrayOf("defaults", values[2], 34462, parser);
     if (values[1] != null && values[1].type() != BsonTypes.BOOLEAN) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(34463),
           "useLongestLength must be a bool, found " + BsonTypes.name(values[1].type()));
     }
     boolean longest = values[1] != null && values[1].bool();
     if (inputs.length == 0) {
-      throw new TapdbException(ErrorCode.FAILED_TO_PARSE, "$zip requires at least one input array");
+      throw new TapdbException(AnyErrorCode.of(34465), "$zip requires at least one input array");
     }
     if (defaults.length > 0 && !longest) {
       throw new TapdbException(
@@ -65,10 +62,10 @@ final class ArrayZip extends ScopedExpression {
   }
 
   private static Expression[] arrayOf(
-      String name, Value value, AnyErrorCode notArray, ExpressionParser parser) {
+      String name, Value value, int notArray, ExpressionParser parser) {
     if (!value.isArray()) {
       throw new TapdbException(
-          notArray,
+          AnyErrorCode.of(notArray),
           name + " must be an array of expressions, found " + BsonTypes.name(value.type()));
     }
     return parser.operands(value);

@@ -15,11 +15,16 @@ import java.util.List;
  */
 final class Conditionals implements Expression {
   private static final NamedArguments COND =
-      NamedArguments.of("$cond").required("if").required("then").required("else");
+      NamedArguments.of("$cond", 16020, 17083)
+          .required("if", 17080)
+          .required("then", 17081)
+          .required("else", 17082);
   private static final NamedArguments SWITCH =
-      NamedArguments.of("$switch").required("branches").optional("default");
+      NamedArguments.of("$switch", 40060, 40067).required("branches", 40068).optional("default");
   private static final NamedArguments BRANCH =
-      NamedArguments.of("$switch branch").required("case").required("then");
+      NamedArguments.of("$switch branch", 40062, 40063)
+          .required("case", 40064)
+          .required("then", 40065);
 
   private final Expression[] conditions;
   private final Expression[] results;

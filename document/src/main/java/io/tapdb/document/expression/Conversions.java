@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -10,9 +11,9 @@ import io.tapdb.document.bson.Value;
 /** {@code $convert} and its shorthands such as {@code $toInt}. */
 final class Conversions extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
-      NamedArguments.of("$convert")
-          .required("input")
-          .required("to")
+      NamedArguments.of("$convert", 9, 9)
+          .required("input", 9)
+          .required("to", 9)
           .optional("onError")
           .optional("onNull")
           .optional("format");
@@ -56,6 +57,7 @@ final class Conversions extends ScopedExpression {
     registry.fixed(
         name,
         1,
+        AnyErrorCode.of(50723),
         (operands, variables) ->
             operands[0].isNullish() ? Value.NULL : to.convert(operands[0], variables));
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -36,7 +36,7 @@ final class DateAssembly {
   private DateAssembly() {}
 
   static void register(OperatorRegistry registry) {
-    NamedArguments parts = NamedArguments.of("$dateFromParts");
+    NamedArguments parts = NamedArguments.of("$dateFromParts", 40519, 40518);
     for (String name : NUMBERS) {
       parts.optional(name);
     }
@@ -49,7 +49,10 @@ final class DateAssembly {
           return Call.of((values, variables) -> fromParts(values), operands, parser.context());
         });
     registry.named(
-        NamedArguments.of("$dateToParts").required("date").optional("timezone").optional("iso8601"),
+        NamedArguments.of("$dateToParts", 40524, 40520)
+            .required("date", 40522)
+            .optional("timezone")
+            .optional("iso8601"),
         (operands, variables) -> toParts(operands));
   }
 
@@ -63,7 +66,7 @@ final class DateAssembly {
     }
     if (operands[0] == null && operands[3] == null) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          AnyErrorCode.of(40516),
           "$dateFromParts requires either 'year' or 'isoWeekYear' to be present");
     }
   }

@@ -16,10 +16,10 @@ final class DateDifference {
 
   static void register(OperatorRegistry registry) {
     registry.named(
-        NamedArguments.of("$dateDiff")
-            .required("startDate")
-            .required("endDate")
-            .required("unit")
+        NamedArguments.of("$dateDiff", 5166301, 5166302)
+            .required("startDate", 5166303)
+            .required("endDate", 5166304)
+            .required("unit", 5166305)
             .optional("timezone")
             .optional("startOfWeek"),
         (operands, variables) -> {

@@ -18,15 +18,15 @@ final class DateFormatting {
 
   static void register(OperatorRegistry registry) {
     registry.named(
-        NamedArguments.of("$dateToString")
-            .required("date")
+        NamedArguments.of("$dateToString", 18629, 18534)
+            .required("date", 18628)
             .optional("format")
             .optional("timezone")
             .optional("onNull"),
         (operands, variables) -> toText(operands, variables));
     registry.named(
-        NamedArguments.of("$dateFromString")
-            .required("dateString")
+        NamedArguments.of("$dateFromString", 40540, 40541)
+            .required("dateString", 40542)
             .optional("format")
             .optional("timezone")
             .optional("onError")

@@ -20,10 +20,10 @@ final class DateMath {
 
   private static void move(OperatorRegistry registry, String name, int sign) {
     registry.named(
-        NamedArguments.of(name)
-            .required("startDate")
-            .required("unit")
-            .required("amount")
+        NamedArguments.of(name, 5166400, 5166401)
+            .required("startDate", 5166402)
+            .required("unit", 5166402)
+            .required("amount", 5166402)
             .optional("timezone"),
         (operands, variables) -> {
           if (Dates.anyNullish(operands)) {

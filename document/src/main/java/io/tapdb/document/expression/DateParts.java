@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
@@ -55,12 +56,17 @@ final class DateParts {
   }
 
   private static void register(OperatorRegistry registry, String name, Part part) {
-    NamedArguments arguments = NamedArguments.of(name).required("date").optional("timezone");
+    NamedArguments arguments =
+        NamedArguments.of(name, 40536, 40535).required("date", 40539).optional("timezone");
+    AnyErrorCode zoneNotString = AnyErrorCode.of(40533);
     ValueFunction function =
         (operands, variables) -> {
           Value zone = operands.length > 1 ? operands[1] : null;
           if (operands[0].isNullish() || (zone != null && zone.isNullish())) {
             return Value.NULL;
+          }
+          if (zone != null) {
+            StringOperands.require(zone, zoneNotString, "timezone");
           }
           return part.of(Dates.at(Dates.millis(operands[0]), Dates.zone(zone)));
         };

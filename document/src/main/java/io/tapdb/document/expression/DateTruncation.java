@@ -23,9 +23,9 @@ final class DateTruncation {
 
   static void register(OperatorRegistry registry) {
     registry.named(
-        NamedArguments.of("$dateTrunc")
-            .required("date")
-            .required("unit")
+        NamedArguments.of("$dateTrunc", 5439007, 5439008)
+            .required("date", 5439009)
+            .required("unit", 5439010)
             .optional("binSize")
             .optional("timezone")
             .optional("startOfWeek"),

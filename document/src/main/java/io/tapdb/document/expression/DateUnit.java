@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
@@ -78,6 +79,6 @@ enum DateUnit {
       }
     }
     throw new TapdbException(
-        ErrorCode.FAILED_TO_PARSE, "unknown day of week value: " + name.string());
+        AnyErrorCode.of(5439016), "unknown day of week value: " + name.string());
   }
 }

@@ -121,10 +121,10 @@ final class Dates {
     }
     int hours = Integer.parseInt(digits.substring(0, 2));
     int minutes = digits.length() == 4 ? Integer.parseInt(digits.substring(2)) : 0;
-    if (minutes > 59 || hours * 60 + minutes > MAX_OFFSET_HOURS * 60) {
+    if (hours * 60 + minutes > MAX_OFFSET_HOURS * 60) {
       return null;
     }
     int sign = name.charAt(0) == '-' ? -1 : 1;
-    return ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes);
+    return ZoneOffset.ofTotalSeconds(sign * (hours * 60 + minutes) * 60);
   }
 }

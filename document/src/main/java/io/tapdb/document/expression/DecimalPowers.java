@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.bson.Decimals;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -18,12 +19,14 @@ final class DecimalPowers {
   private static final int HALVINGS = 16;
   private static final BigDecimal TWO = BigDecimal.valueOf(2);
   private static final BigDecimal LN_10 = logarithm(BigDecimal.TEN);
-  private static final int LARGEST_WHOLE_POWER = 999_999_999;
 
   private DecimalPowers() {}
 
   static Decimal128 sqrt(Decimal128 number) {
-    return number.isFinite() ? Decimals.of(Decimals.exact(number).sqrt(WORK)) : number;
+    if (!number.isFinite()) {
+      return number;
+    }
+    return Decimals.withSign(Decimals.of(Decimals.exact(number).sqrt(WORK)), number.isNegative());
   }
 
   static Decimal128 exp(Decimal128 number) {
@@ -91,7 +94,7 @@ final class DecimalPowers {
 
   static Decimal128 pow(Decimal128 base, Decimal128 exponent) {
     if (!base.isFinite() || !exponent.isFinite()) {
-      return Decimals.of(Math.pow(base.doubleValue(), exponent.doubleValue()));
+      return Decimals.of(Powers.pow(base.doubleValue(), exponent.doubleValue()));
     }
     BigDecimal b = Decimals.exact(base);
     BigDecimal e = Decimals.exact(exponent);
@@ -109,11 +112,7 @@ final class DecimalPowers {
       return wholePower(b, e.intValueExact());
     }
     Decimal128 power = exponential(e.multiply(logarithm(b.abs()), WORK));
-    boolean negative =
-        b.signum() < 0
-            && e.abs().compareTo(BigDecimal.valueOf(LARGEST_WHOLE_POWER)) <= 0
-            && (e.intValueExact() & 1) != 0;
-    return negative ? Decimals.subtract(Decimal128.POSITIVE_ZERO, power) : power;
+    return Decimals.withSign(power, b.signum() < 0 && e.toBigInteger().testBit(0));
   }
 
   private static Decimal128 wholePower(BigDecimal base, int exponent) {

@@ -6,13 +6,13 @@ import java.math.BigInteger;
 
 /** Reads decimal numbers in linear time; {@link BigDecimal} takes quadratic time for long ones. */
 final class DecimalText {
-  /** More than the 34 digits of a 128-bit decimal. */
-  private static final int KEPT_DIGITS = 40;
+  /** Those of a 128-bit decimal. */
+  private static final int KEPT_DIGITS = 34;
 
   private DecimalText() {}
 
   /**
-   * A number that is rounded to a 128-bit decimal in the same way as the one in the text.
+   * The number in the text, cut off after 34 digits.
    *
    * @throws NumberFormatException if the text is no number
    * @throws ArithmeticException if its exponent has more than 32 bits
@@ -20,7 +20,6 @@ final class DecimalText {
   static BigDecimal parse(String text) {
     StringBuilder kept = new StringBuilder();
     boolean inFraction = false;
-    boolean lostNonZero = false;
     long scale = 0;
     long lost = 0;
     int at = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
@@ -40,12 +39,7 @@ final class DecimalText {
         kept.append(next);
       } else {
         lost++;
-        lostNonZero |= next != '0';
       }
-    }
-    if (lostNonZero) {
-      // rounding only asks whether anything follows the 35th digit
-      kept.setCharAt(KEPT_DIGITS - 1, '1');
     }
     long exponent = at < text.length() ? Long.parseLong(text, at + 1, text.length(), 10) : 0;
     BigDecimal number =

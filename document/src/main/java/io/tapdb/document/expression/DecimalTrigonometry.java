@@ -6,6 +6,7 @@ import static java.math.BigDecimal.ONE;
 import static java.math.BigDecimal.TWO;
 
 import ch.obermuhlner.math.big.BigDecimalMath;
+import io.tapdb.document.bson.Decimals;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -106,7 +108,10 @@ public final class ExpressionParser {
     if (text.startsWith("$$")) {
       return variable(text.substring(2));
     }
-    return FieldReference.of(current(), ExpressionPaths.parse(text.substring(1)), context);
+    if (text.length() == 1) {
+      throw new TapdbException(AnyErrorCode.of(16872), "'$' by itself is not a valid FieldPath");
+    }
+    return FieldReference.of(current(), QueryPaths.parse(text.substring(1)), context);
   }
 
   private Expression variable(String text) {
@@ -116,7 +121,7 @@ public final class ExpressionParser {
     Expression variable = variableNamed(name);
     return dot < 0
         ? variable
-        : FieldReference.of(variable, ExpressionPaths.parse(text.substring(dot + 1)), context);
+        : FieldReference.of(variable, QueryPaths.parse(text.substring(dot + 1)), context);
   }
 
   private Expression current() {
@@ -190,7 +195,7 @@ public final class ExpressionParser {
     FieldCursor field = document.fields();
     while (field.next()) {
       String name = field.name();
-      VariableNames.checkField(name);
+      QueryPaths.checkField(name);
       if (!seen.add(name)) {
         throw new TapdbException(
             QueryErrorCode.DUPLICATE_OBJECT_FIELD,

@@ -16,18 +16,23 @@ import io.tapdb.document.bson.Value;
  */
 final class FieldOperators {
   private static final NamedArguments GET =
-      NamedArguments.of("$getField").required("field").optional("input");
+      NamedArguments.of("$getField", 3041700, 3041701).required("field", 3041702).optional("input");
 
   private FieldOperators() {}
 
   static void register(OperatorRegistry registry) {
     registry.special("$getField", FieldOperators::get);
     registry.named(
-        NamedArguments.of("$setField").required("field").required("input").required("value"),
+        NamedArguments.of("$setField", 4161100, 4161101)
+            .required("field", 4161102)
+            .required("input", 4161109)
+            .required("value", 4161103),
         (operands, variables) ->
             set("$setField", operands[0], operands[1], operands[2], variables));
     registry.named(
-        NamedArguments.of("$unsetField").required("field").required("input"),
+        NamedArguments.of("$unsetField", 4161100, 4161101)
+            .required("field", 4161102)
+            .required("input", 4161109),
         (operands, variables) ->
             set("$unsetField", operands[0], operands[1], Value.MISSING, variables));
   }

@@ -11,10 +11,10 @@ import io.tapdb.document.bson.Value;
 /** {@code $filter}: the elements of an array for which a condition is true. */
 final class FilterArray extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
-      NamedArguments.of("$filter")
-          .required("input")
+      NamedArguments.of("$filter", 28646, 28647)
+          .required("input", 28648)
           .optional("as")
-          .required("cond")
+          .required("cond", 28650)
           .optional("limit");
 
   private final Expression input;

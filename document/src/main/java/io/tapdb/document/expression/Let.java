@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -12,7 +12,7 @@ import java.util.List;
 /** {@code $let}: binds variables for one expression; they cannot refer to each other. */
 final class Let extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
-      NamedArguments.of("$let").required("vars").required("in");
+      NamedArguments.of("$let", 16874, 16875).required("vars", 16876).required("in", 16877);
 
   private final int firstSlot;
   private final Expression[] values;
@@ -28,7 +28,7 @@ final class Let extends ScopedExpression {
     Value[] arguments = ARGUMENTS.values(argument);
     if (!arguments[0].isDocument()) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE, "invalid parameter: expected an object (vars)");
+          AnyErrorCode.of(10065), "invalid parameter: expected an object (vars)");
     }
     List<Expression> values = new ArrayList<>();
     ExpressionParser inside = parser;

@@ -22,6 +22,12 @@ final class Logic implements Expression {
 
   private static Expression parse(Value argument, ExpressionParser parser, boolean decisive) {
     Expression[] operands = parser.operands(argument);
+    for (Expression operand : operands) {
+      // the others are not evaluated then, even if they stand before it and would fail
+      if (operand.constant() != null && Truth.of(operand.constant()) == decisive) {
+        return new Constant(Value.of(decisive));
+      }
+    }
     return Call.folded(new Logic(operands, decisive), operands, parser.context());
   }
 

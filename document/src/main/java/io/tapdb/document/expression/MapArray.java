@@ -10,7 +10,10 @@ import io.tapdb.document.bson.Value;
 /** {@code $map}: an expression applied to each element of an array. */
 final class MapArray extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
-      NamedArguments.of("$map").required("input").optional("as").required("in");
+      NamedArguments.of("$map", 16878, 16879)
+          .required("input", 16880)
+          .optional("as")
+          .required("in", 16882);
 
   private final Expression input;
   private final int slot;

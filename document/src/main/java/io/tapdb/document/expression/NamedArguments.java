@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldCursor;
@@ -9,33 +9,43 @@ import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The named arguments of an operator in a fixed order, some of them required. */
+/**
+ * The named arguments of an operator in a fixed order, some of them required, with the error code
+ * that MongoDB has for each mistake in them.
+ */
 final class NamedArguments {
+  private static final int OPTIONAL = 0;
+
+  private record Argument(String name, int ifMissing) {}
+
   private final String operator;
-  private final List<String> names = new ArrayList<>();
-  private final List<Boolean> required = new ArrayList<>();
+  private final int ifNoObject;
+  private final int ifUnknown;
+  private final List<Argument> arguments = new ArrayList<>();
 
-  private NamedArguments(String operator) {
+  private NamedArguments(String operator, int ifNoObject, int ifUnknown) {
     this.operator = operator;
+    this.ifNoObject = ifNoObject;
+    this.ifUnknown = ifUnknown;
   }
 
-  /** The declaration of an operator's arguments, still empty. */
-  static NamedArguments of(String operator) {
-    return new NamedArguments(operator);
+  /**
+   * The declaration of an operator's arguments, still empty.
+   *
+   * @param ifNoObject the code for an operator that is given no object
+   * @param ifUnknown the code for a name that is not declared
+   */
+  static NamedArguments of(String operator, int ifNoObject, int ifUnknown) {
+    return new NamedArguments(operator, ifNoObject, ifUnknown);
   }
 
-  NamedArguments required(String name) {
-    return add(name, true);
+  NamedArguments required(String name, int ifMissing) {
+    arguments.add(new Argument(name, ifMissing));
+    return this;
   }
 
   NamedArguments optional(String name) {
-    return add(name, false);
-  }
-
-  private NamedArguments add(String name, boolean isRequired) {
-    names.add(name);
-    required.add(isRequired);
-    return this;
+    return required(name, OPTIONAL);
   }
 
   String operator() {
@@ -46,29 +56,36 @@ final class NamedArguments {
   Value[] values(Value argument) {
     if (!argument.isDocument()) {
       throw failed(
+          ifNoObject,
           operator
               + " only supports an object as its argument, found: "
               + BsonTypes.name(argument.type()));
     }
-    Value[] values = new Value[names.size()];
+    Value[] values = new Value[arguments.size()];
     FieldCursor field = argument.doc().fields();
     while (field.next()) {
-      int index = names.indexOf(field.name());
-      if (index < 0) {
-        throw failed("Unrecognized argument to " + operator + ": " + field.name());
-      }
-      values[index] = field.value();
+      values[indexOf(field.name())] = field.value();
     }
     for (int i = 0; i < values.length; i++) {
-      if (values[i] == null && required.get(i)) {
-        throw failed("Missing '" + names.get(i) + "' parameter to " + operator);
+      Argument each = arguments.get(i);
+      if (values[i] == null && each.ifMissing() != OPTIONAL) {
+        throw failed(each.ifMissing(), "Missing '" + each.name() + "' parameter to " + operator);
       }
     }
     return values;
   }
 
-  private static TapdbException failed(String message) {
-    return new TapdbException(ErrorCode.FAILED_TO_PARSE, message);
+  private int indexOf(String name) {
+    for (int i = 0; i < arguments.size(); i++) {
+      if (arguments.get(i).name().equals(name)) {
+        return i;
+      }
+    }
+    throw failed(ifUnknown, "Unrecognized argument to " + operator + ": " + name);
+  }
+
+  private static TapdbException failed(int code, String message) {
+    return new TapdbException(AnyErrorCode.of(code), message);
   }
 
   /** The arguments parsed as expressions, in the order declared; null for omitted ones. */

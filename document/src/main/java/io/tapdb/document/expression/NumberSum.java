@@ -2,6 +2,7 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Decimals;
 import io.tapdb.document.bson.Value;
 import java.math.BigDecimal;
 import org.bson.types.Decimal128;
@@ -58,7 +59,7 @@ public final class NumberSum {
     }
   }
 
-  void addLong(long number) {
+  private void addLong(long number) {
     long sum = whole + number;
     if (((whole ^ sum) & (number ^ sum)) < 0) {
       addParts(whole);
@@ -109,7 +110,7 @@ public final class NumberSum {
         : Value.of(doubleValue() / count);
   }
 
-  double doubleValue() {
+  private double doubleValue() {
     if (!Double.isFinite(plain)) {
       return plain;
     }
@@ -121,7 +122,7 @@ public final class NumberSum {
   }
 
   /** Whether the sum without decimals, truncated, fits a long. */
-  boolean fitsLong() {
+  private boolean fitsLong() {
     if (high == 0 && low == 0 && Double.isFinite(plain)) {
       return true;
     }
@@ -136,7 +137,7 @@ public final class NumberSum {
   }
 
   /** The sum without decimals, truncated; it must fit a long. */
-  long longValue() {
+  private long longValue() {
     if (high == 0 && low == 0) {
       return whole;
     }
@@ -145,16 +146,12 @@ public final class NumberSum {
     return new BigDecimal(high).add(new BigDecimal(low)).longValue();
   }
 
-  Decimal128 decimal() {
+  private Decimal128 decimal() {
     double sum = doubleValue();
     if (!Double.isFinite(sum)) {
       return Decimals.add(decimals, Decimals.of(sum));
     }
     BigDecimal exact = new BigDecimal(high).add(new BigDecimal(low));
     return Decimals.add(decimals, Decimals.of(exact));
-  }
-
-  boolean hasDecimal() {
-    return widest == BsonTypes.DECIMAL128;
   }
 }

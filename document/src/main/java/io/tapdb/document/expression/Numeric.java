@@ -7,7 +7,6 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.bson.ValueSummary;
-import org.bson.types.Decimal128;
 
 /** Converts operands to numbers, and results to the type they are returned in. */
 final class Numeric {
@@ -28,12 +27,6 @@ final class Numeric {
     return a.type() == BsonTypes.DOUBLE || b.type() == BsonTypes.DOUBLE;
   }
 
-  static Decimal128 decimal(Value number) {
-    return number.type() == BsonTypes.DOUBLE
-        ? Decimals.of(number.float64())
-        : Numbers.toDecimal(number);
-  }
-
   static boolean isZero(Value number) {
     return !Truth.of(number);
   }
@@ -48,6 +41,27 @@ final class Numeric {
       throw notIntegral(operand, notInt, what);
     }
     return (int) number;
+  }
+
+  /** The same for an operator that has another code for what is no number at all. */
+  static int int32(Value operand, int ifNoNumber, int ifNoInt, String what) {
+    if (!operand.isNumber()) {
+      throw notIntegral(operand, AnyErrorCode.of(ifNoNumber), what);
+    }
+    long number = Numbers.toLong(operand);
+    if (!Numbers.isIntegral(operand) || number != (int) number) {
+      throw notIntegral(operand, AnyErrorCode.of(ifNoInt), what);
+    }
+    return (int) number;
+  }
+
+  /**
+   * The code for a number that is no int64: the operator's own, or that of doubles out of range.
+   */
+  static AnyErrorCode notWhole(Value number, int code) {
+    boolean outOfRange =
+        number.type() == BsonTypes.DOUBLE && !(Math.abs(number.float64()) < 0x1p63);
+    return AnyErrorCode.of(outOfRange ? 31109 : code);
   }
 
   private static TapdbException notIntegral(Value operand, AnyErrorCode code, String what) {

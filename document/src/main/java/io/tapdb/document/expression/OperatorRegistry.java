@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
@@ -54,13 +55,17 @@ final class OperatorRegistry {
 
   /** An operator with a fixed number of operands. */
   void fixed(String name, int count, ValueFunction function) {
+    fixed(name, count, QueryErrorCode.WRONG_OPERAND_COUNT, function);
+  }
+
+  void fixed(String name, int count, AnyErrorCode ifOtherCount, ValueFunction function) {
     special(
         name,
         (argument, parser) -> {
           Expression[] operands = parser.operands(argument);
           if (operands.length != count) {
             throw new TapdbException(
-                QueryErrorCode.WRONG_OPERAND_COUNT,
+                ifOtherCount,
                 String.format(
                     Locale.ROOT,
                     "Expression %s takes exactly %d arguments. %d were passed in.",

@@ -15,7 +15,7 @@ final class Operators {
     Comparisons.register(registry);
     Logic.register(registry);
     Conditionals.register(registry);
-    Arithmetic.register(registry);
+    ArithmeticOperators.register(registry);
     Rounding.register(registry);
     Powers.register(registry);
     Trigonometry.register(registry);

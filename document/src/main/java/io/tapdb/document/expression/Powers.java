@@ -5,6 +5,7 @@ import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Decimals;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.math.BigInteger;
@@ -25,13 +26,13 @@ final class Powers {
         "$ln",
         v -> {
           requirePositive(v, QueryErrorCode.LN_OF_NON_POSITIVE, "$ln's argument");
-          return apply("$ln", v, Math::log, DecimalPowers::ln);
+          return apply("$ln", binaryIfNaN(v), Math::log, DecimalPowers::ln);
         });
     registry.unary(
         "$log10",
         v -> {
           requirePositive(v, QueryErrorCode.LOG10_OF_NON_POSITIVE, "$log10's argument");
-          return apply("$log10", v, Math::log10, DecimalPowers::log10);
+          return apply("$log10", binaryIfNaN(v), Math::log10, DecimalPowers::log10);
         });
     registry.binary("$log", Powers::log);
     registry.binary("$pow", Powers::pow);
@@ -48,6 +49,11 @@ final class Powers {
     return number.type() == BsonTypes.DECIMAL128
         ? Value.of(decimals.apply(number.decimal128()))
         : Value.of(doubles.applyAsDouble(Numbers.toDouble(number)));
+  }
+
+  /** The logarithm of any NaN is a double. */
+  private static Value binaryIfNaN(Value number) {
+    return Numbers.isNaN(number) ? Value.of(Double.NaN) : number;
   }
 
   private static Value sqrt(Value number) {
@@ -85,10 +91,11 @@ final class Powers {
           QueryErrorCode.LOG_BASE_OUT_OF_RANGE,
           "$log's base must be a positive number not equal to 1, but is " + base);
     }
-    return Numeric.anyDecimal(number, base)
+    return Numeric.anyDecimal(number, base) && !Numbers.isNaN(number) && !Numbers.isNaN(base)
         ? Value.of(
             Decimals.divide(
-                DecimalPowers.ln(Numeric.decimal(number)), DecimalPowers.ln(Numeric.decimal(base))))
+                DecimalPowers.ln(Numbers.toDecimal(number)),
+                DecimalPowers.ln(Numbers.toDecimal(base))))
         : Value.of(Math.log(Numbers.toDouble(number)) / Math.log(Numbers.toDouble(base)));
   }
 
@@ -111,12 +118,17 @@ final class Powers {
           QueryErrorCode.POW_OF_ZERO, "$pow cannot take a base of 0 and a negative exponent");
     }
     if (Numeric.anyDecimal(base, exponent)) {
-      return Value.of(DecimalPowers.pow(Numeric.decimal(base), Numeric.decimal(exponent)));
+      return Value.of(DecimalPowers.pow(Numbers.toDecimal(base), Numbers.toDecimal(exponent)));
     }
     if (Numeric.anyDouble(base, exponent)) {
-      return Value.of(Math.pow(Numbers.toDouble(base), Numbers.toDouble(exponent)));
+      return Value.of(pow(Numbers.toDouble(base), Numbers.toDouble(exponent)));
     }
     return wholePower(base, exponent);
+  }
+
+  /** As in IEEE 754, where Java has NaN: any power of 1 is 1, and so is an infinite one of -1. */
+  static double pow(double base, double exponent) {
+    return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
   }
 
   /** The power of integers: exact if it fits an int64, otherwise a double. */

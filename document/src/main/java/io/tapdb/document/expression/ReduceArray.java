@@ -9,7 +9,10 @@ import io.tapdb.document.bson.Value;
 /** {@code $reduce}: folds the elements of an array into one value. */
 final class ReduceArray extends ScopedExpression {
   private static final NamedArguments ARGUMENTS =
-      NamedArguments.of("$reduce").required("input").required("initialValue").required("in");
+      NamedArguments.of("$reduce", 40075, 40076)
+          .required("input", 40077)
+          .required("initialValue", 40078)
+          .required("in", 40079);
 
   private final Expression input;
   private final Expression initial;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -37,7 +39,10 @@ final class RegexOperators extends ScopedExpression {
 
   private static void register(OperatorRegistry registry, String name, Kind kind) {
     NamedArguments arguments =
-        NamedArguments.of(name).required("input").required("regex").optional("options");
+        NamedArguments.of(name, 51103, 31024)
+            .required("input", 31022)
+            .required("regex", 31023)
+            .optional("options");
     registry.special(
         name,
         (argument, parser) -> {
@@ -74,7 +79,7 @@ final class RegexOperators extends ScopedExpression {
     if (regex.type() != BsonTypes.REGEX) {
       Value pattern =
           StringOperands.require(regex, QueryErrorCode.REGEX_NOT_STRING_OR_REGEX, "'regex'");
-      return RegexProgram.of(pattern.string(), letters, variables.operation());
+      return compiled(pattern.string(), letters, variables);
     }
     String own = regex.regexOptions();
     if (!own.isEmpty() && !letters.isEmpty()) {
@@ -82,8 +87,21 @@ final class RegexOperators extends ScopedExpression {
           QueryErrorCode.REGEX_OPTIONS_TWICE,
           "found regex options specified in both 'regex' and 'options' fields");
     }
-    return RegexProgram.of(
-        regex.regexPattern(), own.isEmpty() ? letters : own, variables.operation());
+    return compiled(regex.regexPattern(), own.isEmpty() ? letters : own, variables);
+  }
+
+  /** An invalid pattern has other codes here than in a filter. */
+  private static RegexProgram compiled(String pattern, String options, Variables variables) {
+    try {
+      return RegexProgram.of(pattern, options, variables.operation());
+    } catch (TapdbException invalid) {
+      if (invalid.code() == QueryErrorCode.REGEX_INVALID) {
+        throw new TapdbException(AnyErrorCode.of(51111), invalid.getMessage());
+      }
+      throw invalid.code() == ErrorCode.BAD_VALUE && pattern.contains("\0")
+          ? new TapdbException(AnyErrorCode.of(51109), invalid.getMessage())
+          : invalid;
+    }
   }
 
   @Override
@@ -134,7 +152,8 @@ final class RegexOperators extends ScopedExpression {
     ArrayWriter matches = new ArrayWriter(variables);
     int counted = 0;
     int index = 0;
-    while (matcher.find()) {
+    boolean more = true;
+    while (more && matcher.find()) {
       variables.countStep();
       index += text.codePointCount(counted, matcher.start());
       counted = matcher.start();
@@ -142,6 +161,12 @@ final class RegexOperators extends ScopedExpression {
       Value match = match(matcher, text, index, variables);
       variables.holdOnly(before);
       matches.add(match);
+      // no search begins at the end of the text, where it could find an empty match
+      int next = matcher.end();
+      if (next == matcher.start() && next < text.length()) {
+        next = text.offsetByCodePoints(next, 1);
+      }
+      more = next < text.length();
     }
     return matches.build();
   }

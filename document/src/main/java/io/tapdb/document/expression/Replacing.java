@@ -16,7 +16,10 @@ final class Replacing {
 
   private static void replace(OperatorRegistry registry, String name, boolean all) {
     registry.named(
-        NamedArguments.of(name).required("input").required("find").required("replacement"),
+        NamedArguments.of(name, 51751, 51750)
+            .required("input", 51749)
+            .required("find", 51748)
+            .required("replacement", 51747),
         (operands, variables) -> {
           checked(
               operands[0], QueryErrorCode.REPLACE_IN_NON_STRING, name + " requires that 'input'");

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Decimals;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.ValueSummary;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
@@ -73,8 +77,15 @@ final class Rounding {
     if (!number.isNumber()) {
       throw Numeric.notNumeric(QueryErrorCode.ROUND_OF_NON_NUMBER, name, number);
     }
-    int digits =
-        Numeric.int32(place, QueryErrorCode.ROUND_PLACE_NOT_WHOLE, "precision argument to " + name);
+    if (!Numbers.isIntegral(place) || Numbers.toLong(place) != (int) Numbers.toLong(place)) {
+      throw new TapdbException(
+          place.isNumber() ? Numeric.notWhole(place, 51082) : AnyErrorCode.of(16004),
+          "precision argument to "
+              + name
+              + " must be a whole number: "
+              + ValueSummary.value(place));
+    }
+    int digits = (int) Numbers.toLong(place);
     if (digits < MIN_PLACE || digits > MAX_PLACE) {
       throw new TapdbException(
           QueryErrorCode.ROUND_PLACE_OUT_OF_RANGE,

@@ -5,14 +5,22 @@ import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /** Converts values to strings. */
 final class StringOperands {
-  private static final MathContext SHOWN_DIGITS = new MathContext(16);
+  private static final int OPERAND_DIGITS = 6;
   private static final int LONGEST_PLAIN = 16;
+  private static final DateTimeFormatter TIMESTAMP =
+      DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
   private StringOperands() {}
 
@@ -26,8 +34,9 @@ final class StringOperands {
     }
     return switch (value.type()) {
       case BsonTypes.SYMBOL, BsonTypes.CODE -> value.withType(BsonTypes.STRING);
-      case BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128 ->
-          Value.of(number(value));
+      case BsonTypes.INT32, BsonTypes.INT64 -> Value.of(Long.toString(Numbers.toLong(value)));
+      case BsonTypes.DOUBLE -> Value.of(operand(value.float64()));
+      case BsonTypes.DECIMAL128 -> Value.of(value.decimal128().toString());
       case BsonTypes.DATE -> Value.of(DateStrings.iso(value.int64()));
       case BsonTypes.TIMESTAMP -> Value.of(timestamp(value.int64()));
       default ->
@@ -38,29 +47,34 @@ final class StringOperands {
   }
 
   private static String timestamp(long timestamp) {
-    return DateStrings.iso((timestamp >>> 32) * 1000) + ":" + (timestamp & 0xffffffffL);
+    Instant time = Instant.ofEpochSecond(timestamp >>> 32);
+    return TIMESTAMP.format(time) + ":" + (timestamp & 0xffffffffL);
   }
 
-  static String number(Value number) {
-    return switch (number.type()) {
-      case BsonTypes.INT32 -> Integer.toString(number.int32());
-      case BsonTypes.INT64 -> Long.toString(number.int64());
-      case BsonTypes.DOUBLE -> number(number.float64());
-      default -> number.decimal128().toString();
-    };
-  }
-
-  /** A double with up to 16 digits, without an exponent unless it is very large or small. */
-  private static String number(double number) {
-    if (!Double.isFinite(number)) {
-      return Double.toString(number);
+  /** A double as string operators see it: with six digits, like {@code %g} of C. */
+  private static String operand(double number) {
+    if (Double.isFinite(number)) {
+      MathContext digits = new MathContext(OPERAND_DIGITS, RoundingMode.HALF_EVEN);
+      return text(number, new BigDecimal(number, digits), OPERAND_DIGITS);
     }
+    return Double.isNaN(number) ? "nan" : number > 0 ? "inf" : "-inf";
+  }
+
+  /** A double as {@code $toString} writes it: with the fewest digits that identify it. */
+  static String converted(double number) {
+    return Double.isFinite(number)
+        ? text(number, BigDecimal.valueOf(number), LONGEST_PLAIN)
+        : Double.toString(number);
+  }
+
+  /** With an exponent if the number is small, or has more digits than that before the point. */
+  private static String text(double number, BigDecimal rounded, int longestPlain) {
     if (number == 0) {
       return 1 / number < 0 ? "-0" : "0";
     }
-    BigDecimal shown = new BigDecimal(number).round(SHOWN_DIGITS).stripTrailingZeros();
+    BigDecimal shown = rounded.stripTrailingZeros();
     int exponent = shown.precision() - shown.scale() - 1;
-    if (exponent >= -5 && exponent < LONGEST_PLAIN) {
+    if (exponent >= -4 && exponent < longestPlain) {
       return shown.toPlainString();
     }
     String digits = shown.unscaledValue().abs().toString();

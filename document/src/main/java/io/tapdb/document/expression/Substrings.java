@@ -60,11 +60,8 @@ final class Substrings {
 
   private static Value characters(Value[] operands) {
     Value text = StringOperands.of(operands[0]);
-    int start =
-        Numeric.int32(
-            operands[1], QueryErrorCode.SUBSTR_CP_START_NOT_INT, "$substrCP: starting index");
-    int count =
-        Numeric.int32(operands[2], QueryErrorCode.SUBSTR_CP_LENGTH_NOT_INT, "$substrCP: length");
+    int start = Numeric.int32(operands[1], 34450, 34451, "$substrCP: starting index");
+    int count = Numeric.int32(operands[2], 34452, 34453, "$substrCP: length");
     if (count < 0) {
       throw new TapdbException(
           QueryErrorCode.SUBSTR_CP_LENGTH_NEGATIVE,
@@ -114,7 +111,8 @@ final class Substrings {
     int length = Utf8.characters(text);
     int from = bound("$indexOfCP", operands, 2, 0);
     int to = Math.min(length, bound("$indexOfCP", operands, 3, length));
-    if (from > to) {
+    // an empty part is found before a character, or in an empty text
+    if (from >= to && (from > 0 || length > 0)) {
       return Value.of(-1);
     }
     int at =

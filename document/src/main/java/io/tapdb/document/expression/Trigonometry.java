@@ -113,12 +113,7 @@ final class Trigonometry {
       return Value.of(Math.atan2(Numbers.toDouble(y), Numbers.toDouble(x)));
     }
     variables.meter().checkNow();
-    return Value.of(DecimalTrigonometry.atan2(signedDecimal(y), signedDecimal(x)));
-  }
-
-  /** Keeps the sign of zero, which chooses the quadrant. */
-  private static Decimal128 signedDecimal(Value number) {
-    return number.sameBytes(Value.of(-0.0)) ? Decimal128.NEGATIVE_ZERO : Numbers.toDecimal(number);
+    return Value.of(DecimalTrigonometry.atan2(Numbers.toDecimal(y), Numbers.toDecimal(x)));
   }
 
   private static double asinh(double x) {

@@ -20,7 +20,7 @@ final class Trimming {
 
   private static void trim(OperatorRegistry registry, String name, boolean left, boolean right) {
     registry.named(
-        NamedArguments.of(name).required("input").optional("chars"),
+        NamedArguments.of(name, 50696, 50694).required("input", 50695).optional("chars"),
         (operands, variables) -> {
           Value text = operands[0];
           Value characters = operands[1];

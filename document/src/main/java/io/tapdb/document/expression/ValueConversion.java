@@ -4,6 +4,7 @@ package io.tapdb.document.expression;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Decimals;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.math.BigDecimal;
@@ -82,7 +83,7 @@ final class ValueConversion {
 
   private static long parseLong(Value text) {
     try {
-      return Long.parseLong(text.string());
+      return Long.parseLong(plain(text));
     } catch (NumberFormatException notANumber) {
       throw failedToParse("number", text);
     }
@@ -126,29 +127,41 @@ final class ValueConversion {
 
   private static Decimal128 decimalOf(Value text) {
     String number = text.string();
-    boolean plain = !number.isEmpty() && number.chars().allMatch(c -> PLAIN_NUMBER.indexOf(c) >= 0);
-    boolean named =
-        switch (number) {
-          case "NaN", "Infinity", "-Infinity", "+Infinity" -> true;
-          default -> false;
-        };
-    if (!plain && !named) {
-      throw failedToParse("number", text);
+    boolean negative = number.startsWith("-");
+    String unsigned = negative || number.startsWith("+") ? number.substring(1) : number;
+    if (unsigned.equalsIgnoreCase("NaN")) {
+      return Decimal128.NaN;
+    }
+    if (unsigned.equalsIgnoreCase("Inf") || unsigned.equalsIgnoreCase("Infinity")) {
+      return Decimals.withSign(Decimal128.POSITIVE_INFINITY, negative);
     }
     try {
-      return named ? Decimal128.parse(number) : Decimals.of(DecimalText.parse(number));
+      Decimal128 parsed = Decimals.of(DecimalText.parse(plain(text)));
+      if (parsed.isFinite()) {
+        return Decimals.withSign(parsed, negative);
+      }
     } catch (NumberFormatException | ArithmeticException notANumber) {
       throw failedToParse("number", text);
     }
+    throw outOfRange(text, BsonTypes.DECIMAL128);
+  }
+
+  /** Java's parsers would take the digits of any script. */
+  private static String plain(Value text) {
+    String number = text.string();
+    if (!number.chars().allMatch(c -> PLAIN_NUMBER.indexOf(c) >= 0)) {
+      throw failedToParse("number", text);
+    }
+    return number;
   }
 
   private static Value text(Value value) {
     return switch (value.type()) {
       case BsonTypes.BOOLEAN -> Value.of(value.bool() ? "true" : "false");
       case BsonTypes.OBJECT_ID -> Value.of(value.objectId().toHexString());
+      case BsonTypes.DOUBLE -> Value.of(StringOperands.converted(value.float64()));
       case BsonTypes.INT32,
           BsonTypes.INT64,
-          BsonTypes.DOUBLE,
           BsonTypes.DECIMAL128,
           BsonTypes.DATE,
           BsonTypes.SYMBOL ->

@@ -3,6 +3,7 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Decimals;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;

@@ -26,7 +26,18 @@ final class PlaneRegion extends GeoRegion {
 
   static PlaneRegion circle(Position centre, double radius) {
     return new PlaneRegion(
-        point -> centre.distanceInPlane(point) <= radius, box -> box.nearest(centre) <= radius);
+        point -> isWithin(centre, point, radius), box -> box.nearest(centre) <= radius);
+  }
+
+  /** Along an axis the radius is added, so that 20.3 lies within 0.3 of 20 despite rounding. */
+  private static boolean isWithin(Position centre, Position point, double radius) {
+    if (centre.x() == point.x()) {
+      return Math.min(centre.y(), point.y()) + radius >= Math.max(centre.y(), point.y());
+    }
+    if (centre.y() == point.y()) {
+      return Math.min(centre.x(), point.x()) + radius >= Math.max(centre.x(), point.x());
+    }
+    return centre.distanceInPlane(point) <= radius;
   }
 
   static PlaneRegion polygon(List<Value> corners) {

@@ -2,13 +2,13 @@
 package io.tapdb.document.projection;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ExpressionParser;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ParseContext;
 import java.util.List;
 
@@ -34,7 +34,7 @@ final class AddFieldsParser {
       Value value = field.value();
       context.operation().meter().count(prefix.length() + name.length() + 32L);
       context.cost().addRepeated(prefix, 1);
-      FieldPath path = ExpressionPaths.parse(prefix + name);
+      FieldPath path = QueryPaths.parse(prefix + name);
       if (path.size() > ProjectionParser.MAX_DEPTH) {
         throw new TapdbException(
             ErrorCode.OVERFLOW,

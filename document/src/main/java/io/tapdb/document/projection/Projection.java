@@ -2,11 +2,11 @@
 package io.tapdb.document.projection;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.filter.Filter;
@@ -53,7 +53,7 @@ public final class Projection {
   public static Projection without(List<String> paths, ParseContext context) {
     DocWriter specification = new DocWriter();
     // strings may contain characters that are not allowed in field names
-    paths.forEach(path -> specification.put(ExpressionPaths.parse(path).text(), 0));
+    paths.forEach(path -> specification.put(QueryPaths.parse(path).text(), 0));
     Doc excluded = specification.build();
     context.cost().addText(excluded);
     return stage(excluded, context);

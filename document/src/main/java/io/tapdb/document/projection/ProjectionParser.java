@@ -5,6 +5,7 @@ import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -13,7 +14,6 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
-import io.tapdb.document.expression.ExpressionPaths;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Truth;
 import io.tapdb.document.filter.Filter;
@@ -106,7 +106,7 @@ final class ProjectionParser {
   private FieldPath path(String prefix, String name) {
     context.cost().addRepeated(prefix, 1);
     context.operation().meter().count(prefix.length() + name.length() + 32L);
-    FieldPath path = ExpressionPaths.parse(prefix + name);
+    FieldPath path = QueryPaths.parse(prefix + name);
     if (path.size() > MAX_DEPTH) {
       throw new TapdbException(
           ErrorCode.OVERFLOW, "projections are nested deeper than " + MAX_DEPTH + " levels");

@@ -3,6 +3,7 @@ package io.tapdb.document.sort;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
@@ -68,9 +69,7 @@ public final class SortPattern {
       }
       Value order = field.value();
       parts.add(
-          order.isDocument()
-              ? byMetadata(order.doc())
-              : new Part(path(name), isDescending(name, order), null));
+          order.isDocument() ? byMetadata(order.doc()) : byField(name, isDescending(name, order)));
     }
     if (parts.isEmpty()) {
       throw new TapdbException(
@@ -84,25 +83,8 @@ public final class SortPattern {
     return new SortPattern(parts, collation);
   }
 
-  private static FieldPath path(String name) {
-    FieldPath path = FieldPath.of(name);
-    if (name.isEmpty()) {
-      throw new TapdbException(
-          QueryErrorCode.EMPTY_PATH, "FieldPath cannot be constructed with empty string");
-    }
-    for (String part : path.parts()) {
-      if (part.isEmpty()) {
-        throw new TapdbException(
-            QueryErrorCode.EMPTY_PATH_PART,
-            "FieldPath field names may not be empty strings, as in '" + name + "'.");
-      }
-      if (part.charAt(0) == '$') {
-        throw new TapdbException(
-            QueryErrorCode.DOLLAR_PATH_PART,
-            "FieldPath field names may not start with '$', as in '" + name + "'.");
-      }
-    }
-    return path;
+  private static Part byField(String name, boolean descending) {
+    return new Part(QueryPaths.parse(name), descending, null);
   }
 
   /** The greatest values come first. */
@@ -132,7 +114,8 @@ public final class SortPattern {
           QueryErrorCode.SORT_EXPRESSION,
           "Illegal key in $sort specification: " + name + ": " + direction);
     }
-    boolean whole = Numbers.isIntegral(direction);
+    // a double is truncated, which a decimal is not
+    boolean whole = direction.type() == BsonTypes.DOUBLE || Numbers.isIntegral(direction);
     if (!whole || Math.abs(Numbers.toLong(direction)) != 1) {
       throw new TapdbException(
           QueryErrorCode.SORT_DIRECTION,

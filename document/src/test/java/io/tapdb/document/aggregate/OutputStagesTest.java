@@ -147,7 +147,7 @@ class OutputStagesTest {
       {"51199", "into: 'o', let: {a: 1}"},
       {"14", "into: 'o', let: 1, whenMatched: []"},
       {"51273", "into: 'o', let: {new: '$a'}, whenMatched: []"},
-      {"16867", "into: 'o', let: {A: '$a'}, whenMatched: []"},
+      {"9", "into: 'o', let: {A: '$a'}, whenMatched: []"},
     };
     for (String[] row : rows) {
       refused(Integer.parseInt(row[0]), "[{$merge: {" + row[1] + "}}]");

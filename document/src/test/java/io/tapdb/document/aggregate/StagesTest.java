@@ -191,57 +191,57 @@ class StagesTest {
             {$project: {}} | 51272
             {$project: {a: 1, b: 0}} | 31254
             {$addFields: 1} | 40272
-            {$unset: 1} | 31120
+            {$unset: 1} | 31002
             {$unset: []} | 31119
             {$unset: [1]} | 31120
             {$unset: "a\\u0000b"} | 16411
             {$unwind: "$a\\u0000b"} | 16411
-            {$count: "a\\u0000b"} | 9
+            {$count: "a\\u0000b"} | 40159
             {$sort: 1} | 15973
             {$sort: {}} | 15976
             {$sort: {a: 2}} | 15975
             {$limit: 0} | 15958
             {$limit: "x"} | 5107201
             {$limit: 1.5} | 5107201
-            {$skip: -1} | 15956
+            {$skip: -1} | 5107200
             {$skip: "x"} | 5107200
             {$unwind: 1} | 15981
-            {$unwind: "a"} | 9
-            {$unwind: {}} | 9
-            {$unwind: {path: 1}} | 9
-            {$unwind: {path: "$a", foo: 1}} | 9
-            {$unwind: {path: "$a", includeArrayIndex: ""}} | 9
+            {$unwind: "a"} | 28818
+            {$unwind: {}} | 28812
+            {$unwind: {path: 1}} | 28808
+            {$unwind: {path: "$a", foo: 1}} | 28811
+            {$unwind: {path: "$a", includeArrayIndex: ""}} | 28810
             {$unwind: {path: "$a", includeArrayIndex: "$i"}} | 28822
-            {$unwind: {path: "$a", preserveNullAndEmptyArrays: 1}} | 9
+            {$unwind: {path: "$a", preserveNullAndEmptyArrays: 1}} | 28809
             {$replaceRoot: 1} | 40229
-            {$replaceRoot: {foo: 1}} | 9
-            {$replaceRoot: {}} | 9
+            {$replaceRoot: {foo: 1}} | 40415
+            {$replaceRoot: {}} | 40414
             {$count: 1} | 40156
             {$count: ""} | 40157
             {$count: "$a"} | 40158
             {$count: "a.b"} | 40160
-            {$sortByCount: "a"} | 9
-            {$sortByCount: {a: 1}} | 9
-            {$sortByCount: 1} | 9
-            {$sample: 1} | 9
-            {$sample: {}} | 9
-            {$sample: {size: "x"}} | 9
+            {$sortByCount: "a"} | 40148
+            {$sortByCount: {a: 1}} | 40147
+            {$sortByCount: 1} | 40149
+            {$sample: 1} | 28745
+            {$sample: {}} | 28749
+            {$sample: {size: "x"}} | 28746
             {$sample: {size: -1}} | 28747
-            {$facet: {}} | 9
-            {$facet: {a: 1}} | 9
+            {$facet: {}} | 40169
+            {$facet: {a: 1}} | 40170
             {$facet: {a: [{$facet: {b: []}}]}} | 40600
             {$facet: {"a.b": []}} | 16412
-            {$bucket: 1} | 9
-            {$bucket: {groupBy: "$a"}} | 9
+            {$bucket: 1} | 40201
+            {$bucket: {groupBy: "$a"}} | 40198
             {$bucket: {groupBy: "a", boundaries: [1, 2]}} | 40202
             {$bucket: {groupBy: "$a", boundaries: [1]}} | 40192
             {$bucket: {groupBy: "$a", boundaries: [1, "x"]}} | 40193
             {$bucket: {groupBy: "$a", boundaries: [2, 1]}} | 40194
             {$bucket: {groupBy: "$a", boundaries: [1, "$b"]}} | 40191
             {$bucket: {groupBy: "$a", boundaries: [1, 3], default: 2}} | 40199
-            {$bucket: {groupBy: "$a", boundaries: [1, 3], foo: 2}} | 9
-            {$bucketAuto: 1} | 9
-            {$bucketAuto: {groupBy: "$a"}} | 9
+            {$bucket: {groupBy: "$a", boundaries: [1, 3], foo: 2}} | 40197
+            {$bucketAuto: 1} | 40240
+            {$bucketAuto: {groupBy: "$a"}} | 40246
             {$bucketAuto: {groupBy: "$a", buckets: 0}} | 40243
             {$bucketAuto: {groupBy: "$a", buckets: 2, granularity: "R6"}} | 40257
             {$lookup: 1} | 9

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Decimals;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -37,13 +38,14 @@ class ArithmeticTest {
         {$add: ["$d", "$m"]} | NumberDecimal("15.0")
         {$add: ["$max", 1]} | NumberLong(2147483648)
         {$add: ["$lmax", 1]} | 9223372036854775808.0
-        {$add: ["$lmax", "$lmax", "$lmin", "$lmin"]} | NumberLong(-2)
+        {$add: ["$lmax", "$lmax", "$lmin", "$lmin"]} | 0.0
+        {$add: ["$max", 1, -1]} | 2147483647
         {$add: [0.1, 0.2]} | 0.30000000000000004
-        {$add: [1e300, 1, -1e300]} | 1.0
+        {$add: [1e300, 1, -1e300]} | 0.0
         {$add: ["$i", "$n"]} | null
         {$add: ["$i", "$none"]} | null
         {$add: ["$t", 1000]} | ISODate("2020-01-01T00:00:01Z")
-        {$add: [1.9, "$t"]} | ISODate("2020-01-01T00:00:00.001Z")
+        {$add: [1.9, "$t"]} | ISODate("2020-01-01T00:00:00.002Z")
         {$add: [Infinity, -Infinity]} | NaN
         {$add: [NumberDecimal("Infinity"), 1]} | NumberDecimal("Infinity")
         {$add: "$i"} | 7
@@ -51,7 +53,7 @@ class ArithmeticTest {
     fails(
         DOCUMENT,
         """
-        {$add: ["$i", "$s"]} | 16554 | $add only supports numeric or date types, not string
+        {$add: ["$i", "$s"]} | 14 | $add only supports numeric or date types, not string
         {$add: ["$t", "$t"]} | 16612
         {$add: ["$t", "$lmax"]} | 15
         """);
@@ -76,9 +78,9 @@ class ArithmeticTest {
     fails(
         DOCUMENT,
         """
-        {$subtract: ["$s", 1]} | 16556 | can't $subtract int from string
-        {$subtract: [1, "$t"]} | 16556
-        {$subtract: ["$t", "x"]} | 16556
+        {$subtract: ["$s", 1]} | 14 | can't $subtract int from string
+        {$subtract: [1, "$t"]} | 14
+        {$subtract: ["$t", "x"]} | 14
         {$subtract: [1]} | 16020 | Expression $subtract takes exactly 2 arguments. 1 were passed in.
         """);
   }
@@ -115,10 +117,10 @@ class ArithmeticTest {
     fails(
         DOCUMENT,
         """
-        {$multiply: ["$s", 2]} | 16555
+        {$multiply: ["$s", 2]} | 14
         {$divide: [1, 0]} | 2 | can't $divide by zero
         {$divide: [1, NumberDecimal("0")]} | 2
-        {$divide: ["$s", 1]} | 16609
+        {$divide: ["$s", 1]} | 14
         {$mod: [1, 0.0]} | 16610 | can't $mod by zero
         {$mod: ["$s", 1]} | 16611
         """);
@@ -160,7 +162,7 @@ class ArithmeticTest {
         {$abs: "$s"} | 28765 | $abs only supports numeric types, not string
         {$ceil: "$s"} | 28765
         {$round: "$s"} | 51081
-        {$round: [1, "x"]} | 51082
+        {$round: [1, "x"]} | 16004
         {$round: [1, 1.5]} | 51082
         {$round: [1, 101]} | 51083
         {$round: [1, -21]} | 51083
@@ -319,5 +321,64 @@ class ArithmeticTest {
             evaluate("{$multiply: [NumberDecimal('9E+6144'), NumberDecimal('9E+6144')]}", Doc.EMPTY)
                 .decimal128())
         .isEqualTo(Decimal128.POSITIVE_INFINITY);
+  }
+
+  @Test
+  void aDoubleBesideADecimalHasFifteenDigits() {
+    gives(
+        DOCUMENT,
+        """
+        {$toString: {$multiply: [NumberDecimal("24.50"), 0.25]}} | "6.12500000000000000"
+        {$toString: {$add: [NumberDecimal("2"), 0.1]}} | "2.100000000000000"
+        {$toString: {$subtract: [0.7, NumberDecimal("0.7")]}} | "0E-15"
+        {$toString: {$divide: [0.1, NumberDecimal("4")]}} | "0.025000000000000"
+        {$toString: {$mod: [NumberDecimal("1"), 0.1]}} | "0E-15"
+        """);
+  }
+
+  @Test
+  void decimalsKeepTheirSignsAndTrailingZeros() {
+    gives(
+        DOCUMENT,
+        """
+        {$toString: {$multiply: [NumberDecimal("-1.5"), 0]}} | "-0.0"
+        {$toString: {$divide: [NumberDecimal("0"), -4]}} | "-0"
+        {$toString: {$divide: [-1, NumberDecimal("Infinity")]}} | "-0E-6176"
+        {$toString: {$mod: [NumberDecimal("-6"), NumberDecimal("1.50")]}} | "-0.00"
+        {$toString: {$mod: [4, NumberDecimal("NaN")]}} | "NaN"
+        {$toString: {$round: [NumberDecimal("3.5"), 3]}} | "3.500"
+        {$toString: {$trunc: [NumberDecimal("-0.04"), 1]}} | "-0.0"
+        {$toString: {$ceil: NumberDecimal("1E+3")}} | "1000"
+        {$toString: {$sqrt: NumberDecimal("-0")}} | "-0"
+        {$ln: NumberDecimal("NaN")} | NaN
+        {$pow: [NumberDecimal("-1"), "$lmax"]} | NumberDecimal("-1")
+        {$pow: [1, NaN]} | 1.0
+        {$pow: [-1, Infinity]} | 1.0
+        """);
+    fails(
+        DOCUMENT,
+        """
+        {$mod: ["$m", 0]} | 5733415
+        """);
+  }
+
+  @Test
+  void datesMoveByRoundedMilliseconds() {
+    gives(
+        DOCUMENT,
+        """
+        {$add: ["$t", 2.5]} | ISODate("2020-01-01T00:00:00.003Z")
+        {$add: ["$t", NumberDecimal("2.5")]} | ISODate("2020-01-01T00:00:00.002Z")
+        {$add: ["$t", 0.4, 0.4]} | ISODate("2020-01-01T00:00:00Z")
+        {$add: [0.4, 0.4, "$t"]} | ISODate("2020-01-01T00:00:00.001Z")
+        {$subtract: ["$t", 0.3]} | ISODate("2020-01-01T00:00:00Z")
+        {$subtract: ["$t", NumberDecimal("-7.6")]} | ISODate("2020-01-01T00:00:00.008Z")
+        """);
+    fails(
+        DOCUMENT,
+        """
+        {$add: ["$t", NaN]} | 15
+        {$subtract: ["$t", NumberDecimal("Infinity")]} | 15
+        """);
   }
 }

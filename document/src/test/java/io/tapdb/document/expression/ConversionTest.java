@@ -110,4 +110,27 @@ class ConversionTest {
         {$convert: {input: 1, to: "regex"}} | 241
         """);
   }
+
+  @Test
+  void numbersAndTextsAreConvertedExactly() {
+    gives(
+        "{}",
+        """
+        {$toString: 0.30000000000000004} | "0.30000000000000004"
+        {$toString: 0.00002} | "2e-05"
+        {$toDouble: "-INF"} | -Infinity
+        {$toDecimal: "nan"} | NumberDecimal("NaN")
+        {$toString: {$toDecimal: "-0.0"}} | "-0.0"
+        {$toString: {$toDouble: "-0"}} | "-0"
+        {$toString: {$toDecimal: -0.0}} | "-0"
+        """);
+    fails(
+        "{}",
+        """
+        {$toInt: "७"} | 241
+        {$toDecimal: "2e9999"} | 241
+        {$toDouble: "2e9999"} | 241
+        {$toInt: [1, 2]} | 50723
+        """);
+  }
 }

@@ -58,9 +58,9 @@ class DateOperatorsTest {
         {$year: "x"} | 16006 | can't convert from BSON type string to Date
         {$year: 5} | 16006
         {$year: ["$t", "$t"]} | 40536
-        {$year: {timezone: "UTC"}} | 9
-        {$year: {date: "$t", foo: 1}} | 9
-        {$year: {date: "$t", timezone: 5}} | 40517
+        {$year: {timezone: "UTC"}} | 40539
+        {$year: {date: "$t", foo: 1}} | 40535
+        {$year: {date: "$t", timezone: 5}} | 40533
         {$year: {date: "$t", timezone: "Mars"}} | 40485
         {$year: {date: "$t", timezone: "UTC+5"}} | 40485
         {$year: {date: "$t", timezone: "+99:00"}} | 40485
@@ -96,15 +96,15 @@ class DateOperatorsTest {
     fails(
         DOCUMENT,
         """
-        {$dateToString: 1} | 9
-        {$dateToString: {}} | 9
-        {$dateToString: {date: "$t", foo: 1}} | 9
+        {$dateToString: 1} | 18629
+        {$dateToString: {}} | 18628
+        {$dateToString: {date: "$t", foo: 1}} | 18534
         {$dateToString: {date: "$t", format: 5}} | 18533
         {$dateToString: {date: "$t", format: "%Q"}} | 18536
         {$dateToString: {date: "$t", format: "%"}} | 18535
-        {$dateFromString: 1} | 9
-        {$dateFromString: {}} | 9
-        {$dateFromString: {dateString: "x", foo: 1}} | 9
+        {$dateFromString: 1} | 40540
+        {$dateFromString: {}} | 40542
+        {$dateFromString: {dateString: "x", foo: 1}} | 40541
         {$dateFromString: {dateString: "x"}} | 241
         {$dateFromString: {dateString: 5}} | 241
         {$dateFromString: {dateString: "2021-02-30"}} | 241
@@ -133,13 +133,13 @@ class DateOperatorsTest {
     fails(
         DOCUMENT,
         """
-        {$dateToParts: 1} | 9
-        {$dateToParts: {}} | 9
-        {$dateToParts: {date: "$t", foo: 1}} | 9
+        {$dateToParts: 1} | 40524
+        {$dateToParts: {}} | 40522
+        {$dateToParts: {date: "$t", foo: 1}} | 40520
         {$dateToParts: {date: "$t", iso8601: 1}} | 40521
-        {$dateFromParts: 1} | 9
-        {$dateFromParts: {month: 1}} | 9
-        {$dateFromParts: {year: 2021, foo: 1}} | 9
+        {$dateFromParts: 1} | 40519
+        {$dateFromParts: {month: 1}} | 40516
+        {$dateFromParts: {year: 2021, foo: 1}} | 40518
         {$dateFromParts: {year: 2021, isoWeek: 1}} | 40489
         {$dateFromParts: {year: "x"}} | 40515
         {$dateFromParts: {year: 1.5}} | 40515
@@ -169,9 +169,9 @@ class DateOperatorsTest {
     fails(
         DOCUMENT,
         """
-        {$dateAdd: 1} | 9
-        {$dateAdd: {startDate: "$t", unit: "day"}} | 9
-        {$dateAdd: {startDate: "$t", unit: "day", amount: 1, foo: 1}} | 9
+        {$dateAdd: 1} | 5166400
+        {$dateAdd: {startDate: "$t", unit: "day"}} | 5166402
+        {$dateAdd: {startDate: "$t", unit: "day", amount: 1, foo: 1}} | 5166401
         {$dateAdd: {startDate: "x", unit: "day", amount: 1}} | 5166403
         {$dateAdd: {startDate: "$t", unit: "day", amount: 1.5}} | 5166405
         {$dateAdd: {startDate: "$t", unit: "days", amount: 1}} | 9
@@ -202,13 +202,13 @@ class DateOperatorsTest {
     fails(
         DOCUMENT,
         """
-        {$dateDiff: 1} | 9
-        {$dateDiff: {startDate: "$t", endDate: "$t", unit: "day", foo: 1}} | 9
-        {$dateDiff: {endDate: "$t", unit: "day"}} | 9
-        {$dateDiff: {startDate: "$t", unit: "day"}} | 9
-        {$dateDiff: {startDate: "$t", endDate: "$t"}} | 9
+        {$dateDiff: 1} | 5166301
+        {$dateDiff: {startDate: "$t", endDate: "$t", unit: "day", foo: 1}} | 5166302
+        {$dateDiff: {endDate: "$t", unit: "day"}} | 5166303
+        {$dateDiff: {startDate: "$t", unit: "day"}} | 5166304
+        {$dateDiff: {startDate: "$t", endDate: "$t"}} | 5166305
         {$dateDiff: {startDate: "x", endDate: "$t", unit: "day"}} | 5166307
-        {$dateDiff: {startDate: "$t", endDate: "$t", unit: "week", startOfWeek: "x"}} | 9
+        {$dateDiff: {startDate: "$t", endDate: "$t", unit: "week", startOfWeek: "x"}} | 5439016
         """);
   }
 
@@ -233,10 +233,10 @@ class DateOperatorsTest {
     fails(
         DOCUMENT,
         """
-        {$dateTrunc: 1} | 9
-        {$dateTrunc: {date: "$t", unit: "day", foo: 1}} | 9
-        {$dateTrunc: {unit: "day"}} | 9
-        {$dateTrunc: {date: "$t"}} | 9
+        {$dateTrunc: 1} | 5439007
+        {$dateTrunc: {date: "$t", unit: "day", foo: 1}} | 5439008
+        {$dateTrunc: {unit: "day"}} | 5439009
+        {$dateTrunc: {date: "$t"}} | 5439010
         {$dateTrunc: {date: "x", unit: "day"}} | 5439012
         {$dateTrunc: {date: "$t", unit: "day", binSize: 1.5}} | 5439017
         {$dateTrunc: {date: "$t", unit: "day", binSize: 0}} | 5439018
@@ -269,5 +269,14 @@ class DateOperatorsTest {
             assertThat(format.parse(text, java.time.ZoneOffset.UTC)).as(text).isEqualTo(millis);
           }
         });
+  }
+
+  @Test
+  void anOffsetMayHaveMoreThanSixtyMinutes() {
+    gives(
+        "{}",
+        """
+        {$minute: {date: ISODate("2020-01-01T00:00:00Z"), timezone: "+01:70"}} | 10
+        """);
   }
 }

@@ -37,12 +37,12 @@ class ExpressionParserTest {
         {a: 1, a: 2} | 16406
         "$a..b" | 15998
         "$a." | 40353
-        "$" | 40352
+        "$" | 16872
         "$a.$b" | 16410
-        "$$" | 16866
+        "$$" | 9
         "$$x" | 17276 | Use of undefined variable: x
-        "$$1x" | 16867
-        "$$a-b" | 16868
+        "$$1x" | 9
+        "$$a-b" | 9
         "$$NOPE" | 17276
         """);
   }
@@ -94,7 +94,7 @@ class ExpressionParserTest {
     assertThat(ExpressionParser.parse(value("{$add: ['$$x', '$$y']}"), context).constant().int32())
         .isEqualTo(11);
     failsWith(4890500, "reads a field", () -> context().withLet(doc("{x: '$a'}")));
-    failsWith(16867, "name", () -> context().withLet(doc("{X: 1}")));
+    failsWith(9, "name", () -> context().withLet(doc("{X: 1}")));
   }
 
   @Test

@@ -108,9 +108,9 @@ class StringOperatorsTest {
     fails(
         DOCUMENT,
         """
-        {$trim: "x"} | 9
-        {$trim: {chars: "x"}} | 9
-        {$trim: {input: "x", foo: 1}} | 9
+        {$trim: "x"} | 50696
+        {$trim: {chars: "x"}} | 50695
+        {$trim: {input: "x", foo: 1}} | 50694
         {$trim: {input: 5}} | 50699
         {$trim: {input: "x", chars: 5}} | 50700
         """);
@@ -133,12 +133,12 @@ class StringOperatorsTest {
     fails(
         DOCUMENT,
         """
-        {$replaceOne: 1} | 9
-        {$replaceOne: {input: "a", find: "b"}} | 9
+        {$replaceOne: 1} | 51751
+        {$replaceOne: {input: "a", find: "b"}} | 51747
         {$replaceOne: {input: 1, find: "b", replacement: "c"}} | 51746
         {$replaceOne: {input: "a", find: 1, replacement: "c"}} | 51745
         {$replaceOne: {input: "a", find: "b", replacement: 1}} | 51744
-        {$replaceOne: {input: "a", find: "b", replacement: "c", x: 1}} | 9
+        {$replaceOne: {input: "a", find: "b", replacement: "c", x: 1}} | 51750
         """);
   }
 
@@ -159,24 +159,54 @@ class StringOperatorsTest {
         {$regexFind: {input: "é日x", regex: "x"}} | {match: "x", idx: 2, captures: []}
         {$regexFind: {input: "ab", regex: "(x)?b"}} | {match: "b", idx: 1, captures: [null]}
         {$regexFindAll: {input: "a1b22", regex: "\\\\d+"}} | [{match: "1", idx: 1, captures: []}, {match: "22", idx: 3, captures: []}]
-        {$regexFindAll: {input: "ab", regex: ""}} | [{match: "", idx: 0, captures: []}, {match: "", idx: 1, captures: []}, {match: "", idx: 2, captures: []}]
+        {$regexFindAll: {input: "ab", regex: ""}} | [{match: "", idx: 0, captures: []}, {match: "", idx: 1, captures: []}]
         {$regexFindAll: {input: "$n", regex: "a"}} | []
         {$regexFindAll: {input: "$s", regex: "zz"}} | []
         """);
     fails(
         "{s: 'x', r: /x/i}",
         """
-        {$regexMatch: 1} | 9
-        {$regexMatch: {regex: "x"}} | 9
-        {$regexMatch: {input: "x"}} | 9
-        {$regexMatch: {input: "x", regex: "x", foo: 1}} | 9
+        {$regexMatch: 1} | 51103
+        {$regexMatch: {regex: "x"}} | 31022
+        {$regexMatch: {input: "x"}} | 31023
+        {$regexMatch: {input: "x", regex: "x", foo: 1}} | 31024
         {$regexMatch: {input: 5, regex: "x"}} | 51104
         {$regexMatch: {input: "x", regex: 5}} | 51105
         {$regexMatch: {input: "x", regex: "x", options: 5}} | 51106
         {$regexMatch: {input: "x", regex: /x/i, options: "m"}} | 51107
         {$regexMatch: {input: "$s", regex: "$r", options: "m"}} | 51107
-        {$regexMatch: {input: "x", regex: "(x"}} | 51091
+        {$regexMatch: {input: "x", regex: "(x"}} | 51111
         {$regexMatch: {input: "x", regex: "x", options: "q"}} | 51108
+        """);
+  }
+
+  @Test
+  void otherTypesAreTextsAsInC() {
+    gives(
+        "{}",
+        """
+        {$toUpper: 2345678.5} | "2.34568E+06"
+        {$toLower: 0.125} | "0.125"
+        {$toUpper: -Infinity} | "-INF"
+        {$toUpper: {$literal: {$timestamp: {t: 86400, i: 3}}}} | "JAN  2 00:00:00:3"
+        """);
+  }
+
+  @Test
+  void nothingIsSearchedBehindTheEnd() {
+    gives(
+        "{}",
+        """
+        {$indexOfCP: ["ab", "", 2]} | -1
+        {$indexOfCP: ["", ""]} | 0
+        {$size: {$regexFindAll: {input: "aba", regex: "a*"}}} | 3
+        {$size: {$regexFindAll: {input: "", regex: "a*"}}} | 1
+        """);
+    fails(
+        "{}",
+        """
+        {$regexMatch: {input: "a", regex: "(a"}} | 51111
+        {$substrCP: ["abc", 0.5, 1]} | 34451
         """);
   }
 }

@@ -154,10 +154,10 @@ class TrigonometryTest {
         random -> {
           int exponent = random.nextBoolean() ? 0 : -random.nextInt(25);
           BigDecimal x =
-              new BigDecimal(random.nextDouble(-20, 20), Decimals.DIGITS)
+              new BigDecimal(random.nextDouble(-20, 20), MathContext.DECIMAL128)
                   .scaleByPowerOfTen(exponent);
           for (String function : FUNCTIONS) {
-            BigDecimal y = series(function, x).round(Decimals.DIGITS);
+            BigDecimal y = series(function, x).round(MathContext.DECIMAL128);
             assertThat(ofDecimal("$" + function, x))
                 .as("%s of %s", function, x)
                 .isEqualByComparingTo(y);
@@ -193,7 +193,7 @@ class TrigonometryTest {
   }
 
   private static void agree(String operator, double x) {
-    double expected = ofDecimal(operator, new BigDecimal(x, Decimals.DIGITS)).doubleValue();
+    double expected = ofDecimal(operator, new BigDecimal(x, MathContext.DECIMAL128)).doubleValue();
     assertThat(apply(operator, Value.of(x)).float64())
         .as("%s of %s", operator, x)
         .isCloseTo(expected, within(4 * Math.ulp(expected)));

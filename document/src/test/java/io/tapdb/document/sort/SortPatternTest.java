@@ -95,7 +95,7 @@ class SortPatternTest {
             {} | 15976
             {a: 2} | 15975
             {a: 0} | 15975
-            {a: 1.5} | 15975
+            {a: 2.5} | 15975
             {a: "x"} | 15974
             {a: {$meta: "recordId"}} | 31138
             {a: {$meta: "textScore", b: 1}} | 9

@@ -64,7 +64,8 @@ final class WildcardPaths {
       Value value = field.value();
       String path = prefix + field.name();
       boolean flag = value.isNumber() || value.type() == BsonTypes.BOOLEAN;
-      if (field.name().startsWith("$") || !(flag || value.isDocument())) {
+      // also the fields of a DBRef, with which members of earlier versions could not build it
+      if (("." + field.name()).contains(".$") || !(flag || value.isDocument())) {
         throw new TapdbException(
             ErrorCode.FAILED_TO_PARSE,
             "A wildcardProjection can only include or exclude fields, but '"

@@ -72,6 +72,7 @@ class IndexKindsTest {
             {key: {"$**": 1}, wildcardProjection: 1} | 14 | must be an object
             {key: {"$**": 1}, wildcardProjection: {a: "$b"}} | 9 | only include or exclude
             {key: {"$**": 1}, wildcardProjection: {a: {$slice: 1}}} | 9 | only include or exclude
+            {key: {"$**": 1}, wildcardProjection: {"a.$id": 1}} | 9 | only include or exclude
             {key: {"$**": 1}, wildcardProjection: {a: 1, b: 0}} | 31254 | exclusion
             {key: {a: 1}, partialFilterExpression: 1} | 14 | must be an object
             {key: {a: 1}, partialFilterExpression: {a: {$ne: 1}}} | 67 | not supported in partial index

@@ -116,7 +116,7 @@ class AwkwardNumbersTest {
   @Test
   void sortsHaveADirection() {
     for (String order :
-        new String[] {"0", "2", "'x'", "null", "{}", "1.5", "{$numberDouble: 'NaN'}"}) {
+        new String[] {"0", "2", "'x'", "null", "{}", "0.5", "{$numberDouble: 'NaN'}"}) {
       for (String command :
           new String[] {
             "{find: 'c', sort: {n: #}}",

@@ -1,72 +1,95 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Arithmetic;
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Decimals;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
-import org.bson.types.Decimal128;
+import java.util.function.LongBinaryOperator;
 
 /**
  * Addition, subtraction, multiplication, division and remainder of numbers of all types; the first
  * two also take dates. Integers that overflow become int64 and then double.
  */
-final class Arithmetic {
-  private Arithmetic() {}
+final class ArithmeticOperators {
+  private ArithmeticOperators() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$add", Arithmetic::add);
-    registry.binary("$subtract", Arithmetic::subtract);
-    registry.variadic("$multiply", Arithmetic::multiply);
-    registry.binary("$divide", Arithmetic::divide);
+    registry.variadic("$add", ArithmeticOperators::add);
+    registry.binary("$subtract", ArithmeticOperators::subtract);
+    registry.variadic("$multiply", ArithmeticOperators::multiply);
+    registry.binary("$divide", ArithmeticOperators::divide);
     registry.fixed(
         "$mod", 2, (operands, variables) -> remainder(operands[0], operands[1], variables));
   }
 
+  /** Adds from left to right, so the operands decide when the sum becomes a wider type. */
   private static Value add(Value[] operands, Variables variables) {
-    NumberSum sum = new NumberSum();
-    boolean date = false;
+    Value sum = Value.of(0);
+    boolean narrow = true;
     for (Value operand : operands) {
-      if (operand.isNumber()) {
-        variables.countOperand(operand);
-        sum.add(operand);
-      } else if (operand.type() == BsonTypes.DATE) {
-        if (date) {
+      if (operand.isNullish()) {
+        return Value.NULL;
+      }
+      if (operand.type() == BsonTypes.DATE) {
+        if (sum.type() == BsonTypes.DATE) {
           throw new TapdbException(
               QueryErrorCode.ADD_OF_TWO_DATES, "only one date allowed in an $add expression");
         }
-        date = true;
-        sum.addLong(operand.int64());
-      } else if (operand.isNullish()) {
-        return Value.NULL;
-      } else {
+        sum = moved(operand, sum, Math::addExact, "$add");
+      } else if (!operand.isNumber()) {
         throw new TapdbException(
-            QueryErrorCode.ADD_OF_NON_NUMBER,
+            ErrorCode.TYPE_MISMATCH,
             "$add only supports numeric or date types, not " + BsonTypes.name(operand.type()));
+      } else if (sum.type() == BsonTypes.DATE) {
+        sum = moved(sum, operand, Math::addExact, "$add");
+      } else {
+        countIfDecimal(sum, variables);
+        narrow &= operand.type() == BsonTypes.INT32;
+        Value exact = Arithmetic.add(sum, operand);
+        sum = exact != null ? exact : Value.of(Numbers.toDouble(sum) + Numbers.toDouble(operand));
       }
     }
-    return date ? dateOf(sum) : sum.result();
+    return narrowed(sum, narrow);
   }
 
-  private static Value dateOf(NumberSum sum) {
-    if (sum.hasDecimal()) {
-      return dateOf(Value.of(sum.decimal()), "$add");
+  private static void countIfDecimal(Value total, Variables variables) {
+    if (total.type() == BsonTypes.DECIMAL128) {
+      variables.countStep();
     }
-    if (!sum.fitsLong()) {
-      throw new TapdbException(ErrorCode.OVERFLOW, "date overflow in $add");
-    }
-    return Value.date(sum.longValue());
   }
 
-  private static Value dateOf(Value millis, String operator) {
-    double approximate = Numbers.toDouble(millis);
-    if (!(Math.abs(approximate) < 0x1p63)) {
+  /** A result of int32 operands is an int32 if it fits, whatever the steps before were. */
+  private static Value narrowed(Value total, boolean narrow) {
+    return narrow && total.type() == BsonTypes.INT64 ? Value.intOrLong(total.int64()) : total;
+  }
+
+  /** Moves a date by a number, which is rounded to milliseconds first. */
+  private static Value moved(Value date, Value millis, LongBinaryOperator move, String operator) {
+    try {
+      return Value.date(move.applyAsLong(date.int64(), rounded(millis)));
+    } catch (ArithmeticException | NumberFormatException outOfRange) {
       throw new TapdbException(ErrorCode.OVERFLOW, "date overflow in " + operator);
     }
-    return Value.date(Numbers.toLong(millis));
+  }
+
+  private static long rounded(Value number) {
+    if (Numbers.isIntegral(number)) {
+      return Numbers.toLong(number);
+    }
+    BigDecimal whole =
+        number.type() == BsonTypes.DOUBLE
+            ? new BigDecimal(number.float64()).setScale(0, RoundingMode.HALF_UP)
+            : Decimals.exact(number.decimal128()).setScale(0, RoundingMode.HALF_EVEN);
+    return whole.longValueExact();
   }
 
   private static Value subtract(Value from, Value by) {
@@ -78,7 +101,7 @@ final class Arithmetic {
     }
     if (!from.isNumber() || !by.isNumber()) {
       throw new TapdbException(
-          QueryErrorCode.SUBTRACT_OF_NON_NUMBER,
+          ErrorCode.TYPE_MISMATCH,
           String.format(
               Locale.ROOT,
               "can't $subtract %s from %s",
@@ -86,7 +109,7 @@ final class Arithmetic {
               BsonTypes.name(from.type())));
     }
     if (Numeric.anyDecimal(from, by)) {
-      return Value.of(Decimals.subtract(Numeric.decimal(from), Numeric.decimal(by)));
+      return Value.of(Decimals.subtract(Numbers.toDecimal(from), Numbers.toDecimal(by)));
     }
     if (Numeric.anyDouble(from, by)) {
       return Value.of(Numbers.toDouble(from) - Numbers.toDouble(by));
@@ -109,54 +132,28 @@ final class Arithmetic {
     }
     if (!by.isNumber()) {
       throw new TapdbException(
-          QueryErrorCode.SUBTRACT_OF_NON_NUMBER,
-          "can't $subtract " + BsonTypes.name(by.type()) + " from date");
+          ErrorCode.TYPE_MISMATCH, "can't $subtract " + BsonTypes.name(by.type()) + " from date");
     }
-    Value millis = subtract(Value.of(from.int64()), by);
-    return dateOf(millis, "$subtract");
+    return moved(from, by, Math::subtractExact, "$subtract");
   }
 
   private static Value multiply(Value[] operands, Variables variables) {
-    boolean decimal = false;
+    Value product = Value.of(1);
+    boolean narrow = true;
     for (Value operand : operands) {
       if (operand.isNullish()) {
         return Value.NULL;
       }
       if (!operand.isNumber()) {
-        throw Numeric.notNumeric(QueryErrorCode.MULTIPLY_OF_NON_NUMBER, "$multiply", operand);
+        throw Numeric.notNumeric(ErrorCode.TYPE_MISMATCH, "$multiply", operand);
       }
-      decimal |= operand.type() == BsonTypes.DECIMAL128;
+      countIfDecimal(product, variables);
+      narrow &= operand.type() == BsonTypes.INT32;
+      Value exact = Arithmetic.multiply(product, operand);
+      product =
+          exact != null ? exact : Value.of(Numbers.toDouble(product) * Numbers.toDouble(operand));
     }
-    if (decimal) {
-      Decimal128 product = new Decimal128(1);
-      for (Value operand : operands) {
-        variables.countStep();
-        product = Decimals.multiply(product, Numeric.decimal(operand));
-      }
-      return Value.of(product);
-    }
-    return multiplyBinary(operands);
-  }
-
-  private static Value multiplyBinary(Value[] operands) {
-    long whole = 1;
-    double product = 1;
-    boolean wide = false;
-    boolean inexact = false;
-    for (Value operand : operands) {
-      product *= Numbers.toDouble(operand);
-      wide |= operand.type() == BsonTypes.INT64;
-      inexact |= operand.type() == BsonTypes.DOUBLE;
-      if (!inexact) {
-        long factor = Numbers.toLong(operand);
-        inexact = Math.multiplyHigh(whole, factor) != (whole * factor) >> 63;
-        whole *= factor;
-      }
-    }
-    if (inexact) {
-      return Value.of(product);
-    }
-    return wide ? Value.of(whole) : Value.intOrLong(whole);
+    return narrowed(product, narrow);
   }
 
   private static Value divide(Value dividend, Value divisor) {
@@ -165,7 +162,7 @@ final class Arithmetic {
     }
     if (!dividend.isNumber() || !divisor.isNumber()) {
       throw new TapdbException(
-          QueryErrorCode.DIVIDE_OF_NON_NUMBER,
+          ErrorCode.TYPE_MISMATCH,
           String.format(
               Locale.ROOT,
               "$divide only supports numeric types, not %s and %s",
@@ -176,7 +173,7 @@ final class Arithmetic {
       throw new TapdbException(ErrorCode.BAD_VALUE, "can't $divide by zero");
     }
     return Numeric.anyDecimal(dividend, divisor)
-        ? Value.of(Decimals.divide(Numeric.decimal(dividend), Numeric.decimal(divisor)))
+        ? Value.of(Decimals.divide(Numbers.toDecimal(dividend), Numbers.toDecimal(divisor)))
         : Value.of(Numbers.toDouble(dividend) / Numbers.toDouble(divisor));
   }
 
@@ -194,12 +191,16 @@ final class Arithmetic {
               BsonTypes.name(divisor.type())));
     }
     if (Numeric.isZero(divisor)) {
-      throw new TapdbException(QueryErrorCode.MOD_BY_ZERO, "can't $mod by zero");
+      throw new TapdbException(
+          Numeric.anyDecimal(dividend, divisor)
+              ? AnyErrorCode.of(5733415)
+              : QueryErrorCode.MOD_BY_ZERO,
+          "can't $mod by zero");
     }
     if (Numeric.anyDecimal(dividend, divisor)) {
       // the quotient may have 12,000 digits
       variables.meter().checkNow();
-      return Value.of(Decimals.remainder(Numeric.decimal(dividend), Numeric.decimal(divisor)));
+      return Value.of(Decimals.remainder(Numbers.toDecimal(dividend), Numbers.toDecimal(divisor)));
     }
     if (Numeric.anyDouble(dividend, divisor)) {
       return Value.of(Numbers.toDouble(dividend) % Numbers.toDouble(divisor));
