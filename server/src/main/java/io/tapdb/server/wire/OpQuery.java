@@ -7,13 +7,16 @@ import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /**
- * OP_QUERY, which is supported only for the initial handshake of clients that do not know the
- * server's version yet.
+ * OP_QUERY, which is supported only for opening a connection: clients do not know the server's
+ * version yet, and older drivers also ask for its build and log in that way.
  */
 final class OpQuery {
   private static final String COMMANDS = ".$cmd";
+  private static final Set<String> AFTER_HELLO =
+      Set.of("buildInfo", "buildinfo", "saslStart", "saslContinue", "authenticate");
   private static final int NESTING = 100;
   private static final int SKIP_AND_COUNT = 8;
 
@@ -40,7 +43,7 @@ final class OpQuery {
     message.getBytes(document, query);
     Doc command = command(query);
     String asked = String.valueOf(command.firstName());
-    if (!isHello(asked)) {
+    if (!isHello(asked) && !AFTER_HELLO.contains(asked)) {
       return Request.refused(Header.id(message), compression, LegacyOpcodes.replyToCommand(asked));
     }
     return new Request(

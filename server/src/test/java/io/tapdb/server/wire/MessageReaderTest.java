@@ -111,7 +111,7 @@ class MessageReaderTest {
   }
 
   @Test
-  void helloMayBeAskedInTheOlderMessage() throws Exception {
+  void aConnectionMayBeOpenedWithTheOlderMessage() throws Exception {
     assertThat(read(query("admin.$cmd", Json.parse("{isMaster: 1, helloOk: true}"))))
         .satisfies(
             request -> {
@@ -121,6 +121,11 @@ class MessageReaderTest {
     Request wrapped =
         read(query("admin.$cmd", Json.parse("{$query: {ismaster: 1}, $readPreference: {}}")));
     assertThat(new Doc(wrapped.command()).firstName()).isEqualTo("ismaster");
+    for (String name : List.of("buildinfo", "saslStart", "saslContinue", "authenticate")) {
+      Request login = read(query("shop.$cmd", Json.parse("{" + name + ": 1}")));
+      assertThat(login.refusal()).isNull();
+      assertThat(login.database()).isEqualTo("shop");
+    }
     Doc ping = read(query("admin.$cmd", Json.parse("{ping: 1}"))).refusal();
     assertThat(ping.get("code").int32()).isEqualTo(352);
     assertThat(ping.get("errmsg").string()).contains("Unsupported OP_QUERY command: ping");
