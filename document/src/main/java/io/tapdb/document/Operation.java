@@ -38,6 +38,11 @@ public interface Operation {
     return new QueryMemory(memory());
   }
 
+  /** The value of {@code $$NOW}: for a client's request, the first time that was offered here. */
+  default long now(long millis) {
+    return millis;
+  }
+
   /** The value of {@code $$CLUSTER_TIME}: a timestamp that stays the same for the request. */
   default long clusterTime() {
     return 0;

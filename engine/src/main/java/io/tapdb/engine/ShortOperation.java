@@ -71,6 +71,11 @@ public final class ShortOperation implements Operation {
   }
 
   @Override
+  public long now(long millis) {
+    return operation.now(millis);
+  }
+
+  @Override
   public long clusterTime() {
     return operation.clusterTime();
   }

@@ -65,7 +65,7 @@ public final class Collation implements Comparator<Value> {
    * @throws TapdbException if the specification is not valid
    */
   public static Collation parse(Value spec, Collation otherwise) {
-    if (spec.isMissing() || (spec.isDocument() && spec.doc().isEmpty())) {
+    if (spec.isNullish() || (spec.isDocument() && spec.doc().isEmpty())) {
       return otherwise;
     }
     CollationOptions options = CollationOptions.parse(spec);

@@ -38,6 +38,9 @@ record CollationOptions(String locale, Map<String, Object> values) {
     Map<String, Object> values = new LinkedHashMap<>();
     FieldCursor field = spec.doc().fields();
     while (field.next()) {
+      if (field.value().isNullish()) {
+        continue;
+      }
       switch (field.name()) {
         case "locale" -> locale = text("locale", field.value());
         case "version" -> checkVersion(text("version", field.value()));
@@ -48,10 +51,6 @@ record CollationOptions(String locale, Map<String, Object> values) {
       throw new TapdbException(
           ErrorCode.IDL_FAILED_TO_PARSE,
           "BSON field 'collation.locale' is missing but a required field");
-    }
-    if (locale.equals(SIMPLE) && spec.doc().size() > 1) {
-      throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE, "the locale 'simple' takes no other options, as in: " + spec);
     }
     return new CollationOptions(RENAMED.getOrDefault(locale, locale), values);
   }
@@ -92,13 +91,10 @@ record CollationOptions(String locale, Map<String, Object> values) {
 
   private static int strength(Value value) {
     require(value.isNumber(), ".strength", value, "int");
-    double strength = Numbers.toDouble(value);
-    if (!Numbers.isIntegral(value) || strength < 1 || strength > MAX_STRENGTH) {
+    long strength = Numbers.toLong(value);
+    if (strength < 1 || strength > MAX_STRENGTH) {
       throw new TapdbException(
-          strength < 0 || strength > MAX_STRENGTH
-              ? ErrorCode.IDL_OUT_OF_RANGE
-              : ErrorCode.BAD_VALUE,
-          "collation.strength must be an integer from 1 to 5, not " + value);
+          ErrorCode.BAD_VALUE, "collation.strength must be from 1 to 5, not " + value);
     }
     return (int) strength;
   }

@@ -84,10 +84,10 @@ class CollationTest {
             {locale: 'en-US'} | 2 | Did you mean 'en_US'?
             {locale: 'en@collation=none'} | 2 | Did you mean 'en'?
             {locale: 'en@colStrength=x'} | 2 | no collation
-            {locale: 'simple', strength: 1} | 9 | no other options
+            {locale: 'simple', strength: 9} | 2 | from 1 to 5
             {locale: 'en', size: 1} | 40415 | collation.size
             {locale: 'en', strength: 0} | 2 | from 1 to 5
-            {locale: 'en', strength: 6} | 51024 | from 1 to 5
+            {locale: 'en', strength: 6} | 2 | from 1 to 5
             {locale: 'en', strength: '1'} | 14 | collation.strength
             {locale: 'en', caseLevel: 1} | 14 | bool
             {locale: 'en', caseFirst: 'up'} | 2 | upper

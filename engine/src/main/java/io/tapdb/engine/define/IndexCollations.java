@@ -18,6 +18,10 @@ final class IndexCollations {
 
   /** Copies the option in its full form; the simple one too, since it overrides the default. */
   static void copy(Value option, DocWriter spec) {
+    if (option.isNullish()) {
+      throw new TapdbException(
+          ErrorCode.TYPE_MISMATCH, "The field 'collation' must be an object, not " + option);
+    }
     Collation given = Collation.parse(option, null);
     if (given != null) {
       spec.put(Collation.FIELD, given.spec());

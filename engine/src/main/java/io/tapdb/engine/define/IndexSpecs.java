@@ -102,7 +102,10 @@ final class IndexSpecs {
       case "expireAfterSeconds" -> spec.put("expireAfterSeconds", expiry(value, key));
       case "collation" -> IndexCollations.copy(value, spec);
       case PartialFilter.OPTION -> spec.put(PartialFilter.OPTION, value);
-      case "storageEngine", "prepareUnique", "clustered" ->
+      // MongoDB ignores the one as well, and the other tunes its storage engines
+      case "dropDups" -> isSet(field.name(), value);
+      case "storageEngine" -> checkEngineOptions(value);
+      case "prepareUnique", "clustered" ->
           throw new TapdbException(
               ErrorCode.CANNOT_CREATE_INDEX,
               "the index option '" + field.name() + "' is not supported");
@@ -113,14 +116,19 @@ final class IndexSpecs {
     return true;
   }
 
+  /** Version 1 differs only in how MongoDB stores keys, so dumps with it can be restored. */
   private static void checkVersion(Value version) {
-    if (!version.isNumber() || Numbers.toDouble(version) != VERSION) {
+    if (!BsonOrder.equal(version, Value.of(VERSION)) && !BsonOrder.equal(version, Value.of(1))) {
       throw new TapdbException(
-          ErrorCode.CANNOT_CREATE_INDEX,
-          "Invalid index specification: the version 'v' of an index is "
-              + VERSION
-              + ", not "
-              + version);
+          version.isNumber() ? ErrorCode.CANNOT_CREATE_INDEX : ErrorCode.TYPE_MISMATCH,
+          "Invalid index specification: the version 'v' of an index is 1 or 2, not " + version);
+    }
+  }
+
+  private static void checkEngineOptions(Value options) {
+    if (!options.isDocument()) {
+      throw new TapdbException(
+          ErrorCode.TYPE_MISMATCH, "The field 'storageEngine' must be an object, not " + options);
     }
   }
 

@@ -45,6 +45,11 @@ public final class CurrentOperation implements Operation {
   }
 
   @Override
+  public long now(long millis) {
+    return current.now(millis);
+  }
+
+  @Override
   public long clusterTime() {
     return current.clusterTime();
   }

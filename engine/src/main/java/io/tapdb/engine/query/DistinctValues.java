@@ -9,21 +9,20 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import java.util.Arrays;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** Distinct values, as many as fit into one reply. */
+/** Distinct values in ascending order, as many as fit into one reply. */
 final class DistinctValues implements AutoCloseable {
   private static final int MAX_BYTES = 16 << 20;
 
-  /** The memory of a value in the set, besides its key. */
-  private static final int OVERHEAD = 56;
+  /** The memory of a value in the map, besides its bytes and those of its key. */
+  private static final int OVERHEAD = 112;
 
-  private final Set<byte[]> seen = new TreeSet<>(Arrays::compareUnsigned);
+  private final Map<byte[], Value> values = new TreeMap<>(Arrays::compareUnsigned);
   private final MemoryClaim claim;
   private long keyBytes;
-  private final DocWriter values = DocWriter.array();
-
+  private long arrayBytes;
   private final Collation collation;
 
   DistinctValues(Collation collation, Operation operation) {
@@ -33,18 +32,23 @@ final class DistinctValues implements AutoCloseable {
 
   void add(Value value) {
     byte[] key = collation.keyOf(value);
-    if (seen.add(key)) {
-      if (values.size() + value.length() > MAX_BYTES) {
-        throw new TapdbException(QueryErrorCode.DISTINCT_TOO_BIG, "distinct too big, 16mb cap");
-      }
-      keyBytes += key.length + OVERHEAD;
-      claim.resize(keyBytes + 2L * (values.size() + value.length()));
-      values.add(value);
+    if (values.containsKey(key)) {
+      return;
     }
+    // the type, the position as a name, and its end
+    arrayBytes += value.length() + 2 + Integer.toString(values.size()).length();
+    if (arrayBytes > MAX_BYTES) {
+      throw new TapdbException(QueryErrorCode.DISTINCT_TOO_BIG, "distinct too big, 16mb cap");
+    }
+    keyBytes += key.length + OVERHEAD;
+    claim.resize(keyBytes + 2 * arrayBytes);
+    values.put(key, value.detached());
   }
 
   Value toArray() {
-    return values.buildArray();
+    DocWriter array = DocWriter.array((int) arrayBytes + Long.BYTES, 0);
+    values.values().forEach(array::add);
+    return array.buildArray();
   }
 
   @Override

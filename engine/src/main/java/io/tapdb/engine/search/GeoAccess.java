@@ -51,7 +51,7 @@ public final class GeoAccess implements SpecialAccess {
             .max(
                 Comparator.comparing(NearScan::canSeek)
                     .thenComparingLong(scan -> scan.bounds().boundedFields()))
-            .orElseThrow(() -> noIndex(" on '" + path + "'"));
+            .orElseThrow(() -> noIndex("GEONEAR field=" + path + " "));
     return List.of(new Access(best.index().name(), best, scope.spec().sort() == null));
   }
 
@@ -101,12 +101,14 @@ public final class GeoAccess implements SpecialAccess {
             "$geoNear requires a 2d or 2dsphere index, but none were found");
   }
 
-  private static TapdbException noIndex(String where) {
+  /** Parse Server reads the field from the message, to create the index and ask again. */
+  private static TapdbException noIndex(String field) {
     return new TapdbException(
         ErrorCode.NO_QUERY_EXECUTION_PLANS,
-        "error processing query: planner returned error: unable to find index for $geoNear query"
-            + where
-            + ": a GeoJSON point needs a 2dsphere index, a legacy pair in the plane a 2d index");
+        "error processing query: "
+            + field
+            + "planner returned error :: caused by :: unable to find index for $geoNear query; a"
+            + " GeoJSON point needs a 2dsphere index, a legacy pair in the plane a 2d index");
   }
 
   @Override

@@ -65,8 +65,8 @@ class IndexSpecsTest {
             {key: {a: 1}, name: 1} | 14 | must be a string that is not empty
             {key: {a: 1}, name: null} | 14 | must be a string that is not empty
             {key: {a: 1}, name: "*"} | 2 | The index name '*' is not valid.
-            {key: {a: 1}, v: 1} | 67 | the version 'v' of an index is 2, not 1
-            {key: {a: 1}, v: "2"} | 67 | the version 'v' of an index is 2
+            {key: {a: 1}, v: 3} | 67 | the version 'v' of an index is 1 or 2, not 3
+            {key: {a: 1}, v: "2"} | 14 | the version 'v' of an index is 1 or 2
             {key: {a: 1}, unique: "yes"} | 14 | The field 'unique' has value
             {key: {a: 1}, sparse: {}} | 14 | which is not convertible to bool
             {key: {a: 1}, hidden: "no"} | 14 | The field 'hidden' has value

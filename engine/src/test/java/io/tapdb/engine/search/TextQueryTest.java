@@ -72,7 +72,7 @@ class TextQueryTest {
             "{key: {a: 'text'}, expireAfterSeconds: 1}",
             "{key: {a: 'text'}, default_language: 'klingon'}",
             "{key: {a: 'text'}, language_override: 'a.b'}",
-            "{key: {a: 'text'}, textIndexVersion: 1}")) {
+            "{key: {a: 'text'}, textIndexVersion: 4}")) {
       failsWith(67, spec, () -> db.engine.createIndex(spec));
     }
     db.index("{'$**': 'text'}");

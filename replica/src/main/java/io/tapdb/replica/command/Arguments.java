@@ -14,7 +14,8 @@ import java.util.Set;
 
 /**
  * Reads the fields of a command. An unknown, missing or repeated field or one of a wrong type is
- * refused with MongoDB's error for it.
+ * refused with MongoDB's error for it. An option that is null or undefined counts as missing, as
+ * clients send those for what their users have left out.
  */
 public final class Arguments {
   /** Fields that any command may have; they are handled before it runs. */
@@ -127,6 +128,11 @@ public final class Arguments {
     return command.has(field);
   }
 
+  /** Whether an option is there, and neither null nor undefined. */
+  public boolean isGiven(String field) {
+    return !command.get(field).isNullish();
+  }
+
   /** The value as it is, or a missing one. */
   public Value value(String field) {
     return command.get(field);
@@ -141,7 +147,7 @@ public final class Arguments {
 
   public Doc document(String field, Doc otherwise) {
     Value value = command.get(field);
-    if (value.isMissing() || value.type() == BsonTypes.NULL) {
+    if (value.isNullish()) {
       return otherwise;
     }
     if (!value.isDocument()) {
@@ -172,6 +178,11 @@ public final class Arguments {
     return documents;
   }
 
+  /** The same for an array that is optional. */
+  public List<Doc> documentsIfGiven(String field) {
+    return isGiven(field) ? documents(field) : List.of();
+  }
+
   /** A required array. */
   public Doc array(String field) {
     require(field);
@@ -198,7 +209,7 @@ public final class Arguments {
 
   public String string(String field, String otherwise) {
     Value value = command.get(field);
-    if (value.isMissing()) {
+    if (value.isNullish()) {
       return otherwise;
     }
     if (!value.isString()) {
@@ -209,13 +220,17 @@ public final class Arguments {
 
   public String requiredString(String field) {
     require(field);
-    return string(field, "");
+    Value value = command.get(field);
+    if (!value.isString()) {
+      throw wrongType(field, value, "string");
+    }
+    return value.string();
   }
 
   public boolean flag(String field, boolean otherwise) {
     Value value = command.get(field);
     return switch (value.type()) {
-      case BsonTypes.MISSING, BsonTypes.NULL -> otherwise;
+      case BsonTypes.MISSING, BsonTypes.NULL, BsonTypes.UNDEFINED -> otherwise;
       case BsonTypes.BOOLEAN -> value.bool();
       case BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128 ->
           Numbers.toDouble(value) != 0;
@@ -226,7 +241,7 @@ public final class Arguments {
   /** A whole number; fractions are truncated. */
   public long number(String field, long otherwise) {
     Value value = command.get(field);
-    if (value.isMissing() || value.type() == BsonTypes.NULL) {
+    if (value.isNullish()) {
       return otherwise;
     }
     if (!value.isNumber()) {
@@ -243,7 +258,7 @@ public final class Arguments {
   private static long atLeast(long least, String field, long number) {
     if (number < least) {
       throw new TapdbException(
-          ErrorCode.IDL_OUT_OF_RANGE,
+          ErrorCode.BAD_VALUE,
           "BSON field '"
               + field
               + "' value must be >= "

@@ -51,7 +51,7 @@ public final class GenericFields {
         || field.nameIs("startTransaction")) {
       session = true;
     } else if (field.nameIs("readConcern")) {
-      readConcern = true;
+      readConcern |= !field.value().isNullish();
     } else if (field.nameIs("writeConcern")) {
       writeConcern = true;
     } else if (field.nameIs("maxTimeMS") && maxTime.isMissing()) {

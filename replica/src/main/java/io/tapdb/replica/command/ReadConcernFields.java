@@ -57,7 +57,7 @@ final class ReadConcernFields {
       }
       default ->
           throw new TapdbException(
-              ErrorCode.FAILED_TO_PARSE,
+              ErrorCode.BAD_VALUE,
               "readConcern.level must be one of 'local', 'majority', 'linearizable', 'available',"
                   + " or 'snapshot', not "
                   + level);

@@ -91,6 +91,8 @@ public final class Targets {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE, "Hint must be a string or an object, not " + hint);
     }
-    return hint.isString() && hint.string().isEmpty() ? Value.MISSING : hint;
+    boolean empty =
+        hint.isString() ? hint.string().isEmpty() : hint.isDocument() && hint.doc().isEmpty();
+    return empty ? Value.MISSING : hint;
   }
 }

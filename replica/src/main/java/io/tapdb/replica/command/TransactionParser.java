@@ -71,7 +71,7 @@ public final class TransactionParser {
     if (command.has("writeConcern")) {
       throw invalid("writeConcern is not allowed within a multi-statement transaction");
     }
-    if (!command.has("readConcern")) {
+    if (!command.isGiven("readConcern")) {
       return;
     }
     if (!starts) {

@@ -91,13 +91,12 @@ public record WriteConcern(
     while (field.next()) {
       switch (field.name()) {
         case "w" -> who = who(field.value());
-        case "j", "fsync" ->
-            journaling = flag(field.name(), field.value()) ? Journaling.YES : Journaling.NO;
+        case "j", "fsync" -> journaling = journaling(field.name(), field.value(), journaling);
         case "wtimeout" -> timeout = timeout(field.value());
         case "provenance", "wOpTime", "wNumNodes", "wElectionId", "getLastError" -> {}
         default ->
             throw new TapdbException(
-                ErrorCode.FAILED_TO_PARSE, "unrecognized write concern field: " + field.name());
+                ErrorCode.IDL_UNKNOWN_FIELD, "unrecognized write concern field: " + field.name());
       }
     }
     return new WriteConcern(who, journaling, timeout, Provenance.CLIENT);
@@ -178,7 +177,7 @@ public record WriteConcern(
           "w has to be a number, string, or object, but is " + BsonTypes.name(w.type()));
     }
     long members = Numbers.toLong(w);
-    if (members < 0 || members > MAX_MEMBERS) {
+    if (Numbers.isNaN(w) || members < 0 || members > MAX_MEMBERS) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE,
           "w has to be a non-negative number and not greater than " + MAX_MEMBERS);
@@ -186,19 +185,20 @@ public record WriteConcern(
     return new Who.Members((int) members);
   }
 
-  private static boolean flag(String name, Value value) {
-    return switch (value.type()) {
-      case BsonTypes.BOOLEAN -> value.bool();
-      case BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE -> Numbers.toDouble(value) != 0;
-      default -> throw wrongType("writeConcern." + name, value, "bool");
-    };
+  private static Journaling journaling(String name, Value flag, Journaling otherwise) {
+    if (flag.isNullish()) {
+      return otherwise;
+    }
+    if (!flag.isNumber() && flag.type() != BsonTypes.BOOLEAN) {
+      throw wrongType("writeConcern." + name, flag, "bool");
+    }
+    boolean set = flag.isNumber() ? Numbers.toDouble(flag) != 0 : flag.bool();
+    return set ? Journaling.YES : Journaling.NO;
   }
 
+  /** As in MongoDB, what is no number sets no limit, not even the text of one. */
   private static long timeout(Value value) {
-    if (!value.isNumber()) {
-      throw wrongType("writeConcern.wtimeout", value, "number");
-    }
-    return Math.max(0, Numbers.toLong(value));
+    return value.isNumber() ? Math.max(0, Numbers.toLong(value)) : 0;
   }
 
   private static TapdbException wrongType(String name, Value value, String expected) {

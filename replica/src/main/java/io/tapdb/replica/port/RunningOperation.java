@@ -42,6 +42,7 @@ public final class RunningOperation implements Operation {
   private long keysExamined;
 
   private long documentsExamined;
+  private long nowMillis;
   private volatile String message = "";
   private volatile Identity identity;
   private volatile SessionId session;
@@ -106,6 +107,15 @@ public final class RunningOperation implements Operation {
       role.write(roles.addOpen().put("_id", role.id()), "role").close();
     }
     return roles.buildArray();
+  }
+
+  @Override
+  public long now(long millis) {
+    // the operations of links have no id, and may last for days
+    if (nowMillis == 0 || id == 0) {
+      nowMillis = millis;
+    }
+    return nowMillis;
   }
 
   /** Sets where {@link #clusterTime} is read, if the request ever asks for it. */

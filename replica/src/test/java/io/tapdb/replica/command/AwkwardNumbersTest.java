@@ -46,8 +46,8 @@ class AwkwardNumbersTest {
       assertThat(found("skip: 8, limit: 2147483647" + sort)).as(sort).isEqualTo(2);
       assertThat(found("batchSize: " + MAX + sort)).as(sort).isEqualTo(10);
       assertThat(found("limit: 1e300, skip: 9.9" + sort)).as(sort).isEqualTo(1);
-      node.fails(51024, "{find: 'c', limit: " + MIN + sort + "}");
-      node.fails(51024, "{find: 'c', skip: -1e300" + sort + "}");
+      node.fails(2, "{find: 'c', limit: " + MIN + sort + "}");
+      node.fails(2, "{find: 'c', skip: -1e300" + sort + "}");
     }
   }
 

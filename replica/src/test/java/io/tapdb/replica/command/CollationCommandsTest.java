@@ -50,7 +50,7 @@ class CollationCommandsTest {
     assertThat(values("_id", "{find: 'c', filter: {s: {$gt: 'A'}}, sort: {s: -1}, ?}"))
         .isEqualTo("[3, 1]");
     assertThat(ok("{count: 'c', query: {s: 'a'}, ?}").get("n").int32()).isEqualTo(2);
-    assertThat(plain(ok("{distinct: 'c', key: 's', ?}").get("values"))).isEqualTo("[b, A, C]");
+    assertThat(plain(ok("{distinct: 'c', key: 's', ?}").get("values"))).isEqualTo("[A, b, C]");
     assertThat(values("count", "{aggregate: 'c', pipeline: [{$sortByCount: '$s'}], cursor: {}, ?}"))
         .isEqualTo("[2, 1, 1]");
     assertThat(at(ok("{explain: {find: 'c', ?}}"), "queryPlanner.collation.strength").int32())

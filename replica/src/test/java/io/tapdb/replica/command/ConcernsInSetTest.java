@@ -372,6 +372,23 @@ class ConcernsInSetTest {
   }
 
   @Test
+  void aSnapshotSessionMayRepeatItsReadConcernWithGetMore() {
+    node.ok("{insert: 'c', documents: [{_id: 1}, {_id: 2}], writeConcern: {w: 1}}");
+    replicate();
+    Doc cursor =
+        node.ok("{find: 'c', batchSize: 1, readConcern: {level: 'snapshot'}}").get("cursor").doc();
+    node.ok("{delete: 'c', deletes: [{q: {}, limit: 0}], writeConcern: {w: 1}}");
+    Doc more =
+        node.ok(
+            "{getMore: {$numberLong: '"
+                + cursor.get("id").int64()
+                + "'}, collection: 'c', readConcern: {level: 'snapshot', atClusterTime: "
+                + cursor.get("atClusterTime")
+                + "}}");
+    assertThat(show(more, "cursor.nextBatch")).isEqualTo("[{\"_id\": 2}]");
+  }
+
+  @Test
   void fsyncOnAMemberWaitsForTheLogBecauseTheRestMayBeUndone() {
     node.ok("{insert: 'c', documents: [{_id: 1}], writeConcern: {w: 1}}");
     node.threads().maintaining(false);

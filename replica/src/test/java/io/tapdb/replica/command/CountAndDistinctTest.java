@@ -67,7 +67,7 @@ class CountAndDistinctTest {
     assertThat(count(", limit: -3")).isEqualTo("3");
     assertThat(count(", query: {n: {$gt: 1}}, limit: -3")).isEqualTo("3");
     node.fails(2, "{count: 'c', limit: {$numberLong: '-9223372036854775808'}}");
-    assertThat(node.fails(51024, "{count: 'c', skip: -1}"))
+    assertThat(node.fails(2, "{count: 'c', skip: -1}"))
         .isEqualTo("BSON field 'skip' value must be >= 0, actual value '-1'");
   }
 
@@ -100,10 +100,10 @@ class CountAndDistinctTest {
   }
 
   @Test
-  void theReplyIsTheValuesInTheOrderTheyCome() {
+  void theReplyIsTheValuesInAscendingOrder() {
     node.ok("{insert: 'c', documents: [{a: 3}, {a: 1}, {a: 3}, {a: 'x'}, {a: null}, {}]}");
     assertThat(node.ok("{distinct: 'c', key: 'a'}").toString())
-        .isEqualTo("{\"values\": [3, 1, \"x\", null], \"ok\": 1.0}");
+        .isEqualTo("{\"values\": [null, 1, 3, \"x\"], \"ok\": 1.0}");
     assertThat(node.ok("{distinct: 'none', key: 'a'}").toString())
         .isEqualTo("{\"values\": [], \"ok\": 1.0}");
   }
@@ -125,7 +125,7 @@ class CountAndDistinctTest {
   @Test
   void elementsOfArraysAreValuesOneLevelDeep() {
     node.ok("{insert: 'c', documents: [{a: [3, 1, [9, 8]]}, {a: 2}, {a: [1, {b: 1}]}]}");
-    assertThat(distinct("a", "")).isEqualTo("[3, 1, [9, 8], 2, {\"b\": 1}]");
+    assertThat(distinct("a", "")).isEqualTo("[1, 2, 3, {\"b\": 1}, [9, 8]]");
     node.ok("{createIndexes: 'c', indexes: [{key: {a: 1}, name: 'a_1'}]}");
     Doc byIndex = node.ok("{distinct: 'c', key: 'a', hint: 'a_1'}").get("values").doc();
     assertThat(sorted(byIndex)).isEqualTo("[1, 2, 3, [9, 8], {\"b\": 1}]");
@@ -158,7 +158,7 @@ class CountAndDistinctTest {
     node.fill("c", 1, 300, "n: {$numberInt: '#'}");
     assertThat(distinct("n", ", query: {n: {$lt: 9}}")).isEqualTo("[1, 2, 3, 4, 5, 6, 7, 8]");
     node.ok("{createIndexes: 'c', indexes: [{key: {n: -1}, name: 'n'}]}");
-    assertThat(distinct("n", ", query: {n: {$lt: 9}}")).isEqualTo("[8, 7, 6, 5, 4, 3, 2, 1]");
+    assertThat(distinct("n", ", query: {n: {$lt: 9}}")).isEqualTo("[1, 2, 3, 4, 5, 6, 7, 8]");
     assertThat(at(node.ok("{distinct: 'c', key: 'n'}"), "values").doc().size()).isEqualTo(300);
   }
 

@@ -171,16 +171,16 @@ class CursorCommandsTest {
   @Test
   void negativeNumbersAreOutOfRange() {
     for (String field : new String[] {"limit", "skip", "batchSize"}) {
-      assertThat(node.fails(51024, "{find: 'c', " + field + ": -1}"))
+      assertThat(node.fails(2, "{find: 'c', " + field + ": -1}"))
           .isEqualTo("BSON field '" + field + "' value must be >= 0, actual value '-1'");
       assertThat(node.fails(14, "{find: 'c', " + field + ": 'x'}"))
           .isEqualTo(
               "BSON field 'find." + field + "' is the wrong type 'string', expected type 'long'");
     }
-    assertThat(node.fails(51024, "{aggregate: 'c', pipeline: [], cursor: {batchSize: -5}}"))
+    assertThat(node.fails(2, "{aggregate: 'c', pipeline: [], cursor: {batchSize: -5}}"))
         .isEqualTo("BSON field 'batchSize' value must be >= 0, actual value '-5'");
     long id = open("{find: 'c', batchSize: 2}");
-    assertThat(node.fails(51024, more(id, ", batchSize: -2")))
+    assertThat(node.fails(2, more(id, ", batchSize: -2")))
         .isEqualTo("BSON field 'batchSize' value must be >= 0, actual value '-2'");
     assertThat(size(node.ok(more(id, "")), "nextBatch")).as("it is there still").isEqualTo(8);
   }

@@ -284,7 +284,7 @@ class GenericFieldsTest {
     node.ok("{find: 'c', readConcern: {}}");
     node.fails(123, "{find: 'c', readConcern: {level: 'linearizable'}}");
     node.fails(123, "{find: 'c', readConcern: {level: 'snapshot'}}");
-    assertThat(node.fails(9, "{find: 'c', readConcern: {level: 'foo'}}")).contains("foo");
+    assertThat(node.fails(2, "{find: 'c', readConcern: {level: 'foo'}}")).contains("foo");
     assertThat(node.fails(14, "{find: 'c', readConcern: 'local'}"))
         .isEqualTo(
             "BSON field 'find.readConcern' is the wrong type 'string', expected type 'object'");

@@ -101,7 +101,7 @@ class ListCommandsTest {
         .hasSize(3);
     assertThat(node.drain("test", node.ok("{listIndexes: 'a', cursor: {batchSize: 1}}")))
         .hasSize(2);
-    node.fails(51024, "{listCollections: 1, cursor: {batchSize: -1}}");
+    node.fails(2, "{listCollections: 1, cursor: {batchSize: -1}}");
     node.fails(40415, "{listCollections: 1, cursor: {foo: 1}}");
     node.fails(14, "{listCollections: 1, cursor: 5}");
   }

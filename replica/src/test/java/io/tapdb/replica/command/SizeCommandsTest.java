@@ -71,8 +71,8 @@ class SizeCommandsTest {
     assertThat(Numbers.toLong(at(stats, "size"))).isEqualTo(2);
     assertThat(show(stats, "count")).isEqualTo("100");
     assertThat(show(stats, "scaleFactor")).isEqualTo("1000");
-    node.fails(51024, "{collStats: 'c', scale: 0}");
-    node.fails(51024, "{dbStats: 1, scale: -5}");
+    node.fails(2, "{collStats: 'c', scale: 0}");
+    node.fails(2, "{dbStats: 1, scale: -5}");
     node.fails(14, "{collStats: 'c', scale: 'x'}");
     node.fails(40415, "{collStats: 'c', foo: 'x'}");
   }

@@ -61,8 +61,7 @@ class UseCommandsTest {
     assertThat(show(all, "storageStats.scaleFactor")).isEqualTo("1000");
     assertThat(all.has("latencyStats")).isTrue();
     node.fails(
-        51024,
-        "{aggregate: 'c', cursor: {}, pipeline: [{$collStats: {storageStats: {scale: 0}}}]}");
+        2, "{aggregate: 'c', cursor: {}, pipeline: [{$collStats: {storageStats: {scale: 0}}}]}");
   }
 
   @Test

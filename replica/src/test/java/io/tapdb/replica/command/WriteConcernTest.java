@@ -91,13 +91,9 @@ class WriteConcernTest {
         14,
         "{w: 1, j: 'yes'}",
         "BSON field 'writeConcern.j' is the wrong type 'string', expected type 'bool'");
-    refuses(
-        14,
-        "{w: 1, wtimeout: 'soon'}",
-        "BSON field 'writeConcern.wtimeout' is the wrong type 'string', expected type 'number'");
     refuses(14, "5", "BSON field 'writeConcern' is the wrong type 'int', expected type 'object'");
-    refuses(9, "{w: 1, foo: 1}", "unrecognized write concern field: foo");
-    refuses(9, "{W: 1}", "unrecognized write concern field: W");
+    refuses(40415, "{w: 1, foo: 1}", "unrecognized write concern field: foo");
+    refuses(40415, "{W: 1}", "unrecognized write concern field: W");
   }
 
   @Test
@@ -107,7 +103,6 @@ class WriteConcernTest {
           "{find: 'c'#}",
           "{count: 'c'#}",
           "{distinct: 'c', key: 'a'#}",
-          "{aggregate: 'c', pipeline: [], cursor: {}#}",
           "{getMore: {$numberLong: '1'}, collection: 'c'#}",
           "{killCursors: 'c', cursors: []#}",
           "{ping: 1#}",

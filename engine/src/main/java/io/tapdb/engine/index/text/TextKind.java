@@ -15,6 +15,7 @@ import io.tapdb.engine.index.KeySource;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The text index. In its stored key pattern {@code _fts} and {@code _ftsx} take the place of the
@@ -81,9 +82,16 @@ public final class TextKind implements IndexKind {
   @Override
   public void complete(Doc given, DocWriter spec) {
     Value version = given.get(VERSION_FIELD);
-    if (!version.isMissing() && !BsonOrder.equal(version, Value.of(VERSION))) {
+    // an index of an old dump is built like a new one
+    if (!version.isMissing()
+        && IntStream.rangeClosed(1, VERSION)
+            .noneMatch(v -> BsonOrder.equal(version, Value.of(v)))) {
       throw KeyPatterns.refused(
-          "the textIndexVersion is " + VERSION + ", not " + version + "; leave the option out");
+          "the textIndexVersion is 1 to "
+              + VERSION
+              + ", not "
+              + version
+              + "; leave the option out");
     }
 
     spec.open(WEIGHTS);

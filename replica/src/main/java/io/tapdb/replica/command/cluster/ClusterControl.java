@@ -102,7 +102,8 @@ public record ClusterControl(
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "'from' chooses among the sources of a collection");
     }
-    return chosen(replication.sides(), arguments.string("role", null));
+    return chosen(
+        replication.sides(), arguments.has("role") ? arguments.requiredString("role") : null);
   }
 
   private static TapdbException onlyReplica(String what) {

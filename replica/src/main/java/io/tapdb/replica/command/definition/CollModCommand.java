@@ -62,6 +62,20 @@ public final class CollModCommand extends Command {
           "writable",
           "dryRun");
 
+  /** Null leaves these as they are; for others it may mean something, as the end of a link. */
+  private static final Set<String> IGNORED_IF_NULL =
+      Set.of(
+          "index",
+          "validator",
+          "validationLevel",
+          "validationAction",
+          "viewOn",
+          "pipeline",
+          "changeStreamPreAndPostImages",
+          "cappedSize",
+          "cappedMax",
+          "dryRun");
+
   private final NodeData data;
   private final FeatureLevels levels;
   private final CollectionLinks links;
@@ -130,7 +144,8 @@ public final class CollModCommand extends Command {
     FieldCursor field = command.fields();
     field.next();
     while (field.next()) {
-      if (FIELDS.contains(field.name())) {
+      boolean ignored = field.value().isNullish() && IGNORED_IF_NULL.contains(field.name());
+      if (FIELDS.contains(field.name()) && !ignored) {
         changes.copy(field);
       }
     }

@@ -180,11 +180,15 @@ public final class CreateCommand extends Command {
   }
 
   private static boolean asksForNothing(String name, Value value) {
+    if (value.isNullish()) {
+      return true;
+    }
     return switch (name) {
       case "autoIndexId" -> true;
       case "storage" -> value.sameBytes(Value.of("file"));
       case "collation" -> Collation.of(value).isSimple();
-      case "storageEngine", "indexOptionDefaults" -> value.isDocument() && value.doc().isEmpty();
+      // they tune the storage engines of MongoDB
+      case "storageEngine", "indexOptionDefaults" -> value.isDocument();
       case "changeStreamPreAndPostImages" ->
           value.isDocument()
               && value.doc().size() == 1

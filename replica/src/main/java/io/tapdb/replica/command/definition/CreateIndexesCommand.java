@@ -4,7 +4,6 @@ package io.tapdb.replica.command.definition;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -97,10 +96,7 @@ public final class CreateIndexesCommand extends Command {
   /** The quorum has no effect, so only its type is checked. */
   private static void checkQuorum(Arguments arguments) {
     Value quorum = arguments.value("commitQuorum");
-    if (!quorum.isMissing()
-        && quorum.type() != BsonTypes.NULL
-        && !quorum.isNumber()
-        && !quorum.isString()) {
+    if (!quorum.isNullish() && !quorum.isNumber() && !quorum.isString()) {
       throw arguments.wrongType("commitQuorum", quorum, "string or number");
     }
   }

@@ -29,6 +29,9 @@ final class DefinitionNeeds {
   private static final Set<String> EARLIER_INDEX_OPTIONS =
       Set.of("v", "name", "ns", "background", "unique", "sparse", "hidden", "expireAfterSeconds");
 
+  /** No version stores these. */
+  private static final Set<String> IGNORED_INDEX_OPTIONS = Set.of("dropDups", "storageEngine");
+
   private static final Set<String> EARLIER_INDEX_CHANGES =
       Set.of("name", "keyPattern", "hidden", "expireAfterSeconds");
 
@@ -121,7 +124,9 @@ final class DefinitionNeeds {
       case "collation" -> ofCollation(value);
       case "partialFilterExpression" -> "partial indexes";
       default ->
-          EARLIER_INDEX_OPTIONS.contains(name) ? null : "indexes with the option '" + name + "'";
+          EARLIER_INDEX_OPTIONS.contains(name) || IGNORED_INDEX_OPTIONS.contains(name)
+              ? null
+              : "indexes with the option '" + name + "'";
     };
   }
 

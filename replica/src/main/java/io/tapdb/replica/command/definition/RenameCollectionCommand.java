@@ -32,6 +32,7 @@ public final class RenameCollectionCommand extends Command {
           .adminOnly()
           .writes()
           .build();
+  private static final Set<String> FIELDS = Set.of("to", "dropTarget", "stayTemp");
 
   private final NodeData data;
   private final SlowOperations slow;
@@ -47,7 +48,9 @@ public final class RenameCollectionCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), Set.of("to", "dropTarget"));
+    Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    // only checked for its type: no collection is temporary
+    arguments.flag("stayTemp", false);
     Value source = arguments.first();
     if (!source.isString()) {
       throw arguments.wrongType("renameCollection", source, "string");

@@ -47,7 +47,8 @@ public final class AggregateCommand extends Command {
           .readsDocuments()
           .readsSnapshots()
           .transactional()
-          .writeConcern(WritingAggregation::isAsked)
+          // it has no effect without a stage that writes
+          .writeConcern(request -> true)
           .build();
 
   private static final Set<String> NOT_IN_TRANSACTIONS =
@@ -162,7 +163,7 @@ public final class AggregateCommand extends Command {
     if (name.isNumber()) {
       if (Numbers.toDouble(name) != 1) {
         throw new TapdbException(
-            ErrorCode.FAILED_TO_PARSE,
+            ErrorCode.BAD_VALUE,
             "Invalid command format: the 'aggregate' field must specify a collection name or 1");
       }
       return new Namespace(database, AggregateRequest.NO_COLLECTION);

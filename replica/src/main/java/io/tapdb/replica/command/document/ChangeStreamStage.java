@@ -136,7 +136,7 @@ final class ChangeStreamStage {
         from == null ? now.get() : from,
         from == null
             ? StreamRequest.Start.NOW
-            : options.has(START_AT) ? StreamRequest.Start.AT_TIME : StreamRequest.Start.RESUMED,
+            : options.isGiven(START_AT) ? StreamRequest.Start.AT_TIME : StreamRequest.Start.RESUMED,
         choice("fullDocument", "default", DOCUMENTS),
         choice("fullDocumentBeforeChange", "off", IMAGES),
         options.flag("showExpandedEvents", false),
@@ -177,7 +177,7 @@ final class ChangeStreamStage {
   private ResumeToken from() {
     List<String> given = new ArrayList<>();
     for (String field : List.of(RESUME_AFTER, START_AFTER, START_AT)) {
-      if (options.has(field)) {
+      if (options.isGiven(field)) {
         given.add(field);
       }
     }

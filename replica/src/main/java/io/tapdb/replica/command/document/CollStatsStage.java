@@ -26,7 +26,7 @@ public record CollStatsStage(
   /** The document, in a list of its own. */
   List<Doc> rows(Namespace namespace, Value options) {
     Arguments given = NodeStages.options(NAME, options, FIELDS);
-    if (given.has("queryExecStats")) {
+    if (given.isGiven("queryExecStats")) {
       throw new TapdbException(
           ErrorCode.NOT_IMPLEMENTED,
           NAME + ".queryExecStats is not supported: it is not counted by collection");
@@ -37,7 +37,7 @@ public record CollStatsStage(
             .put("ns", namespace.toString())
             .put("host", process.hostAndPort())
             .putDate("localTime", clock.millis());
-    if (given.has("latencyStats")) {
+    if (given.isGiven("latencyStats")) {
       boolean histograms = options(given, "latencyStats", "histograms").flag("histograms", false);
       slow.uses().of(namespace).writeLatencies(histograms, row.open("latencyStats"));
       row.close();
@@ -45,12 +45,12 @@ public record CollStatsStage(
     int scale = options(given, "storageStats", "scale").scale();
     options(given, "count");
     // a view has latencies only
-    boolean sized = given.has("storageStats") || given.has("count");
+    boolean sized = given.isGiven("storageStats") || given.isGiven("count");
     Doc stats = sized ? sizes.stats(namespace, scale) : Doc.EMPTY;
-    if (given.has("storageStats")) {
+    if (given.isGiven("storageStats")) {
       row.put("storageStats", stats);
     }
-    if (given.has("count")) {
+    if (given.isGiven("count")) {
       row.put("count", stats.has("count") ? stats.get("count") : Value.of(0));
     }
     return List.of(row.build());

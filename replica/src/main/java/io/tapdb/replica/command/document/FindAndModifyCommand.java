@@ -109,7 +109,7 @@ public final class FindAndModifyCommand extends Command {
     boolean upsert = arguments.flag("upsert", false);
     boolean returnNew = arguments.flag("new", false);
     check(remove, update, upsert, returnNew);
-    if (remove && arguments.has("arrayFilters")) {
+    if (remove && arguments.isGiven("arrayFilters")) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE, "Cannot specify arrayFilters and remove=true");
     }
@@ -120,8 +120,7 @@ public final class FindAndModifyCommand extends Command {
             .withCollation(QueryOptions.collation(arguments))
             .withSort(arguments.document("sort", Doc.EMPTY))
             .withLet(arguments.document("let", Doc.EMPTY));
-    List<Doc> filters =
-        arguments.has("arrayFilters") ? arguments.documents("arrayFilters") : List.of();
+    List<Doc> filters = arguments.documentsIfGiven("arrayFilters");
     return new FindAndModifyRequest(
         new UpdateStatement(target, remove ? Value.MISSING : update, filters, false, upsert),
         arguments.document("fields", Doc.EMPTY),

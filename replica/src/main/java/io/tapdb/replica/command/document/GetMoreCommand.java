@@ -56,6 +56,8 @@ public final class GetMoreCommand extends Command {
         CommandSpec.of("getMore", "returns the next batch of a cursor")
             .mayNeed(request -> check(request, replies.cursors()))
             .countedApart()
+            // drivers repeat the read concern of a snapshot session; the cursor has it already
+            .readsSnapshots()
             .transactional()
             .runsOn(RunsOn.READABLE_MEMBER)
             .build());

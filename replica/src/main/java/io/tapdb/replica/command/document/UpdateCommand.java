@@ -86,7 +86,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
     }
 
     boolean multi = statement.flag("multi", false);
-    if (multi && statement.has("sort")) {
+    if (multi && statement.isGiven("sort")) {
       throw new TapdbException(ErrorCode.FAILED_TO_PARSE, "Cannot specify sort with multi=true");
     }
     FindRequest target =
@@ -95,14 +95,13 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
             .withCollation(QueryOptions.collation(statement))
             .withSort(statement.document("sort", Doc.EMPTY))
             .withLet(variables(statement, names.constants(), update, let));
-    List<Doc> filters =
-        statement.has("arrayFilters") ? statement.documents("arrayFilters") : List.of();
+    List<Doc> filters = statement.documentsIfGiven("arrayFilters");
     return new UpdateStatement(target, update, filters, multi, statement.flag("upsert", false));
   }
 
   /** The variables of the request together with the constants of the statement. */
   private static Doc variables(Arguments statement, String name, Value update, Doc let) {
-    if (!statement.has(name)) {
+    if (!statement.isGiven(name)) {
       return let;
     }
     if (!update.isArray()) {

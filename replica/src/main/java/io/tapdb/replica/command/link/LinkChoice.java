@@ -83,7 +83,7 @@ final class LinkChoice {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "'role' is for the replication between clusters");
     }
-    String from = arguments.string("from", null);
+    String from = arguments.has("from") ? arguments.requiredString("from") : null;
     String origin = from == null ? null : OriginName.parse(from, target.database()).address();
     List<LinkStatus> all = links.into(target);
     List<LinkStatus> found = origin == null ? all : from(all, origin);

@@ -75,7 +75,7 @@ class AggregateCommandTest {
         .isEqualTo("[{\"a\": 1}, {\"a\": 2}]");
     node.fails(73, "{aggregate: 1, pipeline: [{$match: {}}], cursor: {}}");
     node.fails(73, "{aggregate: 1, pipeline: [], cursor: {}}");
-    node.fails(9, "{aggregate: 2, pipeline: [], cursor: {}}");
+    node.fails(2, "{aggregate: 2, pipeline: [], cursor: {}}");
     node.fails(73, "{aggregate: true, pipeline: [], cursor: {}}");
   }
 

@@ -80,7 +80,6 @@ class WritingAggregationTest {
     node.fails(40601, aggregate("{$out: 'o'}, {$match: {}}", ""));
     node.fails(40323, aggregate("{$out: 'o', $match: {}}", ""));
     node.fails(51183, aggregate("{$merge: {into: 'o', on: 'n'}}", ""));
-    node.fails(72, aggregate("{$match: {}}", ", writeConcern: {w: 1}"));
     node.fails(2, aggregate("{$out: 'o'}", ", writeConcern: {w: 2}"));
     node.fails(2, aggregate("{$out: 'o'}", ", hint: 'none'"));
     assertThat(collections()).isEqualTo("c");

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command;
+
+import static io.tapdb.replica.TestNode.show;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.TestNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Requests as drivers, old dumps and applications send them, with the answers of MongoDB 8.0. */
+class AsClientsSendItTest {
+  private final TestNode node = TestNode.start();
+
+  @BeforeEach
+  void fill() {
+    node.ok("{insert: 'c', documents: [{_id: 1, k: 30}, {_id: 2, k: 'x'}, {_id: 3, k: 4.5}]}");
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{find: 'c', readConcern: UNSET, collation: UNSET, limit: UNSET, let: UNSET}",
+        "{find: 'c', readConcern: {level: UNSET}, collation: {locale: 'fr', strength: UNSET}}",
+        "{count: 'c', query: UNSET, skip: UNSET}",
+        "{insert: 'c', documents: [{}], ordered: UNSET, writeConcern: {j: UNSET, wtimeout: UNSET}}",
+        "{update: 'c', updates: [{q: {}, u: {$set: {a: 1}}, arrayFilters: UNSET, c: UNSET}]}",
+        "{findAndModify: 'c', remove: true, arrayFilters: UNSET, sort: UNSET}",
+        "{aggregate: 'c', cursor: {}, pipeline: [{$merge: {into: 'd', let: UNSET}}]}",
+        "{create: 'd', size: UNSET, validator: UNSET, viewOn: UNSET, timeseries: UNSET}",
+        "{collMod: 'c', validator: UNSET, index: UNSET}",
+        "{collStats: 'c', scale: UNSET}"
+      })
+  void anOptionThatIsNullOrUndefinedIsMissing(String command) {
+    for (String unset : new String[] {"null", "{$undefined: true}"}) {
+      assertThat(node.ok(command.replace("UNSET", unset)).has("writeErrors")).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{aggregate: 'c', cursor: {}, pipeline: [], hint: {}, writeConcern: {w: 'majority'}}",
+        "{aggregate: 'c', cursor: {}, pipeline: [{$sort: {_id: 1.9}}, {$sample: {size: 3.7}}]}",
+        "{find: 'c', collation: {locale: 'simple', caseLevel: true}}",
+        "{find: 'c', sort: {'shelf.$id': 1}, projection: {'shelf.$ref': 1}}"
+      })
+  void looseOptionsAreTaken(String command) {
+    assertThat(node.find(command)).hasSize(3);
+  }
+
+  @Test
+  void aWtimeoutThatIsNoNumberIsNoLimit() {
+    node.ok("{insert: 'c', documents: [{}], writeConcern: {w: 1, wtimeout: '100'}}");
+    assertThat(node.find("{find: 'c'}")).hasSize(4);
+  }
+
+  @Test
+  void aSampleMayBeEmpty() {
+    assertThat(node.find("{aggregate: 'c', cursor: {}, pipeline: [{$sample: {size: 0}}]}"))
+        .isEmpty();
+  }
+
+  @Test
+  void aRequiredFieldMustNotBeNull() {
+    node.fails(14, "{distinct: 'c', key: null}");
+    node.fails(14, "{createIndexes: 'c', indexes: [{key: {k: 1}, collation: null}]}");
+    node.fails(9, "{insert: 'c', documents: [{}], writeConcern: {w: NaN}}");
+  }
+
+  @Test
+  void optionsOfOldDumpsAreIgnoredAndRaiseNoLevel() {
+    String engine = "storageEngine: {wiredTiger: {configString: 'prefix_compression=false'}}";
+    node.ok("{create: 'd', " + engine + ", indexOptionDefaults: {" + engine + "}}");
+    node.ok("{createIndexes: 'd', indexes: [{key: {k: 1}, v: 1, dropDups: 1, " + engine + "}]}");
+    assertThat(node.find("{listIndexes: 'd'}").getLast())
+        .hasToString("{\"v\": 2, \"key\": {\"k\": 1}, \"name\": \"k_1\"}");
+    assertThat(show(node.ok("{serverStatus: 1}"), "featureLevel")).isEqualTo("0");
+    node.ok("{createIndexes: 'd', indexes: [{key: {t: 'text'}, textIndexVersion: 2}]}");
+    node.fails(67, "{createIndexes: 'c', indexes: [{key: {t: 'text'}, textIndexVersion: 4}]}");
+  }
+
+  @Test
+  void distinctValuesAreSorted() {
+    node.ok("{insert: 'c', documents: [{k: ['Y', 30.0, null]}]}");
+    assertThat(show(node.ok("{distinct: 'c', key: 'k'}"), "values"))
+        .isEqualTo("[null, 4.5, 30, \"Y\", \"x\"]");
+    assertThat(show(node.ok("{distinct: 'c', key: 'k', collation: {locale: 'en'}}"), "values"))
+        .endsWith("\"x\", \"Y\"]");
+  }
+
+  @Test
+  void allStatementsOfARequestHaveOneNow() {
+    node.clock().onReading(() -> node.clock().advance(1));
+    String stamp = "u: [{$set: {at: '$$NOW'}}]}";
+    node.ok("{update: 'c', updates: [{q: {_id: 1}, " + stamp + ", {q: {_id: 3}, " + stamp + "]}");
+    Doc times = node.ok("{distinct: 'c', key: 'at'}");
+    assertThat(times.get("values").doc().size()).isEqualTo(1);
+  }
+
+  @Test
+  void aNearQueryWithoutAnIndexNamesItsFieldAsParseServerReadsIt() {
+    assertThat(node.fails(291, "{find: 'c', filter: {'home.at': {$nearSphere: [1, 2]}}}"))
+        .contains("field=home.at ", "unable to find index for $geoNear query");
+  }
+}
