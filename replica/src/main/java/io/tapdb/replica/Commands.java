@@ -20,6 +20,7 @@ import io.tapdb.replica.command.admin.FsyncUnlockCommand;
 import io.tapdb.replica.command.admin.GetClusterParameterCommand;
 import io.tapdb.replica.command.admin.GetCmdLineOptsCommand;
 import io.tapdb.replica.command.admin.GetDefaultRwConcernCommand;
+import io.tapdb.replica.command.admin.GetDiagnosticDataCommand;
 import io.tapdb.replica.command.admin.GetLogCommand;
 import io.tapdb.replica.command.admin.GetParameterCommand;
 import io.tapdb.replica.command.admin.HostInfoCommand;
@@ -72,10 +73,12 @@ import io.tapdb.replica.command.document.BulkWriteCommand;
 import io.tapdb.replica.command.document.ChangeStreamOpening;
 import io.tapdb.replica.command.document.CollStatsStage;
 import io.tapdb.replica.command.document.CountCommand;
+import io.tapdb.replica.command.document.DataSizeCommand;
 import io.tapdb.replica.command.document.DeleteCommand;
 import io.tapdb.replica.command.document.DistinctCommand;
 import io.tapdb.replica.command.document.DocumentReads;
 import io.tapdb.replica.command.document.ExplainCommand;
+import io.tapdb.replica.command.document.FileMd5Command;
 import io.tapdb.replica.command.document.FindAndModifyCommand;
 import io.tapdb.replica.command.document.FindCommand;
 import io.tapdb.replica.command.document.GetMoreCommand;
@@ -145,6 +148,8 @@ public final class Commands {
   private final OperationRows operations;
   private final LinkServices links;
   private final CollectionLinks collectionLinks;
+  private final CollStatsCommand collStats;
+  private final ReplSetGetStatusCommand setStatus;
   private final WriteLock writeLock = new WriteLock();
 
   private Commands(NodeContext node, LinkServices links) {
@@ -160,6 +165,8 @@ public final class Commands {
     this.acknowledgement = new Acknowledgement(member, node.concerns(), data.waiters());
     this.replies = new CursorReplies(node.limits(), node.cursors(), node.counters());
     this.facts = new SetFacts(member, node.shutdownState());
+    this.collStats = new CollStatsCommand(data, collectionLinks);
+    this.setStatus = new ReplSetGetStatusCommand(member, facts, data, node.levels(), node.clock());
     this.transactions =
         new TransactionStatus(node.transactions(), data, node.counters(), node.clock());
     this.operations =
@@ -206,7 +213,7 @@ public final class Commands {
     CommandTable table = new CommandTable(commands);
     table.add(new MirroredReadCommand(node.requestHooks().mirror(), node.clock(), table));
     table.add(new ListCommandsCommand(table));
-    table.add(
+    ServerStatusCommand status =
         new ServerStatusCommand(
             StatusSections.of(
                 node,
@@ -217,7 +224,9 @@ public final class Commands {
                 new StoreStatus(node.data(), volatileStore)),
             node.process(),
             node.levels(),
-            node.clock()));
+            node.clock());
+    table.add(status);
+    table.add(new GetDiagnosticDataCommand(status, all.setStatus, all.collStats, node.clock()));
     return table;
   }
 
@@ -242,6 +251,8 @@ public final class Commands {
             new ChangeStreamOpening(node, links.feeds(), replies)),
         new CountCommand(reads, options),
         new DistinctCommand(data, options),
+        new DataSizeCommand(data, options, node.clock()),
+        new FileMd5Command(data, options),
         new ExplainCommand(reads, options, node.process()),
         new GetMoreCommand(
             data,
@@ -254,10 +265,8 @@ public final class Commands {
   }
 
   private NodeStages stages() {
-    CollStatsStage collStats =
-        new CollStatsStage(
-            new CollStatsCommand(data, collectionLinks), slow, node.process(), node.clock());
-    return new NodeStages(data, node.sessions(), node.process(), operations, collStats);
+    CollStatsStage stage = new CollStatsStage(collStats, slow, node.process(), node.clock());
+    return new NodeStages(data, node.sessions(), node.process(), operations, stage);
   }
 
   private List<Command> catalog() {
@@ -280,7 +289,7 @@ public final class Commands {
         new ValidateCommand(data),
         new ValidateAllCommand(data),
         new CompactCommand(data, member, node.workers()),
-        new CollStatsCommand(data, collectionLinks),
+        collStats,
         new DbStatsCommand(data, node.process()),
         new CountExpiredCommand(data, node.clock()),
         new DbHashCommand(data, node.clock(), node.process()),
@@ -347,7 +356,7 @@ public final class Commands {
         new ReplSetReconfigCommand(
             member, node.process().transport(), node.log(), node.requestHooks().audit()),
         new ReplSetGetConfigCommand(member),
-        new ReplSetGetStatusCommand(member, facts, data, node.levels(), node.clock()),
+        setStatus,
         new ReplSetHealthCommand(
             member,
             data,

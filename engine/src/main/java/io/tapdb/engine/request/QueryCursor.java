@@ -6,6 +6,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The results of one query, returned in batches. Used by one thread at a time; between batches it
@@ -71,4 +73,30 @@ public interface QueryCursor extends AutoCloseable {
 
   @Override
   void close();
+
+  /** Passes on all results, and closes the cursor. */
+  default void drain(Operation operation, Consumer<Doc> receiver) {
+    drainWhile(
+        operation,
+        row -> {
+          receiver.accept(row);
+          return true;
+        });
+  }
+
+  /** The same until the receiver returns false. */
+  default void drainWhile(Operation operation, Predicate<Doc> receiver) {
+    try (this) {
+      while (!isExhausted()) {
+        DocWriter batch = DocWriter.array();
+        fill(batch, new Batch(1000, 1 << 20), operation);
+        FieldCursor row = batch.buildArray().doc().fields();
+        while (row.next()) {
+          if (!receiver.test(row.value().doc())) {
+            return;
+          }
+        }
+      }
+    }
+  }
 }

@@ -93,6 +93,8 @@ class AdmissionTest {
           "listIndexes",
           "listDatabases",
           "collStats",
+          "dataSize",
+          "filemd5",
           "dbStats",
           "getDefaultRWConcern");
   private static final Set<String> DATA =

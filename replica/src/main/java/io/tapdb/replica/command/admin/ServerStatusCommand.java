@@ -59,8 +59,11 @@ public final class ServerStatusCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Doc command = invocation.command();
-    DocWriter reply = new DocWriter(4096);
+    invocation.reply(write(invocation.command(), new DocWriter(4096)));
+  }
+
+  /** Adds the sections that a request asks for. */
+  DocWriter write(Doc command, DocWriter reply) {
     process(reply);
     boolean none = isSet(command.get("none"), false);
     boolean all = isSet(command.get("all"), false);
@@ -70,7 +73,7 @@ public final class ServerStatusCommand extends Command {
         reply.close();
       }
     }
-    invocation.reply(reply);
+    return reply;
   }
 
   private static boolean isSet(Value asked, boolean otherwise) {

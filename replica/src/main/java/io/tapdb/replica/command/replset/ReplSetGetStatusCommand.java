@@ -3,6 +3,7 @@ package io.tapdb.replica.command.replset;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.Member;
@@ -22,6 +23,7 @@ import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.InitialSyncStatus;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
@@ -58,6 +60,16 @@ public final class ReplSetGetStatusCommand extends SetCommand {
           ErrorCode.INVALID_REPLICA_SET_CONFIG,
           "Our replica set config is invalid or we are not a member of it");
     }
+    invocation.reply(status(view, withCopy));
+  }
+
+  /** The status of the set; empty unless this node is a member of one. */
+  public Optional<Doc> status() {
+    SetView view = member().view();
+    return view.self().map(self -> status(view, false).build());
+  }
+
+  private DocWriter status(SetView view, boolean withCopy) {
     WallTimes moments = new WallTimes(clock);
     DocWriter reply = new DocWriter(4096);
     top(view, reply);
@@ -67,7 +79,7 @@ public final class ReplSetGetStatusCommand extends SetCommand {
     long uptime = (clock.nanos() - startedNanos) / 1_000_000_000;
     copy(withCopy, reply);
     new MemberRows(view, facts, levels(), moments, uptime).write(reply);
-    invocation.reply(reply);
+    return reply;
   }
 
   /** The highest feature level that each member supports. */
