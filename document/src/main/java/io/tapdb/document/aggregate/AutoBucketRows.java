@@ -45,7 +45,10 @@ final class AutoBucketRows extends TransformedRows {
       bucketRows = Math.max(1, Math.round((double) count / bucketsLeft));
       rows.advance();
     }
-    return rows.hasRow() ? bucket() : null;
+    Doc bucket = rows.hasRow() ? bucket() : null;
+    // the sorter has passed on the first row of the next bucket
+    memory().resize(rows.hasRow() ? rows.rowBytes() + previousMax.length() : 0);
+    return bucket;
   }
 
   private Doc bucket() {
@@ -63,7 +66,7 @@ final class AutoBucketRows extends TransformedRows {
       }
       Value max =
           granularity != null ? rounded(bucket) : rows.hasRow() ? rows.value() : bucket.last;
-      previousMax = max;
+      previousMax = max.detached();
       return bucket.folds.document(
           Value.of(new DocWriter().put("min", min).put("max", max).build()), operation());
     }

@@ -48,6 +48,10 @@ final class ValueSorter implements AutoCloseable {
     return hasRow() && collation.equal(value(), value);
   }
 
+  long rowBytes() {
+    return current.length();
+  }
+
   Value value() {
     return current.get("v");
   }

@@ -3,6 +3,7 @@ package io.tapdb.document.window;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -35,6 +36,10 @@ public final class WindowScan implements AutoCloseable {
   private final Resources resources;
   private final Variables variables;
   private final List<Column> columns = new ArrayList<>();
+
+  /** For {@link #key} and {@link #waiting}. */
+  private final QueryMemory.Part memory;
+
   private Partition partition;
   private Partition.Reader current;
   private Value key;
@@ -60,6 +65,7 @@ public final class WindowScan implements AutoCloseable {
     this.functions = functions;
     this.resources = resources;
     this.variables = new Variables(resources.operation());
+    this.memory = resources.operation().queryMemory().part("the partitions of windows");
   }
 
   /** The next row with the values of all functions, or null. */
@@ -104,8 +110,10 @@ public final class WindowScan implements AutoCloseable {
     checkKey(value);
     Value found = value.isMissing() ? Value.NULL : value;
     if (key == null) {
+      memory.resize(found.length());
       key = found.detached();
     } else if (!collation.equal(key, found)) {
+      memory.add(row.length());
       waiting = row;
       return null;
     }
@@ -129,5 +137,6 @@ public final class WindowScan implements AutoCloseable {
     current = null;
     key = null;
     columns.clear();
+    memory.close();
   }
 }

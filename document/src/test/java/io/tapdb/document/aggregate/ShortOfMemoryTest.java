@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.CountingOperation;
 import io.tapdb.document.Operation;
+import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.expression.ParseContext;
@@ -63,6 +64,25 @@ class ShortOfMemoryTest {
     assertThat(run(stages, ROOM, spill)).isEqualTo(run(stages, Long.MAX_VALUE, null));
     assertThat(spill.open()).isZero();
     assertThat(failsWith(146, stages, () -> run(stages, ROOM, null))).contains("" + ROOM);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{$bucketAuto: {groupBy: '$n', buckets: 2}}",
+        "{$setWindowFields: {partitionBy: '$n', output: {all: {$sum: 1}}}}"
+      })
+  void theRowThatEndsAGroupIsChargedWhileItWaitsForTheNextBatch(String stages) {
+    Doc small = new DocWriter().put("n", 1).build();
+    Doc large = new DocWriter().put("n", 2).put("s", "x".repeat(1 << 20)).build();
+    Operation operation = new CountingOperation();
+    StageContext context =
+        new StageContext(operation, 1 << 16, new CountingSpill(), Seeds.random(2), null);
+    try (Rows rows = parse(stages, operation).run(fixture.rows(List.of(small, large)), context)) {
+      assertThat(rows.next()).isNotNull();
+      assertThat(operation.queryMemory().bytes()).isGreaterThan(large.length());
+    }
+    assertThat(operation.queryMemory().bytes()).isZero();
   }
 
   @Test
