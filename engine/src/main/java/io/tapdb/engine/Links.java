@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
-import io.tapdb.document.Operation;
+import io.tapdb.document.Reservation;
 import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Trait;
@@ -98,11 +98,27 @@ public final class Links {
       LinkRules rules,
       WriteListener<TaskOutcome> listener) {
     DataSet set = setOf(target.id());
-    Operation own = new OwnOperation();
-    WriteContext context = writes.context(new Writes.Call(own, false));
+    OwnOperation own = new OwnOperation();
+    Reservation memory = set.lane().accounts().operations().open();
+    WriteContext context = writes.context(new Writes.Call(own.charging(memory), false));
     FollowOrigin.Setting setting = new FollowOrigin.Setting(context, set.maxBytesAtOnce(), rules);
     FollowOrigin task = new FollowOrigin(target, batch, skip, setting);
-    set.lane().submit(new StoppableTask<>(task, own), false, listener);
+    WriteListener<TaskOutcome> releasing =
+        WriteListener.of(
+            (outcome, at) -> {
+              memory.close();
+              listener.committed(outcome, at);
+            },
+            failure -> {
+              memory.close();
+              listener.failed(failure);
+            });
+    try {
+      set.lane().submit(new StoppableTask<>(task, own), false, releasing);
+    } catch (RuntimeException thrown) {
+      memory.close();
+      throw thrown;
+    }
   }
 
   /**

@@ -2,6 +2,7 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.WorkMeter;
 
 /**
@@ -9,7 +10,29 @@ import io.tapdb.document.WorkMeter;
  * Nobody can kill it, but its work is metered, so that the lane can leave a costly one to a worker.
  */
 final class OwnOperation implements Operation {
-  private final WorkMeter meter = new WorkMeter(this);
+  private final WorkMeter meter;
+  private final Reservation memory;
+
+  /** Its plan is charged to the reserve, and never refused. */
+  OwnOperation() {
+    this.meter = new WorkMeter(this);
+    this.memory = Reservation.UNCOUNTED;
+  }
+
+  private OwnOperation(WorkMeter meter, Reservation memory) {
+    this.meter = meter;
+    this.memory = memory;
+  }
+
+  /** The same work, for the part of it that a user's expressions can make as large as they like. */
+  Operation charging(Reservation reservation) {
+    return new OwnOperation(meter, reservation);
+  }
+
+  @Override
+  public Reservation memory() {
+    return memory;
+  }
 
   @Override
   public void checkForInterrupt() {}

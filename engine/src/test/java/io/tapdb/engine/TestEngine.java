@@ -79,7 +79,10 @@ public final class TestEngine {
   /** Takes effect at the next {@link #restart}. */
   public WriteAccounts accounts =
       WriteAccounts.ofHeap(
-          1 << 30, MemoryAccount.root("transactions", 68 << 20), MemoryAccount.root("reserve", 0));
+          1 << 30,
+          MemoryAccount.root("operations", 1 << 30),
+          MemoryAccount.root("transactions", 68 << 20),
+          MemoryAccount.root("reserve", 0));
 
   public final HeapStableStore base = new HeapStableStore();
   public final List<Logged> log = new ArrayList<>();

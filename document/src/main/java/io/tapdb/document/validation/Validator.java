@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.validation;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -71,8 +72,12 @@ public final class Validator {
     try {
       return root.filter().matches(document);
     } catch (TapdbException failed) {
-      // unless the request has been stopped
+      // unless the request has been stopped or is short of memory, which says nothing of the
+      // document
       operation.checkForInterrupt();
+      if (failed.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT) {
+        throw failed;
+      }
       return false;
     }
   }

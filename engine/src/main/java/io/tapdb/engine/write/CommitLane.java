@@ -101,6 +101,10 @@ public final class CommitLane implements Writer {
     return applier.lastSystemWrite();
   }
 
+  public WriteAccounts accounts() {
+    return accounts;
+  }
+
   /** The open transactions whose commits this lane writes. */
   public Transactions transactions() {
     return transactions;

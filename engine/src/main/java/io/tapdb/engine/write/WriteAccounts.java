@@ -7,10 +7,12 @@ import io.tapdb.document.MemoryAccount;
  * The memory that writes have besides that of their operations.
  *
  * @param maxKeyBytes how much the keys of one document may take, in all its indexes together
+ * @param operations for the validators that the tasks of links evaluate
  * @param transactions for what open transactions have written
  * @param reserve for what other members have written, while it is applied
  */
-public record WriteAccounts(long maxKeyBytes, MemoryAccount transactions, MemoryAccount reserve) {
+public record WriteAccounts(
+    long maxKeyBytes, MemoryAccount operations, MemoryAccount transactions, MemoryAccount reserve) {
   /** A document of the largest size can have any one of its values in an index. */
   private static final long MIN_KEY_BYTES = 32 << 20;
 
@@ -19,14 +21,21 @@ public record WriteAccounts(long maxKeyBytes, MemoryAccount transactions, Memory
 
   /** For a node with a heap of that size; keys may take as much as three of its memtables. */
   public static WriteAccounts ofHeap(
-      long heapBytes, MemoryAccount transactions, MemoryAccount reserve) {
+      long heapBytes, MemoryAccount operations, MemoryAccount transactions, MemoryAccount reserve) {
     return new WriteAccounts(
-        Math.clamp(heapBytes / 16 * 3, MIN_KEY_BYTES, MAX_KEY_BYTES), transactions, reserve);
+        Math.clamp(heapBytes / 16 * 3, MIN_KEY_BYTES, MAX_KEY_BYTES),
+        operations,
+        transactions,
+        reserve);
   }
 
   /** For an engine outside of a node, which has no clients to share its memory with. */
   public static WriteAccounts ofHeap(long heapBytes) {
     MemoryAccount all = MemoryAccount.root("writes", Long.MAX_VALUE);
-    return ofHeap(heapBytes, all.child("transactions", heapBytes), all.child("reserve", heapBytes));
+    return ofHeap(
+        heapBytes,
+        all.child("operations", heapBytes),
+        all.child("transactions", heapBytes),
+        all.child("reserve", heapBytes));
   }
 }

@@ -64,7 +64,9 @@ class ManyKeysTest {
   }
 
   private static void limitKeys(TestEngine of, long bytes) {
-    of.accounts = new WriteAccounts(bytes, of.accounts.transactions(), of.accounts.reserve());
+    of.accounts =
+        new WriteAccounts(
+            bytes, of.accounts.operations(), of.accounts.transactions(), of.accounts.reserve());
     of.restart();
   }
 

@@ -96,7 +96,8 @@ public final class NodeData {
             heap,
             rules,
             CatalogMemory.ofHeap(accounts.node(), heap),
-            WriteAccounts.ofHeap(heap, accounts.transactions(), accounts.reserve()));
+            WriteAccounts.ofHeap(
+                heap, accounts.operations(), accounts.transactions(), accounts.reserve()));
     this.memory = new MemoryTables(heap / 8);
     this.levels = new RequiredLevels(ports.stores().mark());
   }

@@ -130,7 +130,7 @@ public final class Clones implements Cloner {
   private FeedSource source(CloneRequest request) {
     return request.origin().isRemote()
         ? feeds.connect(request.originSet())
-        : feeds.here(node.bugs(), node.access().authors().readable(request.author()));
+        : feeds.here(node, node.access().authors().readable(request.author()));
   }
 
   /**

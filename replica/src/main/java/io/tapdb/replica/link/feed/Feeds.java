@@ -5,7 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.replica.changestream.StreamScope;
-import io.tapdb.replica.port.InternalErrors;
+import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodePorts;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -80,8 +80,9 @@ public final class Feeds {
    *
    * @param privileges throws if the reader may not read that collection
    */
-  public FeedSource here(InternalErrors bugs, Consumer<Namespace> privileges) {
-    return new OwnSet(this, context.ports(), bugs, privileges);
+  public FeedSource here(NodeContext node, Consumer<Namespace> privileges) {
+    return new OwnSet(
+        this, context.ports(), node.bugs(), node.operations().memory().operations(), privileges);
   }
 
   /** A source of feeds of another set. */

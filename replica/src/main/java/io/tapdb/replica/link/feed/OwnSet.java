@@ -2,6 +2,7 @@
 package io.tapdb.replica.link.feed;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.replica.port.Connection;
@@ -10,18 +11,28 @@ import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.function.Consumer;
 
-/** Reads feeds from the member that it runs on, without the network. */
+/**
+ * Reads feeds from the member that it runs on, without the network. Its rounds are charged like
+ * requests of another set.
+ */
 final class OwnSet implements FeedSource {
   private static final long PAUSE_MILLIS = 100;
 
   private final Feeds feeds;
   private final NodePorts ports;
   private final InternalErrors bugs;
+  private final MemoryAccount account;
   private final Consumer<Namespace> privileges;
   private volatile RunningOperation running;
   private volatile boolean closed;
 
-  OwnSet(Feeds feeds, NodePorts ports, InternalErrors bugs, Consumer<Namespace> privileges) {
+  OwnSet(
+      Feeds feeds,
+      NodePorts ports,
+      InternalErrors bugs,
+      MemoryAccount account,
+      Consumer<Namespace> privileges) {
+    this.account = account;
     this.bugs = bugs;
     this.privileges = privileges;
     this.feeds = feeds;
@@ -35,7 +46,8 @@ final class OwnSet implements FeedSource {
 
   private void serve(FeedRequest request, Listener listener) {
     RunningOperation operation =
-        new RunningOperation(0, new Connection(0, "link"), 0, ports.clock());
+        new RunningOperation(0, new Connection(0, "link"), 0, ports.clock())
+            .charging(account.open());
     running = operation;
     if (!closed) {
       feeds.serve(
@@ -44,8 +56,14 @@ final class OwnSet implements FeedSource {
               operation,
               "",
               privileges,
-              listener::received,
-              failure -> failed(failure, request, listener)));
+              message -> {
+                operation.memory().close();
+                listener.received(message);
+              },
+              failure -> {
+                operation.memory().close();
+                failed(failure, request, listener);
+              }));
     }
   }
 

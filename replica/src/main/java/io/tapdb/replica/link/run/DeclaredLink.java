@@ -89,7 +89,7 @@ final class DeclaredLink implements LinkDefinition {
   public FeedSource connect() {
     return isRemote()
         ? host.feeds().connect(OriginAddress.parse(link.from().toString()))
-        : host.feeds().here(host.node().bugs(), host.node().access().authors().readable(author));
+        : host.feeds().here(host.node(), host.node().access().authors().readable(author));
   }
 
   @Override
