@@ -81,6 +81,13 @@ public final class WorkMeter {
     count(BETWEEN_CHECKS);
   }
 
+  /** Counts work in advance, so that an operation with only a few checks gives up before it. */
+  public void expect(long estimate) {
+    for (long left = estimate; left >= BETWEEN_CHECKS; left -= BETWEEN_CHECKS) {
+      checkNow();
+    }
+  }
+
   /** Whether {@link #call} takes a thread for this much work. */
   public boolean isLong(long estimate) {
     return operation != null && estimate >= LONG_CALL;
@@ -96,10 +103,7 @@ public final class WorkMeter {
     if (!isLong(estimate)) {
       return call.get();
     }
-    // an operation that is allowed only a few checks gives up before the call
-    for (long left = estimate; left > 0; left -= BETWEEN_CHECKS) {
-      checkNow();
-    }
+    expect(estimate);
     return SideCall.run(call, operation::checkForInterrupt);
   }
 

@@ -79,6 +79,8 @@ public final class ParseCost {
     long sum = bytes + more;
     if (sum >= STEP_BYTES) {
       operation.memory().growReusable(sum - sum % STEP_BYTES, "the parsed form of the request");
+      // building it takes about as long as looking at each of its bytes
+      operation.meter().expect(more);
     }
     bytes = sum;
   }
