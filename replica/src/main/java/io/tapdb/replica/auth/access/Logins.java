@@ -215,10 +215,22 @@ public final class Logins {
       reply.put("saslSupportedMechs", mechanismsOf(asked.string()));
     }
     Value speculative = hello.get("speculativeAuthenticate");
-    Doc fields = speculative.isDocument() ? speculate(connection, speculative.doc()) : null;
+    boolean begins = speculative.isDocument() && isForDatabaseOf(asked, speculative.doc());
+    Doc fields = begins ? speculate(connection, speculative.doc()) : null;
     if (fields != null) {
       reply.put("speculativeAuthenticate", fields);
     }
+  }
+
+  /**
+   * Some drivers guess {@code admin}, whichever database their user is in, and count on a refusal.
+   * They would answer the made-up challenge for an unknown user, and fail.
+   */
+  private static boolean isForDatabaseOf(Value askedUser, Doc speculative) {
+    Value database = speculative.get("db");
+    return !askedUser.isString()
+        || !database.isString()
+        || askedUser.string().startsWith(database.string() + ".");
   }
 
   private Doc speculate(Connection connection, Doc command) {

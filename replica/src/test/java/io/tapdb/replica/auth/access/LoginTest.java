@@ -135,6 +135,22 @@ class LoginTest {
   }
 
   @Test
+  void helloDoesNotFollowAGuessOfAnotherDatabaseThanThatOfTheUserAskedAbout() {
+    start();
+    Predicate<String> isChallenged =
+        database -> {
+          DocWriter guess = TestClient.start(Scram.SHA_256, "n,,n=app,r=x", true);
+          DocWriter hello =
+              new DocWriter()
+                  .put("hello", 1)
+                  .put("saslSupportedMechs", "shop.app")
+                  .put("speculativeAuthenticate", guess.put("db", database).build());
+          return client().run("admin", hello.build()).has("speculativeAuthenticate");
+        };
+    assertThat(isChallenged).rejects("admin").accepts("shop");
+  }
+
+  @Test
   void helloGivesNoSaltForAnotherSplitOfAUsersId() {
     start();
     DocWriter guess = TestClient.start(Scram.SHA_256, "n,,n=b,r=x", true).put("db", "shop.a");
