@@ -23,6 +23,7 @@ class DocsTest {
   /** Names in the docs that look like types of this project and are not. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
+          "GridFS",
           "TapDB",
           "MongoDB",
           "RocksDB",
