@@ -160,15 +160,7 @@ final class ArithmeticOperators {
     if (dividend.isNullish() || divisor.isNullish()) {
       return Value.NULL;
     }
-    if (!dividend.isNumber() || !divisor.isNumber()) {
-      throw new TapdbException(
-          ErrorCode.TYPE_MISMATCH,
-          String.format(
-              Locale.ROOT,
-              "$divide only supports numeric types, not %s and %s",
-              BsonTypes.name(dividend.type()),
-              BsonTypes.name(divisor.type())));
-    }
+    requireNumbers(ErrorCode.TYPE_MISMATCH, "$divide", dividend, divisor);
     if (Numeric.isZero(divisor)) {
       throw new TapdbException(ErrorCode.BAD_VALUE, "can't $divide by zero");
     }
@@ -177,19 +169,24 @@ final class ArithmeticOperators {
         : Value.of(Numbers.toDouble(dividend) / Numbers.toDouble(divisor));
   }
 
+  private static void requireNumbers(AnyErrorCode code, String operator, Value a, Value b) {
+    if (!a.isNumber() || !b.isNumber()) {
+      throw new TapdbException(
+          code,
+          String.format(
+              Locale.ROOT,
+              "%s only supports numeric types, not %s and %s",
+              operator,
+              BsonTypes.name(a.type()),
+              BsonTypes.name(b.type())));
+    }
+  }
+
   private static Value remainder(Value dividend, Value divisor, Variables variables) {
     if (dividend.isNullish() || divisor.isNullish()) {
       return Value.NULL;
     }
-    if (!dividend.isNumber() || !divisor.isNumber()) {
-      throw new TapdbException(
-          QueryErrorCode.MOD_OF_NON_NUMBER,
-          String.format(
-              Locale.ROOT,
-              "$mod only supports numeric types, not %s and %s",
-              BsonTypes.name(dividend.type()),
-              BsonTypes.name(divisor.type())));
-    }
+    requireNumbers(QueryErrorCode.MOD_OF_NON_NUMBER, "$mod", dividend, divisor);
     if (Numeric.isZero(divisor)) {
       throw new TapdbException(
           Numeric.anyDecimal(dividend, divisor)

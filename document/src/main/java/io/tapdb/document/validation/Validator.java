@@ -72,8 +72,7 @@ public final class Validator {
     try {
       return root.filter().matches(document);
     } catch (TapdbException failed) {
-      // unless the request has been stopped or is short of memory, which says nothing of the
-      // document
+      // unless the request has been stopped, or is short of memory
       operation.checkForInterrupt();
       if (failed.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT) {
         throw failed;

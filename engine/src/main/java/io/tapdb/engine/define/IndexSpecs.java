@@ -102,7 +102,7 @@ final class IndexSpecs {
       case "expireAfterSeconds" -> spec.put("expireAfterSeconds", expiry(value, key));
       case "collation" -> IndexCollations.copy(value, spec);
       case PartialFilter.OPTION -> spec.put(PartialFilter.OPTION, value);
-      // MongoDB ignores the one as well, and the other tunes its storage engines
+      // only checked: dropDups is obsolete, and storageEngine tunes the engines of MongoDB
       case "dropDups" -> isSet(field.name(), value);
       case "storageEngine" -> checkEngineOptions(value);
       case "prepareUnique", "clustered" ->
