@@ -17,6 +17,7 @@ import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.engine.write.CommitLane;
+import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.IndexFilling;
 import io.tapdb.engine.write.Journal;
 import io.tapdb.engine.write.ParsedLogEntry;
@@ -193,6 +194,12 @@ public final class Engine implements AutoCloseable {
    */
   public void resumeBuilds(Supplier<IndexBuildListener> builds) {
     indexBuilds.resume(replicated, builds);
+  }
+
+  /** Sets what decides about writes that earlier releases could not apply; at first all pass. */
+  public void formatGate(FormatGate gate) {
+    replicated.lane().formatGate(gate);
+    local.lane().formatGate(gate);
   }
 
   /** Whether this node writes the replicated data itself or applies another node's log. */

@@ -23,6 +23,7 @@ import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.member.StandaloneMembership;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.FeatureLevels;
+import io.tapdb.replica.node.LevelGate;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OperationRegistry;
@@ -163,6 +164,7 @@ final class NodeAssembly {
             ports.log(),
             ports.process(),
             ports.onFault());
+    data.formatGate(new LevelGate(context.levels(), ports.clock()));
     Feeds feeds =
         new Feeds(
             new FeedContext(

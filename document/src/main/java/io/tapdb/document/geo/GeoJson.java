@@ -28,9 +28,11 @@ final class GeoJson {
   private final List<S2Polygon> polygons = new ArrayList<>();
 
   private final WorkMeter meter;
+  private final Rings rings;
 
   private GeoJson(WorkMeter meter) {
     this.meter = meter;
+    this.rings = new Rings(meter);
   }
 
   static TapdbException invalid(String reason) {
@@ -51,11 +53,12 @@ final class GeoJson {
     if (type.equals("GeometryCollection")) {
       parts.collection(geometry);
     } else if (type.equals("Polygon") && inQuery && hasStrictWinding(geometry)) {
-      parts.polygons.add(Rings.leftOf(geometry.get("coordinates"), meter));
+      parts.polygons.add(parts.rings.leftOf(geometry.get("coordinates")));
     } else {
       parts.add(type, geometry);
     }
-    return new Geometry(null, parts.points, parts.lines, parts.polygons);
+    return new Geometry(
+        null, parts.points, parts.lines, parts.polygons, parts.rings.hasEndAtPole());
   }
 
   static Position point(Doc geometry) {
@@ -86,7 +89,7 @@ final class GeoJson {
     switch (type) {
       case "Point" -> points.add(position(coordinates).onSphere());
       case "LineString" -> lines.add(line(coordinates));
-      case "Polygon" -> polygons.add(Rings.polygon(coordinates, meter));
+      case "Polygon" -> polygons.add(rings.polygon(coordinates));
       case "MultiPoint" ->
           members(coordinates, "MultiPoint coordinates")
               .forEach(
@@ -99,7 +102,7 @@ final class GeoJson {
               .forEach(line -> lines.add(line(line)));
       case "MultiPolygon" ->
           members(coordinates, "MultiPolygon coordinates")
-              .forEach(polygon -> polygons.add(Rings.polygon(polygon, meter)));
+              .forEach(polygon -> polygons.add(rings.polygon(polygon)));
       case "GeometryCollection" -> throw invalid("GeometryCollections cannot be nested");
       default -> throw invalid("unknown GeoJSON type: " + type);
     }
@@ -117,7 +120,7 @@ final class GeoJson {
     return members;
   }
 
-  private static Position position(Value coordinates) {
+  static Position position(Value coordinates) {
     return Position.parse(coordinates, true).checkOnSphere();
   }
 

@@ -76,6 +76,11 @@ public abstract sealed class GeoRegion permits PlaneRegion, SphereCircle, Sphere
 
   abstract boolean matches(Geometry shape, WorkMeter meter);
 
+  /** Whether releases before 0.7.0 cannot parse it. */
+  public boolean needsNewFormat() {
+    return false;
+  }
+
   /** Ranges in which every matching shape has a key; null if the grid cannot tell. */
   public abstract List<KeySpan> cover(Grid grid);
 }

@@ -37,6 +37,7 @@ public final class Geometry {
   private final List<S2Point> points;
   private final List<S2Polyline> lines;
   private final List<S2Polygon> polygons;
+  private final boolean newFormat;
 
   /** Of a call that looks at each vertex. */
   private final long work;
@@ -45,11 +46,16 @@ public final class Geometry {
   private volatile S2ShapeIndex index;
 
   Geometry(
-      Position position, List<S2Point> points, List<S2Polyline> lines, List<S2Polygon> polygons) {
+      Position position,
+      List<S2Point> points,
+      List<S2Polyline> lines,
+      List<S2Polygon> polygons,
+      boolean newFormat) {
     this.position = position;
     this.points = points;
     this.lines = lines;
     this.polygons = polygons;
+    this.newFormat = newFormat;
     long all = (long) WORK_PER_POINT * points.size();
     for (S2Polyline line : lines) {
       all += work(line);
@@ -70,7 +76,7 @@ public final class Geometry {
 
   static Geometry of(Position position) {
     List<S2Point> points = position.isOnSphere() ? List.of(position.onSphere()) : List.of();
-    return new Geometry(position, points, List.of(), List.of());
+    return new Geometry(position, points, List.of(), List.of(), false);
   }
 
   /**
@@ -106,6 +112,13 @@ public final class Geometry {
   /** False for a legacy pair that is not a longitude and a latitude. */
   boolean isOnSphere() {
     return position == null || !points.isEmpty();
+  }
+
+  /**
+   * Whether releases before 0.7.0 refuse it: a ring begins at a pole and ends with an edge there.
+   */
+  boolean needsNewFormat() {
+    return newFormat;
   }
 
   boolean hasArea() {

@@ -2,9 +2,9 @@
 package io.tapdb.document.geo;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import java.util.List;
-import java.util.function.LongConsumer;
 
 /**
  * Divides space into nested cells and numbers them so that the cells inside of any cell have one
@@ -17,13 +17,28 @@ public sealed interface Grid permits PlaneGrid, SphereGrid {
    * @return whether one of the cells is not of the smallest size
    * @throws TapdbException if the value cannot be indexed
    */
-  boolean addKeys(Value shape, LongConsumer keys, WorkMeter meter);
+  boolean addKeys(Value shape, Keys keys, WorkMeter meter);
+
+  /**
+   * Whether a document is no shape, but may stand in place of all shapes of a field.
+   *
+   * @throws TapdbException if it is neither
+   */
+  boolean leavesOut(Doc value, WorkMeter meter);
 
   /** The largest cells, which together are all of the space. */
   List<Cell> roots();
 
   /** Whether the grid can bound the distances of this query. */
   boolean supports(NearQuery query);
+
+  /** Receives the keys of shapes. */
+  interface Keys {
+    void accept(long key);
+
+    /** Is told that releases before 0.7.0 refuse the shape. */
+    default void noteNewFormat() {}
+  }
 
   /** A cell of a grid. */
   interface Cell {

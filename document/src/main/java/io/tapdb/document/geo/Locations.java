@@ -8,14 +8,17 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Finds the values at a path that are meant as shapes. */
 public final class Locations {
   private final FieldPath path;
+  private final Predicate<Doc> isLeftOut;
   private final WorkMeter meter;
   private final List<Value> found = new ArrayList<>(1);
 
-  private Locations(FieldPath path, WorkMeter meter) {
+  private Locations(FieldPath path, Predicate<Doc> isLeftOut, WorkMeter meter) {
+    this.isLeftOut = isLeftOut;
     this.path = path;
     this.meter = meter;
   }
@@ -25,7 +28,13 @@ public final class Locations {
    * shapes unless it begins with a number. They include every shape that a filter can match there.
    */
   public static List<Value> at(FieldPath path, Doc document, WorkMeter meter) {
-    Locations locations = new Locations(path, meter);
+    return at(path, document, value -> false, meter);
+  }
+
+  /** The same without some of the documents that are the whole value at the path. */
+  public static List<Value> at(
+      FieldPath path, Doc document, Predicate<Doc> isLeftOut, WorkMeter meter) {
+    Locations locations = new Locations(path, isLeftOut, meter);
     locations.follow(Value.of(document), 0);
     return locations.found;
   }
@@ -51,6 +60,9 @@ public final class Locations {
   }
 
   private void collect(Value value) {
+    if (value.isDocument() && isLeftOut.test(value.doc())) {
+      return;
+    }
     if (!value.isArray()) {
       add(value);
       return;

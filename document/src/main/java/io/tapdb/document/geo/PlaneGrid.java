@@ -4,9 +4,10 @@ package io.tapdb.document.geo;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,16 +24,16 @@ public record PlaneGrid(int bits, double min, double max) implements Grid {
   private static final int CELLS_OF_QUERY = 16;
 
   @Override
-  public boolean addKeys(Value shape, LongConsumer keys, WorkMeter meter) {
+  public boolean addKeys(Value shape, Keys keys, WorkMeter meter) {
     if ((!shape.isDocument() && !shape.isArray()) || shape.doc().isEmpty()) {
       return false;
     }
     Geometry pair = Position.isPair(shape) ? Geometry.storedOrNull(shape, meter) : null;
     if (pair == null) {
-      throw new TapdbException(
-          QueryErrorCode.GEO_PAIR_EXPECTED,
-          "location object expected, location array not in correct format: a 2d index takes pairs"
-              + " of numbers, a 2dsphere index also GeoJSON");
+      throw noPair(
+          shape.doc().size() == 1
+              ? QueryErrorCode.GEO_PAIR_TOO_SHORT
+              : QueryErrorCode.GEO_PAIR_NOT_NUMBERS);
     }
     if (!new Box(min, min, max, max).contains(pair.position())) {
       throw new TapdbException(
@@ -42,6 +43,30 @@ public record PlaneGrid(int bits, double min, double max) implements Grid {
     Position point = pair.position();
     keys.accept(new PlaneCell(this, bits, stripe(point.x()), stripe(point.y())).span().first());
     return false;
+  }
+
+  /** A document of pairs: they are validated, but no query matches them. */
+  @Override
+  public boolean leavesOut(Doc value, WorkMeter meter) {
+    if (value.isEmpty() || Position.isPair(Value.of(value))) {
+      return false;
+    }
+    FieldCursor field = value.fields();
+    while (field.next()) {
+      meter.step();
+      if (!field.value().isDocument() && !field.value().isArray()) {
+        throw noPair(QueryErrorCode.GEO_PAIR_EXPECTED);
+      }
+      addKeys(field.value(), key -> {}, meter);
+    }
+    return true;
+  }
+
+  private static TapdbException noPair(QueryErrorCode code) {
+    return new TapdbException(
+        code,
+        "location object expected, location array not in correct format: a 2d index takes pairs"
+            + " of numbers, a 2dsphere index also GeoJSON");
   }
 
   /** The column or row of a coordinate. */

@@ -13,26 +13,36 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/** Validates the rings of GeoJSON polygons, and makes polygons of them. */
+/** Validates the rings of GeoJSON polygons, and makes polygons of them. Used for one geometry. */
 final class Rings {
   /** A vertex has about 30 bytes, and is checked in some microseconds. */
   private static final int WORK_PER_BYTE = 8;
 
-  private Rings() {}
+  private final WorkMeter meter;
+  private boolean hasEndAtPole;
+
+  Rings(WorkMeter meter) {
+    this.meter = meter;
+  }
+
+  /** Whether the last edge of some ring had no length, though its ends have other longitudes. */
+  boolean hasEndAtPole() {
+    return hasEndAtPole;
+  }
 
   /** The area inside the first ring and outside the others; a ring encloses its smaller side. */
-  static S2Polygon polygon(Value coordinates, WorkMeter meter) {
-    return meter.call(work(coordinates), () -> checkedPolygon(coordinates, meter));
+  S2Polygon polygon(Value coordinates) {
+    return meter.call(work(coordinates), () -> checkedPolygon(coordinates));
   }
 
   private static long work(Value coordinates) {
     return (long) WORK_PER_BYTE * coordinates.length();
   }
 
-  private static S2Polygon checkedPolygon(Value coordinates, WorkMeter meter) {
+  private S2Polygon checkedPolygon(Value coordinates) {
     List<S2Loop> loops = new ArrayList<>();
     for (Value ring : GeoJson.members(coordinates, "Polygon coordinates")) {
-      S2Loop loop = loop(ring, meter);
+      S2Loop loop = loop(ring);
       loop.normalize();
       if (!loops.isEmpty() && !loops.getFirst().contains(loop)) {
         throw GeoJson.invalid(
@@ -48,7 +58,7 @@ final class Rings {
     }
     S2Polygon polygon = withHoles(loops.getFirst(), loops.subList(1, loops.size()));
     checkCrossings(polygon);
-    checkNesting(polygon, meter);
+    checkNesting(polygon);
     return polygon;
   }
 
@@ -75,7 +85,7 @@ final class Rings {
   }
 
   /** No loops cross, so a hole inside another has all its vertices in or on that one. */
-  private static void checkNesting(S2Polygon polygon, WorkMeter meter) {
+  private void checkNesting(S2Polygon polygon) {
     S2ContainsPointQuery query =
         new S2ContainsPointQuery(polygon.index(), S2ContainsPointQuery.Options.CLOSED);
     for (int i = 1; i < polygon.numLoops(); i++) {
@@ -90,19 +100,23 @@ final class Rings {
   }
 
   /** The area to the left of a single ring, however large it is. */
-  static S2Polygon leftOf(Value coordinates, WorkMeter meter) {
+  S2Polygon leftOf(Value coordinates) {
     List<Value> rings = GeoJson.members(coordinates, "Polygon coordinates");
     if (rings.size() > 1) {
       throw GeoJson.invalid("Only one simple loop is allowed in a big polygon");
     }
-    return meter.call(work(coordinates), () -> new S2Polygon(loop(rings.getFirst(), meter)));
+    return meter.call(work(coordinates), () -> new S2Polygon(loop(rings.getFirst())));
   }
 
-  private static S2Loop loop(Value ring, WorkMeter meter) {
+  private S2Loop loop(Value ring) {
     meter.step();
     List<S2Point> vertices = GeoJson.vertices(ring, meter);
     if (!vertices.getFirst().equalsPoint(vertices.getLast())) {
-      throw GeoJson.invalid("Loop is not closed, first vertex does not equal last vertex");
+      S2Point end = GeoJson.position(ring.doc().values().getLast()).onSphere();
+      if (!vertices.getFirst().equalsPoint(end)) {
+        throw GeoJson.invalid("Loop is not closed, first vertex does not equal last vertex");
+      }
+      hasEndAtPole = true;
     }
     vertices.removeLast();
     if (vertices.size() < 3) {

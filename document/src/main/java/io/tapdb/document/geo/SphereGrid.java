@@ -9,11 +9,11 @@ import com.google.common.geometry.S2Point;
 import com.google.common.geometry.S2Region;
 import com.google.common.geometry.S2RegionCoverer;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -25,13 +25,21 @@ public final class SphereGrid implements Grid {
   private static final int CELLS_OF_QUERY = 16;
 
   @Override
-  public boolean addKeys(Value shape, LongConsumer keys, WorkMeter meter) {
+  public boolean addKeys(Value shape, Keys keys, WorkMeter meter) {
     Geometry geometry = Geometry.stored(shape, meter);
     if (geometry.position() != null) {
       geometry.position().checkOnSphere();
     }
+    if (geometry.needsNewFormat()) {
+      keys.noteNewFormat();
+    }
     cells(geometry, CELLS_OF_SHAPE, meter).forEach(cell -> keys.accept(cell.id()));
     return geometry.position() == null;
+  }
+
+  @Override
+  public boolean leavesOut(Doc value, WorkMeter meter) {
+    return value.isEmpty();
   }
 
   private static List<S2CellId> cells(Geometry geometry, int most, WorkMeter meter) {

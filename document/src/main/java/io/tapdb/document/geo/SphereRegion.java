@@ -30,6 +30,11 @@ final class SphereRegion extends GeoRegion {
   }
 
   @Override
+  public boolean needsNewFormat() {
+    return geometry.needsNewFormat();
+  }
+
+  @Override
   public List<KeySpan> cover(Grid grid) {
     return grid instanceof SphereGrid ? SphereGrid.cover(geometry, meter) : null;
   }

@@ -26,7 +26,8 @@ class RingsTest {
   @Test
   void holesMayTouchButNotCrossOrNest() {
     assertThat(
-            Rings.polygon(rings(square(1, 1, 1) + ", " + square(2, 2, 1)), WorkMeter.NONE)
+            new Rings(WorkMeter.NONE)
+                .polygon(rings(square(1, 1, 1) + ", " + square(2, 2, 1)))
                 .isValid())
         .isTrue();
     String outer = square(1, 1, 5);
@@ -36,7 +37,7 @@ class RingsTest {
             "[[1, 1], [3, 2], [2, 3], [1, 1]]",
             "[[6, 6], [3, 2], [2, 3], [6, 6]]")) {
       for (String holes : List.of(outer + ", " + inner, inner + ", " + outer)) {
-        assertThat(failsWith(2, holes, () -> Rings.polygon(rings(holes), WorkMeter.NONE)))
+        assertThat(failsWith(2, holes, () -> new Rings(WorkMeter.NONE).polygon(rings(holes))))
             .contains("nested");
       }
     }
@@ -44,7 +45,7 @@ class RingsTest {
             failsWith(
                 2,
                 "crossing",
-                () -> Rings.polygon(rings(outer + ", " + square(4, 4, 5)), WorkMeter.NONE)))
+                () -> new Rings(WorkMeter.NONE).polygon(rings(outer + ", " + square(4, 4, 5)))))
         .contains("isn't valid");
   }
 
@@ -56,8 +57,8 @@ class RingsTest {
                 .mapToObj(i -> square(1 + i % 20, 1 + Math.floorDiv(i, 20), 0.5))
                 .collect(Collectors.joining(", ")));
     CountingOperation operation = new CountingOperation();
-    assertThat(Rings.polygon(many, operation.meter()).numLoops()).isEqualTo(201);
+    assertThat(new Rings(operation.meter()).polygon(many).numLoops()).isEqualTo(201);
     operation.stop();
-    failsWith(11601, "holes", () -> Rings.polygon(many, operation.meter()));
+    failsWith(11601, "holes", () -> new Rings(operation.meter()).polygon(many));
   }
 }

@@ -11,6 +11,9 @@ public interface KeyMeter {
 
   void add(int length);
 
+  /** Is told that releases before 0.7.0 refuse the document in this index. */
+  default void noteNewFormat() {}
+
   /** Whether the document may still be refused; not if it is committed, perhaps by any release. */
   default boolean mayRefuse() {
     return false;

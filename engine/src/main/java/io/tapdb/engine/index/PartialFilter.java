@@ -107,7 +107,9 @@ public final class PartialFilter {
   private static boolean isAllowed(Filter filter) {
     return filter instanceof PathFilter leaf
         && !leaf.isNegated()
-        && (OPERATORS.contains(leaf.operator()) || leaf.geo() != null);
+        && (leaf.geo() == null
+            ? OPERATORS.contains(leaf.operator())
+            : !leaf.geo().needsNewFormat());
   }
 
   /** Whether two options, which may be missing, evidently choose the same documents. */

@@ -252,6 +252,10 @@ public final class CommitLane implements Writer {
     opTimes.advanceClock(timestamp);
   }
 
+  public void formatGate(FormatGate gate) {
+    waiting.formatGate(gate);
+  }
+
   /** Sets what fills the indexes whose build another node has finished. */
   public void indexFilling(IndexFilling how) {
     entryApplier.fillWith(how);

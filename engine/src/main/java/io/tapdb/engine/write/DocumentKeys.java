@@ -24,6 +24,7 @@ final class DocumentKeys implements KeyMeter {
   private final WriteMemory memory;
   private final boolean mayRefuse;
   private long bytes;
+  private boolean newFormat;
 
   /** The bytes of the keys in the last index, which exist twice until they have been copied. */
   private long copied;
@@ -83,6 +84,15 @@ final class DocumentKeys implements KeyMeter {
     copied += length;
     memory.take(2L * length + KEY_BYTES);
     memory.work().pass(length + KEY_BYTES);
+  }
+
+  @Override
+  public void noteNewFormat() {
+    newFormat = true;
+  }
+
+  boolean needsNewFormat() {
+    return newFormat;
   }
 
   @Override

@@ -32,6 +32,7 @@ final class DocumentWrite {
   private Doc after;
   private final List<KeyChange> keys = new ArrayList<>();
   private final long[] multikey;
+  private final boolean newFormat;
   private long recordId;
   private long bytes;
   private long keyBytes = DocumentKeys.KEY_BYTES;
@@ -65,6 +66,7 @@ final class DocumentWrite {
       }
     }
     now.checkWithOtherIndexes(collection);
+    this.newFormat = now.needsNewFormat();
     if (recordId != 0) {
       assign(recordId);
     }
@@ -163,6 +165,10 @@ final class DocumentWrite {
 
   void expired(boolean byRetention) {
     expired = byRetention;
+  }
+
+  boolean needsNewFormat() {
+    return newFormat;
   }
 
   List<KeyChange> keys() {

@@ -28,6 +28,7 @@ public final class IndexFill {
   private final KeyRun.Builder otherKeys = new KeyRun.Builder();
   private long multikey;
   private long keyBytes;
+  private boolean newFormat;
 
   IndexFill(CollectionEntry collection, int number, UniqueCheck unique) {
     this.collection = collection;
@@ -60,6 +61,7 @@ public final class IndexFill {
     recordIds.add(recordId);
     multikey |= taken.multikey();
     keyBytes += bytes;
+    newFormat |= keys.needsNewFormat();
     return bytes;
   }
 
@@ -75,6 +77,7 @@ public final class IndexFill {
         uniqueKeys,
         otherKeys.build(),
         multikey & ~index.multikey(),
-        keyBytes);
+        keyBytes,
+        newFormat);
   }
 }

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Large writes that wait beside the lane, so that small ones pass them: for the memory that other
- * plans hold, or for a flush. Thread-safe.
+ * Writes that wait beside the lane, so that others pass them: large ones for the memory that other
+ * plans hold or for a flush, and any for the {@link FormatGate}. Thread-safe.
  */
 final class WaitingWrites {
   /** After so many flushes a write takes its place in the queue, however busy small ones are. */
@@ -28,6 +28,9 @@ final class WaitingWrites {
   private final AtomicLong heldByPlans = new AtomicLong();
   private final Deque<WriteJob<?>> forMemory = new ArrayDeque<>();
   private final List<WriteJob<?>> forFlush = new ArrayList<>();
+  private final List<WriteJob<?>> forFormat = new ArrayList<>();
+  private volatile FormatGate format = FormatGate.OPEN;
+  private boolean isOpeningFormat;
 
   /** What was flushed when the first of {@link #forFlush} came; null while there is none. */
   private volatile OpTime flushed;
@@ -126,12 +129,45 @@ final class WaitingWrites {
     all.forEach(lane);
   }
 
+  void formatGate(FormatGate gate) {
+    format = gate;
+  }
+
+  /** Sets a job aside if it needs the new format, until the gate is open; lane only. */
+  boolean awaitsFormat(WriteJob<?> job) {
+    if (!job.planned.writes().needsNewFormat() || format.isOpen()) {
+      return false;
+    }
+    job.outdated = true;
+    job.returnClaim();
+    synchronized (this) {
+      forFormat.removeIf(WriteJob::isTaken);
+      forFormat.add(job);
+      if (isOpeningFormat) {
+        return true;
+      }
+      isOpeningFormat = true;
+    }
+    format.open(
+        () -> takeForFormat().forEach(lane),
+        why -> takeForFormat().stream().filter(WriteJob::claim).forEach(each -> each.failed(why)));
+    return true;
+  }
+
+  private synchronized List<WriteJob<?>> takeForFormat() {
+    List<WriteJob<?>> all = List.copyOf(forFormat);
+    forFormat.clear();
+    isOpeningFormat = false;
+    return all;
+  }
+
   /** Ends those whose requests have been killed. */
   void failKilledWrites() {
     List<WriteJob<?>> all;
     synchronized (this) {
       all = new ArrayList<>(forMemory);
       all.addAll(forFlush);
+      all.addAll(forFormat);
     }
     all.forEach(WriteJob::endIfStopped);
   }

@@ -56,7 +56,8 @@ public final class WritePlan {
       List<KeyChange> uniqueKeys,
       KeyRun otherKeys,
       long multikey,
-      long keyBytes)
+      long keyBytes,
+      boolean needsNewFormat)
       implements Step {
     @Override
     public byte[] entry() {
@@ -99,6 +100,7 @@ public final class WritePlan {
   private long keyBytes;
 
   private boolean definitions;
+  private boolean newFormat;
 
   /** The number of records whose keys it fills into an index. */
   private int filled;
@@ -116,10 +118,12 @@ public final class WritePlan {
     if (step instanceof DocumentStep document) {
       handled += document.write().handledBytes();
       keyBytes += document.write().keyBytes();
+      newFormat |= document.write().needsNewFormat();
     }
     if (step instanceof FillStep fill) {
       filled += fill.recordIds().length;
       keyBytes += fill.keyBytes();
+      newFormat |= fill.needsNewFormat();
     }
   }
 
@@ -216,6 +220,11 @@ public final class WritePlan {
 
   long catalogVersion() {
     return catalogVersion;
+  }
+
+  /** Whether it has to pass the {@link FormatGate}. */
+  boolean needsNewFormat() {
+    return newFormat;
   }
 
   boolean changesDefinitions() {

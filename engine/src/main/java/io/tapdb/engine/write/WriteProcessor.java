@@ -74,7 +74,7 @@ final class WriteProcessor {
   }
 
   private void make(WriteJob<?> job) {
-    if (meetsTransaction(job) || meetsTurn(job)) {
+    if (meetsTransaction(job) || meetsTurn(job) || waiting.awaitsFormat(job)) {
       return;
     }
     try {

@@ -225,4 +225,29 @@ class GeoIndexTest {
     assertThat(db.ids("{$or: [{'stops.at': " + here + "}, {_id: 2}]}"))
         .containsExactlyInAnyOrder(1, 2);
   }
+
+  @Test
+  void aRingMayBeginAndEndAtAPole() {
+    String cap =
+        "{type: 'Polygon', coordinates: [[[-180, 90], [-180, 70], [-60, 70], [60, 70],"
+            + " [180, 70], [180, 90], [-180, 90]]]}";
+    Searches db = new Searches().index("{g: '2dsphere'}");
+    db.insert(
+        "{_id: 1, g: " + cap + "}",
+        "{_id: 2, g: [20, 86]}",
+        "{_id: 3, g: [20, 50]}",
+        "{_id: 4, g: {}}");
+    assertThat(db.ids("{g: {$geoIntersects: {$geometry: " + cap + "}}}"))
+        .containsExactlyInAnyOrder(1, 2);
+    assertThat(db.ids("{g: {$nearSphere: [100, 88]}}")).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void otherFieldsMayHoldParallelArrays() {
+    Searches db = new Searches().index("{a: 1, g: '2dsphere', b: 1}");
+    db.insert("{_id: 1, g: [1, 1], a: [1, 2], b: [3, 9]}", "{_id: 2, g: [1, 2], a: [2], b: []}");
+    assertThat(db.ids("{g: {$nearSphere: [0, 0]}, a: 2, b: {$lt: 4, $gt: 8}}")).containsExactly(1);
+    assertThat(db.ids("{g: {$nearSphere: [0, 0]}, a: 2}")).containsExactly(1, 2);
+    assertThat(db.engine.problems()).isEmpty();
+  }
 }

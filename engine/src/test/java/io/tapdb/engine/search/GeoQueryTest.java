@@ -229,12 +229,16 @@ class GeoQueryTest {
         table(
             """
             {g: 'here'} | 16755
-            {g: {}} | 16755
+            {g: [{}]} | 16755
             {g: [0, 91]} | 16755
             {g: ['1', '2']} | 16755
             {g: {type: 'Point', coordinates: []}} | 16755
             {g: {type: 'Polygon', coordinates: [[[0, 0], [1, 1], [1, 0], [0, 1], [0, 0]]]}} | 16755
             {p: [11, 0]} | 13027
+            {p: {home: [11, 0]}} | 13027
+            {p: [1]} | 13068
+            {p: [1, 'a']} | 13026
+            {p: {home: [1, 1], floor: 2}} | 16804
             {p: {type: 'Point', coordinates: [1, 1]}} | 16804
             """)) {
       failsWith(Integer.parseInt(row[1]), row[0], () -> db.insert(row[0]));

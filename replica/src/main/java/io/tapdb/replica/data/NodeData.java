@@ -14,6 +14,7 @@ import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
+import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.oplog.DiskFullException;
@@ -61,6 +62,7 @@ public final class NodeData {
   private volatile OpTime catchingUpTo = OpTime.NULL;
   private volatile Consumer<OpTime> onDurable = this::takeForStable;
   private volatile AppendListener appendListener = AppendListener.NONE;
+  private volatile FormatGate formatGate = FormatGate.OPEN;
 
   private record Opened(
       Engine engine,
@@ -132,6 +134,7 @@ public final class NodeData {
         ports.oplogDisk(),
         !files.readOnlyBackup().isEmpty());
     Engine engine = Engine.open(engineSettings, stores, memory);
+    engine.formatGate(formatGate);
     Oplog oplog = Oplog.open(ports.oplogDisk(), settings.oplog(), engine.flushed());
     past = StartupFacts.read(files, settings.isMember());
     whole =
@@ -227,6 +230,12 @@ public final class NodeData {
   /** Sets the listener for appended entries. */
   public void onAppend(AppendListener listener) {
     appendListener = listener;
+  }
+
+  /** Sets the gate of this engine and of all later ones. */
+  public void formatGate(FormatGate gate) {
+    formatGate = gate;
+    engine().formatGate(gate);
   }
 
   /** The feature levels required to read these data. */

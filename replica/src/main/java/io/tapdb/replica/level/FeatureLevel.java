@@ -33,6 +33,12 @@ public final class FeatureLevel {
   /** Sources that go on with a copy of their origin, and readers that begin with documents. */
   public static final int RESTORED_ORIGINS = 5;
 
+  /** Documents that geospatial indexes of earlier versions refuse, such as an empty location. */
+  public static final int GEO_VALUES = 5;
+
+  /** Resume tokens that begin with a type byte. None is stored, so they never raise the level. */
+  public static final int TYPED_TOKENS = 5;
+
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
 

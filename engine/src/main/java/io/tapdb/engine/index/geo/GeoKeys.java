@@ -77,26 +77,47 @@ public final class GeoKeys implements KeySource {
   }
 
   /** The keys of one document in the making. */
-  private final class Combinations {
+  private final class Combinations implements Grid.Keys {
     private final Map<Integer, List<Value>> cells = new HashMap<>();
     private final IndexKeys.Builder keys;
+    private final KeyMeter meter;
     private final WorkMeter work;
     private final Value[] key = new Value[fields.size()];
+    private List<Value> found;
     private boolean hasShape;
     private long multikey;
 
     Combinations(KeyMeter meter) {
       this.keys = new IndexKeys.Builder(fields, collation, meter);
+      this.meter = meter;
       this.work = meter.work();
     }
 
+    @Override
+    public void accept(long cell) {
+      found.add(Value.of(cell));
+    }
+
+    @Override
+    public void noteNewFormat() {
+      meter.noteNewFormat();
+    }
+
+    private boolean isLeftOut(Doc value) {
+      boolean leftOut = grid.leavesOut(value, work);
+      if (leftOut) {
+        noteNewFormat();
+      }
+      return leftOut;
+    }
+
     void addCells(int field, Doc document) {
-      List<Value> found = new ArrayList<>(1);
+      found = new ArrayList<>(1);
       boolean extended = false;
-      for (Value shape : Locations.at(fields.get(field).path(), document, work)) {
+      for (Value shape : Locations.at(fields.get(field).path(), document, this::isLeftOut, work)) {
         work.step();
         try {
-          extended |= grid.addKeys(shape, cell -> found.add(Value.of(cell)), work);
+          extended |= grid.addKeys(shape, this, work);
         } catch (TapdbException invalid) {
           throw invalid.code() == ErrorCode.BAD_VALUE ? unfit(field, document, invalid) : invalid;
         }
@@ -107,7 +128,7 @@ public final class GeoKeys implements KeySource {
     }
 
     IndexKeys withOrdinaryFields(Doc document) {
-      long arrays = FieldValues.expand(ordinary, document, values -> combine(0, values, 0));
+      long arrays = expand(document);
       for (int i = 0; i < fields.size(); i++) {
         if (!isGeospatial(i)) {
           multikey |= (arrays & 1) << i;
@@ -115,6 +136,38 @@ public final class GeoKeys implements KeySource {
         }
       }
       return keys.build(multikey);
+    }
+
+    /** Adds all keys; returns a bit for each ordinary field with an array on its path. */
+    private long expand(Doc document) {
+      try {
+        return FieldValues.expand(ordinary, document, values -> combine(0, values, 0));
+      } catch (TapdbException refused) {
+        if (refused.code() != ErrorCode.CANNOT_INDEX_PARALLEL_ARRAYS) {
+          throw refused;
+        }
+        noteNewFormat();
+        return expandApart(document, new Value[ordinary.size()], 0);
+      }
+    }
+
+    /** Combines each value of this ordinary field with all values of the later ones. */
+    private long expandApart(Doc document, Value[] values, int field) {
+      if (field == values.length) {
+        combine(0, values, 0);
+        return 0;
+      }
+      work.pass(document.length());
+      long[] later = new long[1];
+      long own =
+          FieldValues.expand(
+              List.of(ordinary.get(field)),
+              document,
+              value -> {
+                values[field] = value[0];
+                later[0] = expandApart(document, values, field + 1);
+              });
+      return (own << field) | later[0];
     }
 
     /** Fills the key from this field on; {@code used} of the ordinary values are in it. */
