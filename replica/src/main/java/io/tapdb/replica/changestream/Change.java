@@ -6,6 +6,7 @@ import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.data.ShownEntries;
 import java.lang.ref.WeakReference;
 import java.util.Set;
 import java.util.UUID;
@@ -224,7 +225,7 @@ final class Change {
 
   private DocWriter begin(ResumeToken token, String name) {
     return new DocWriter(256)
-        .put("_id", token.toDoc())
+        .put("_id", TokenForm.TYPED.write(token))
         .put("operationType", name)
         .putTimestamp("clusterTime", timestamp());
   }
@@ -248,23 +249,23 @@ final class Change {
     switch (type) {
       case "create" ->
           event
-              .put("operationDescription", command.without(command.firstName()))
+              .put("operationDescription", ShownEntries.withIdIndex(command).without("create"))
               .put("nsType", isOfView() ? "view" : "collection");
       case "createIndexes", "dropIndexes" -> {
         event.open("operationDescription");
         if (about.isDocument()) {
           event.copyAll(about.doc());
-        } else {
+        } else if (command.has("createIndexes")) {
           event.openArray("indexes").add(command.without(command.firstName())).close();
         }
         event.close();
       }
       case "modify" -> {
-        event.put("operationDescription", command.without(command.firstName()));
-        if (!isOfView()) {
-          event.open("stateBeforeChange");
-          event.put("collectionOptions", about.doc().get("options"));
-          event.put("indexOptions", about.doc().get("index")).close();
+        // neither a view nor an entry from before the feature level has the earlier state
+        if (about.isDocument() && !isOfView()) {
+          ModifyDescription.write(command, about.doc(), operation.get("ui"), event);
+        } else {
+          event.put("operationDescription", command.without(command.firstName()));
         }
       }
       case "rename" -> {

@@ -4,6 +4,7 @@ package io.tapdb.replica.changestream;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.oplog.EntriesDroppedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,8 @@ final class ChangeRows implements Rows {
   private final Operation operation;
   private final UnaryOperator<ResumeToken> behindSilence;
   private ResumeToken place;
+  private ResumeToken lastEvent;
+  private TokenForm form;
 
   /** Whether the entry of the place that was resumed has been found, if there has to be one. */
   private boolean checked;
@@ -65,13 +68,19 @@ final class ChangeRows implements Rows {
   }
 
   /** A new request begins to read. */
-  void begin() {
+  void begin(TokenForm tokens) {
+    form = tokens;
     entries = 0;
   }
 
   /** Everything up to there has been seen. */
   ResumeToken place() {
     return place;
+  }
+
+  /** The same after a batch of events: the token of the last one, while no other entry follows. */
+  ResumeToken placeAfterEvents() {
+    return lastEvent.timestamp() == place.timestamp() ? lastEvent : place;
   }
 
   /** Whether the last row was the last stable one in the scope. */
@@ -112,7 +121,7 @@ final class ChangeRows implements Rows {
       if (changes.hasNext()) {
         Change change = changes.next();
         if (isShown(change)) {
-          return event(change);
+          return shown(lookup.complete(change, operation), change.token());
         }
       } else if (!hasNextEntry()) {
         return null;
@@ -125,8 +134,19 @@ final class ChangeRows implements Rows {
     Change last = ending;
     ending = null;
     ended = true;
-    place = last.invalidation();
-    return last.invalidate();
+    return shown(last.invalidate(), last.invalidation());
+  }
+
+  /** Moves behind an event, which all streams share with a typed token. */
+  private Doc shown(Doc event, ResumeToken behind) {
+    place = behind;
+    lastEvent = behind;
+    return form == TokenForm.TYPED
+        ? event
+        : new DocWriter(event.length())
+            .put("_id", form.write(behind))
+            .copyAll(event.without("_id"))
+            .build();
   }
 
   private boolean isShown(Change change) {
@@ -137,12 +157,6 @@ final class ChangeRows implements Rows {
       ending = change;
     }
     return place.isBefore(change.token()) && (request.expanded() || !change.isExpanded());
-  }
-
-  private Doc event(Change change) {
-    Doc event = lookup.complete(change, operation);
-    place = change.token();
-    return event;
   }
 
   private boolean hasNextEntry() {

@@ -10,6 +10,7 @@ import io.tapdb.engine.request.QueryCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The change stream of one client: the events in its scope after its own stages, and the place up
@@ -28,6 +29,8 @@ public final class ChangeStream implements QueryCursor, Signal {
   private final Deque<Doc> waiting = new ArrayDeque<>();
   private final StreamRules rules;
   private final LeadingFilter filter;
+  private final Supplier<TokenForm> forms;
+  private TokenForm form;
   private Doc place;
   private boolean registered;
   private boolean endsAlone;
@@ -39,6 +42,7 @@ public final class ChangeStream implements QueryCursor, Signal {
    * @param request what the client asked for
    * @param rows the events in its scope
    * @param results the rows after the client's stages
+   * @param forms asked for each batch, since members come and go
    */
   ChangeStream(
       Tail tail,
@@ -46,14 +50,22 @@ public final class ChangeStream implements QueryCursor, Signal {
       ChangeRows rows,
       QueryCursor results,
       LeadingFilter filter,
+      Supplier<TokenForm> forms,
       StreamRules rules) {
+    this.forms = forms;
+    this.form = forms.get();
     this.filter = filter;
     this.rules = rules;
     this.tail = tail;
     this.request = request;
     this.rows = rows;
     this.results = results;
-    this.place = rows.place().toDoc();
+    this.place = form.write(rows.place());
+  }
+
+  /** The form of the tokens in the last batch. */
+  public TokenForm form() {
+    return form;
   }
 
   /** Gives the end of the stream a batch of its own, so that a request follows every change. */
@@ -66,7 +78,8 @@ public final class ChangeStream implements QueryCursor, Signal {
     if (!rules.looks(registered)) {
       return 0;
     }
-    rows.begin();
+    form = forms.get();
+    rows.begin(form);
     isEndDue = false;
     int start = array.size();
     int count = 0;
@@ -81,11 +94,11 @@ public final class ChangeStream implements QueryCursor, Signal {
       Doc event = waiting.peek();
       if (event == null) {
         // nothing was found up to there, which lies behind the last event
-        place = rows.place().toDoc();
+        place = form.write(count > 0 ? rows.placeAfterEvents() : rows.place());
         break;
       }
       if (count > 0 && array.size() - start + event.length() + ELEMENT_BYTES > batch.bytes()) {
-        place = rules.reached(place, rows.place().toDoc());
+        place = rules.reached(place, form.write(rows.place()));
         break;
       }
       waiting.remove();
@@ -105,14 +118,14 @@ public final class ChangeStream implements QueryCursor, Signal {
     FieldCursor found = one.buildArray().doc().fields();
     found.next();
     Doc event = found.value().doc();
-    Doc token = rows.place().toDoc();
+    Doc token = form.write(rows.place());
     if (!event.get("_id").sameBytes(Value.of(token))) {
       throw StreamErrors.idModified(token, event);
     }
     if (event.length() <= MAX_BYTES) {
       waiting.add(event);
     } else if (request.splits()) {
-      List<Doc> fragments = LargeEvent.split(event, rows.place(), MAX_BYTES);
+      List<Doc> fragments = LargeEvent.split(event, rows.place(), form, MAX_BYTES);
       waiting.addAll(fragments.subList(seen(fragments.size()), fragments.size()));
     } else {
       throw LargeEvent.tooLarge(event.length(), MAX_BYTES);

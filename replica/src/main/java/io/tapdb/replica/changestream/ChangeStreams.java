@@ -13,6 +13,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Makes the {@link ChangeStream} for a request, with the stages of its client. */
 public final class ChangeStreams {
@@ -22,6 +23,7 @@ public final class ChangeStreams {
   private final NodeData data;
   private final Tail tail;
   private final LongSupplier committed;
+  private final Supplier<TokenForm> forms;
   private final StreamRules rules;
 
   /**
@@ -29,7 +31,13 @@ public final class ChangeStreams {
    *
    * @param committed the timestamp of the commit point
    */
-  ChangeStreams(NodeData data, Tail tail, LongSupplier committed, StreamRules rules) {
+  ChangeStreams(
+      NodeData data,
+      Tail tail,
+      LongSupplier committed,
+      Supplier<TokenForm> forms,
+      StreamRules rules) {
+    this.forms = forms;
     this.data = data;
     this.tail = tail;
     this.committed = committed;
@@ -46,7 +54,7 @@ public final class ChangeStreams {
     return ResumeToken.behind(Long.compareUnsigned(stable, since) < 0 ? since : stable);
   }
 
-  /** The entry after which streams can begin, or {@link #NOT_YET}. */
+  /** The entry before the one that raised the feature level, or {@link #NOT_YET}. */
   private long since() {
     return StoredLevel.since(data.engine(), FeatureLevel.CHANGE_STREAMS);
   }
@@ -100,11 +108,17 @@ public final class ChangeStreams {
             operation,
             place -> behindSilence(request.scope(), place),
             rules);
-    if (Long.compareUnsigned(request.from().timestamp(), data.oplog().first().timestamp()) < 0) {
-      // at once: the collection may change before the client asks for its first event
-      var unused = rows.skipSilence();
+    // at once: the collection may change before the client asks for its first event
+    if (isBeforeOplog(request) && !rows.skipSilence() && rules.refusesGap()) {
+      throw StreamErrors.historyLost(request.from());
     }
     return rows;
+  }
+
+  /** No time lies before an oplog that has dropped nothing, but the token of an entry may. */
+  private boolean isBeforeOplog(StreamRequest request) {
+    return (request.needsEntry() || !data.oplog().hasFullHistory())
+        && Long.compareUnsigned(begin(request) + 1, data.oplog().first().timestamp()) < 0;
   }
 
   /**
@@ -113,16 +127,13 @@ public final class ChangeStreams {
    * @param asked the aggregation, for its options
    */
   public ChangeStream open(StreamRequest request, AggregateRequest asked, Operation operation) {
-    long since = since();
-    if (since == NOT_YET) {
+    if (since() == NOT_YET) {
       throw new TapdbException(
           ErrorCode.NOT_PRIMARY_OR_SECONDARY,
           "this member has not applied the entry yet after which change streams begin; try again,"
               + " or another member");
     }
-    if (Long.compareUnsigned(request.from().timestamp(), since) < 0) {
-      throw StreamErrors.historyLost(request.from());
-    }
+
     Tail.Reader reader = tail.open(begin(request));
     ChangeRows[] rows = new ChangeRows[1];
     LeadingFilter[] filter = new LeadingFilter[1];
@@ -148,7 +159,7 @@ public final class ChangeStreams {
                       asked.let(),
                       tailable(asked.options())),
                   operation);
-      return new ChangeStream(tail, request, rows[0], results, filter[0], rules);
+      return new ChangeStream(tail, request, rows[0], results, filter[0], forms, rules);
     } catch (RuntimeException | StackOverflowError failed) {
       reader.close();
       throw failed;

@@ -42,7 +42,7 @@ final class LargeEvent {
    *
    * @param place the place behind it, which is that of the last fragment
    */
-  static List<Doc> split(Doc event, ResumeToken place, int most) {
+  static List<Doc> split(Doc event, ResumeToken place, TokenForm form, int most) {
     List<DocWriter> parts = new ArrayList<>();
     DocWriter part = null;
     FieldCursor field = event.fields();
@@ -70,7 +70,7 @@ final class LargeEvent {
       Doc content = parts.get(i - 1).build();
       fragments.add(
           new DocWriter(content.length() + FRAME_BYTES)
-              .put("_id", behind.toDoc())
+              .put("_id", form.write(behind))
               .open("splitEvent")
               .put("fragment", i)
               .put("of", parts.size())

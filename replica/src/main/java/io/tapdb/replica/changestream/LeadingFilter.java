@@ -35,6 +35,9 @@ final class LeadingFilter {
   private final boolean isQuick;
   private final boolean readsDocuments;
 
+  /** A stream may show another {@link TokenForm} than the events that are tested here. */
+  private final boolean readsToken;
+
   /**
    * The filter of a stream.
    *
@@ -58,6 +61,7 @@ final class LeadingFilter {
     } else {
       filter = null;
     }
+    readsToken = read.overlaps("_id");
     readsDocuments = read.overlaps("fullDocument") || read.overlaps("fullDocumentBeforeChange");
   }
 
@@ -83,13 +87,14 @@ final class LeadingFilter {
 
   /** Whether an event may pass once its documents have been looked up. */
   boolean mayPass(Doc event) {
-    return filter == null || readsDocuments || filter.matches(event);
+    return filter == null || readsDocuments || readsToken || filter.matches(event);
   }
 
   /** Whether a stream that waits has to look at a change in its scope; fast and thread-safe. */
   boolean wakes(Change change) {
     // other changes than those of documents may end the stream
     if (!isQuick
+        || readsToken
         || !change.isOfDocument()
         || (readsDocuments && (request.needsBefore(change) || request.needsAfter(change)))) {
       return true;

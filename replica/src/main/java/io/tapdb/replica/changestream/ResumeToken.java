@@ -4,13 +4,13 @@ package io.tapdb.replica.changestream;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import java.util.HexFormat;
 
 /**
  * A place between two changes: everything up to there has been seen. It means the same on every
- * member. As a document it is {@code {_data: TEXT}}, where texts sort like the places.
+ * member. As a document it is {@code {_data: TEXT}}, where texts of one {@link TokenForm} sort like
+ * the places.
  *
  * @param timestamp of the oplog entry
  * @param number the change in that entry, {@link #WHOLE_ENTRY} or {@link #ANY_TIME}
@@ -80,7 +80,7 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
     if (!data.isString()) {
       throw invalid(field, "has no _data: " + given);
     }
-    String text = data.string();
+    String text = plain(data.string());
     if (!text.chars().allMatch(HexFormat::isHexDigit)) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE,
@@ -100,6 +100,14 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
         HexFormat.fromHexDigits(text, 16, 24),
         kind,
         fragment);
+  }
+
+  /** The length tells the forms apart: in 2039 a plain text begins like a typed one. */
+  private static String plain(String text) {
+    String type = TokenForm.TYPED.prefix;
+    int rest = text.length() - type.length();
+    boolean isTyped = text.startsWith(type) && (rest == DIGITS || rest == DIGITS + FRAGMENT_DIGITS);
+    return isTyped ? text.substring(type.length()) : text;
   }
 
   private static TapdbException invalid(String field, String problem) {
@@ -124,13 +132,14 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
     return order < 0 || (order == 0 && kind.compareTo(event.kind) < 0);
   }
 
-  /** The token as clients get it. */
+  /** The token as it is stored. */
   public Doc toDoc() {
+    return TokenForm.PLAIN.write(this);
+  }
+
+  String text() {
     String text =
         HEX.toHexDigits(timestamp) + HEX.toHexDigits(number) + HEX.toHexDigits((byte) kind.code);
-    if (kind == Kind.FRAGMENT) {
-      text += HEX.toHexDigits(fragment);
-    }
-    return new DocWriter(48).put("_data", text).build();
+    return kind == Kind.FRAGMENT ? text + HEX.toHexDigits(fragment) : text;
   }
 }

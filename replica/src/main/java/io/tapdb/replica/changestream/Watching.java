@@ -43,6 +43,11 @@ public record Watching(
         times,
         new CursorSignals(data, times),
         tail,
-        new ChangeStreams(data, tail, () -> progress.committed().opTime().timestamp(), rules));
+        new ChangeStreams(
+            data,
+            tail,
+            () -> progress.committed().opTime().timestamp(),
+            () -> TokenForm.readByAll(member, data.levels().data()),
+            rules));
   }
 }

@@ -7,7 +7,6 @@ import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.engine.write.TransactionParts;
 import io.tapdb.oplog.EntriesDroppedException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -109,7 +108,7 @@ public abstract class OplogRows implements Rows {
         } else {
           // the parts of a transaction are copies
           memory.resize(entries.heldBytes() + entries.entry().length);
-          parts.addAll(TransactionParts.of(new Doc(entries.entry())));
+          parts.addAll(ShownEntries.of(entries.entry()));
         }
       }
     }
@@ -165,7 +164,7 @@ public abstract class OplogRows implements Rows {
         }
         if (Long.compareUnsigned(timestamp, mark) >= 0 && !bounds.isAfter(timestamp)) {
           memory.add(entries.entry().length);
-          for (Doc part : TransactionParts.of(new Doc(entries.entry()))) {
+          for (Doc part : ShownEntries.of(entries.entry())) {
             if (!bounds.isAfter(part.get("ts").int64())) {
               read.add(part);
             }

@@ -36,11 +36,11 @@ import java.util.function.Consumer;
  * level before anything needs it. Thread-safe.
  */
 public final class FeatureLevels {
-  /** Opens a stream at a time that is always lost: that raises the level and leaves no cursor. */
+  /** Opens a stream after an entry that no set has: that raises the level and leaves no cursor. */
   private static final Doc OPEN_STREAM =
       Json.parse(
           "{aggregate: 1, pipeline: [{$changeStream: {allChangesForCluster: true,"
-              + " startAtOperationTime: {$timestamp: {t: 0, i: 1}}}}], cursor: {batchSize: 0}}");
+              + " resumeAfter: {_data: '0000000000000001FFFFFFFF01'}}}], cursor: {batchSize: 0}}");
 
   private static final long ASK_MILLIS = 10_000;
   private static final long LOOK_MILLIS = 10;

@@ -82,8 +82,15 @@ class LostHistoryTest {
   }
 
   @Test
-  void aTimeBeforeAllOthersIsLost() {
-    member.refuses(286, "startAtOperationTime: {$timestamp: {t: 0, i: 0}}");
+  void aTimeBeforeAllOthersIsGoodUntilTheOplogDropsAnEntry() {
+    String start = "startAtOperationTime: {$timestamp: {t: 0, i: 0}}";
+    member.insert("c", "{_id: 1}");
+    List<Doc> events = member.watch(member.watch(start).beginning()).next(9);
+    assertThat(ids(events)).containsExactly("0", "1");
+    assertThat(ids(member.watch("resumeAfter: " + events.getFirst().get("_id")).next(9)))
+        .containsExactly("1");
+    member.turnLog();
+    member.refuses(286, start);
   }
 
   @Test

@@ -60,12 +60,25 @@ class ResumeTokenTest {
     Doc event =
         Json.parse("{_id: 1, a: '" + text + "', b: 2, c: '" + text + "', d: '" + text + "'}");
     ResumeToken place = new ResumeToken(TIME, 0, ResumeToken.Kind.CHANGE);
-    List<Doc> fragments = LargeEvent.split(event, place, 1100);
+    List<Doc> fragments = LargeEvent.split(event, place, TokenForm.PLAIN, 1100);
     assertThat(fragments).hasSize(3).allMatch(fragment -> fragment.length() <= 1100);
     assertThat(fragments.getFirst().has("b")).isTrue();
     assertThat(fragments.get(1).get("splitEvent")).hasToString("{\"fragment\": 2, \"of\": 3}");
     assertThat(fragments.getLast().get("_id")).hasToString(place.toDoc().toString());
-    assertThatThrownBy(() -> LargeEvent.split(event, place, 400))
+    assertThatThrownBy(() -> LargeEvent.split(event, place, TokenForm.PLAIN, 400))
         .hasMessageContaining("$changeStreamSplitLargeEvent");
+  }
+
+  @Test
+  void bothFormsAreReadAlsoWhenTheTimeBeginsLikeTheTypeByte() {
+    List<ResumeToken> places = new ArrayList<>(PLACES);
+    places.add(ResumeToken.behind(0x8282L << 48));
+    for (ResumeToken place : places) {
+      for (TokenForm form : TokenForm.values()) {
+        assertThat(ResumeToken.parse("resumeAfter", Value.of(form.write(place)))).isEqualTo(place);
+      }
+    }
+    assertThat(TokenForm.TYPED.write(PLACES.get(1)).get("_data").string())
+        .startsWith("826553F10000000007");
   }
 }

@@ -20,6 +20,7 @@ import org.bson.RawBsonDocument;
 final class LaterWrites implements AutoCloseable {
   private static final Set<String> OF_DOCUMENTS = Set.of("insert", "update", "replace", "delete");
   private static final long WAIT_MILLIS = 50;
+  private static final int PLACE_DIGITS = 26;
 
   private final TapCollection<RawBsonDocument> collection;
   private final BsonTimestamp since;
@@ -70,10 +71,13 @@ final class LaterWrites implements AutoCloseable {
     }
   }
 
-  /** The texts of resume tokens sort like their places. */
+  /**
+   * The texts of resume tokens sort like their places, without the type byte that some begin with.
+   */
   private static String place(TapChangeStream<RawBsonDocument> stream) {
     BsonDocument token = stream.resumeToken();
-    return token == null ? "" : token.getString("_data").getValue();
+    String text = token == null ? "" : token.getString("_data").getValue();
+    return text.substring(Math.max(0, text.length() - PLACE_DIGITS));
   }
 
   private void take(TapChange<RawBsonDocument> change) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.watch;
 
+import io.tapdb.document.bson.Doc;
 import java.util.HexFormat;
 
 /**
@@ -11,8 +12,15 @@ final class Places {
   private static final String EVENT = "01";
   private static final String END = "02";
   private static final int TIMESTAMP_DIGITS = 16;
+  private static final int DIGITS = 26;
 
   private Places() {}
+
+  /** The place of a token, without the type byte that it has unless a member may be too old. */
+  static String of(Doc token) {
+    String text = token.get("_data").string();
+    return text.substring(Math.max(0, text.length() - DIGITS));
+  }
 
   /** The place behind a change. */
   static String of(long timestamp, int number) {

@@ -161,7 +161,7 @@ final class StreamIsHistory {
   }
 
   static String token(Doc event) {
-    return event.get("_id").doc().get("_data").string();
+    return Places.of(event.get("_id").doc());
   }
 
   private static String describe(Doc event) {

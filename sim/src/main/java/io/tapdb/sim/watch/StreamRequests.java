@@ -54,6 +54,6 @@ final class StreamRequests {
 
   /** The place that came with a reply. */
   static String place(Doc reply) {
-    return reply.get("cursor").doc().get("postBatchResumeToken").doc().get("_data").string();
+    return Places.of(reply.get("cursor").doc().get("postBatchResumeToken").doc());
   }
 }

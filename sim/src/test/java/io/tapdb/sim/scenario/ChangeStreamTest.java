@@ -229,7 +229,7 @@ class ChangeStreamTest {
   }
 
   @Test
-  void whatIsFromBeforeTheLevelWasRaisedIsLost() {
+  void whatIsFromBeforeTheLevelWasRaisedIsShownToo() {
     try (TestSet set = set()) {
       TestMember primary = set.primary();
       Doc old =
@@ -243,8 +243,7 @@ class ChangeStreamTest {
       insert(set, 2);
       assertThat(first.summary(1)).containsExactly("insert 2");
       Doc reply = primary.run("test", stream("startAtOperationTime: " + old.get("operationTime")));
-      assertThat(show(reply, "code")).isEqualTo("286");
-      assertThat(show(reply, "errorLabels")).isEqualTo("[\"NonResumableChangeStreamError\"]");
+      assertThat(show(reply, "cursor.firstBatch.0.documentKey._id")).isEqualTo("1");
     }
   }
 

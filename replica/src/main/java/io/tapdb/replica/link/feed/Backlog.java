@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.Ages;
 import io.tapdb.replica.changestream.ResumeToken;
+import io.tapdb.replica.changestream.TokenForm;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;
@@ -45,11 +46,12 @@ final class Backlog implements Rows {
       Namespace namespace,
       ResumeToken from,
       ResumeToken end,
+      TokenForm form,
       NamedReader.Pending pending,
       Operation operation) {
     this.context = context;
     this.namespace = namespace;
-    this.token = from.toDoc();
+    this.token = form.write(from);
     this.timestamp = end.timestamp();
     this.operation = operation;
     this.memory = operation.queryMemory().part("the backlog of a reader");

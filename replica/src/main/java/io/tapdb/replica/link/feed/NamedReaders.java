@@ -245,7 +245,9 @@ public final class NamedReaders {
               .engine()
               .reads()
               .aggregateOver(
-                  current -> new Backlog(context, reader.collection(), from, now, first, current),
+                  current ->
+                      new Backlog(
+                          context, reader.collection(), from, now, live.form(), first, current),
                   new AggregateRequest(
                       new Namespace(reader.collection().database(), "changes"),
                       request.stages(),

@@ -48,7 +48,7 @@ public final class NamedStream implements QueryCursor, Signal {
     live.endAlone();
     this.storedNanos = readers.nanos();
     // it has passed over a time without changes, which the oplog may no longer have
-    this.hasMoved = backlog == null && !live.resumeToken().sameBytes(start.toDoc());
+    this.hasMoved = backlog == null && !live.resumeToken().sameBytes(live.form().write(start));
   }
 
   @Override
@@ -107,7 +107,7 @@ public final class NamedStream implements QueryCursor, Signal {
 
   @Override
   public Doc resumeToken() {
-    return backlog == null ? live.resumeToken() : start.toDoc();
+    return backlog == null ? live.resumeToken() : live.form().write(start);
   }
 
   @Override
