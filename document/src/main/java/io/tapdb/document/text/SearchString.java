@@ -23,6 +23,10 @@ final class SearchString {
       if (close >= 0) {
         phrase(search.substring(at + 1, close), negated);
         at = close;
+      } else if (next == '"') {
+        // without an end it is no phrase, and nothing in it is negated
+        wanted.append(negated ? "" : search.substring(at));
+        break;
       } else if (isSpace(next)) {
         (negated ? unwanted : wanted).append(' ');
         negated = false;
@@ -44,7 +48,8 @@ final class SearchString {
     }
   }
 
+  /** A tab separates words, but neither begins nor ends a negation. */
   private static boolean isSpace(char character) {
-    return character == ' ' || (character >= '\t' && character <= '\r');
+    return character == ' ' || (character >= '\n' && character <= '\r');
   }
 }

@@ -38,9 +38,9 @@ public final class TextSearch {
     this.fields = fields;
     this.sensitivity = new Sensitivity(query.caseSensitive(), query.diacriticSensitive());
     this.parts = new SearchString(query.search());
-    this.indexTerms = terms(parts.wanted, new Tokenizer(language, Sensitivity.NONE, meter));
-    this.terms = terms(parts.wanted, new Tokenizer(language, sensitivity, meter));
-    this.negatedTerms = terms(parts.unwanted, new Tokenizer(language, sensitivity, meter));
+    this.indexTerms = terms(parts.wanted, Tokenizer.ofSearch(language, Sensitivity.NONE, meter));
+    this.terms = terms(parts.wanted, Tokenizer.ofSearch(language, sensitivity, meter));
+    this.negatedTerms = terms(parts.unwanted, Tokenizer.ofSearch(language, sensitivity, meter));
   }
 
   private static NavigableSet<String> terms(CharSequence words, Tokenizer tokenizer) {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Splits text into terms: the stems of its words, except for stop words. Belongs to one thread. */
@@ -19,13 +20,25 @@ final class Tokenizer {
   private final TextLanguage language;
   private final Sensitivity sensitivity;
   private final Lexicon lexicon;
+  private final Set<String> moreStopWords;
   private final WorkMeter meter;
 
   Tokenizer(TextLanguage language, Sensitivity sensitivity, WorkMeter meter) {
+    this(language, sensitivity, Set.of(), meter);
+  }
+
+  private Tokenizer(
+      TextLanguage language, Sensitivity sensitivity, Set<String> moreStopWords, WorkMeter meter) {
+    this.moreStopWords = moreStopWords;
     this.meter = meter;
     this.language = language;
     this.sensitivity = sensitivity;
     this.lexicon = new Lexicon(language);
+  }
+
+  /** For the words of a search, not those of documents. */
+  static Tokenizer ofSearch(TextLanguage language, Sensitivity sensitivity, WorkMeter meter) {
+    return new Tokenizer(language, sensitivity, SearchStopWords.of(language), meter);
   }
 
   /** Passes on the terms in order, with repetitions. */
@@ -46,7 +59,7 @@ final class Tokenizer {
   private String term(String word) {
     meter.count((long) WORK_PER_CHARACTER * word.length());
     String folded = Characters.foldCase(word, language);
-    if (lexicon.isStopWord(folded)) {
+    if (lexicon.isStopWord(folded) || moreStopWords.contains(folded)) {
       return "";
     }
     String cased = sensitivity.toCase() ? word : folded;

@@ -42,6 +42,10 @@ class TextSearchTest {
             'tea -green-mint cake' | {s: 'cake'} | {s: 'mint tea'}
             'tea -"green tea"' | {s: 'tea, green'} | {s: 'Green tea'}
             'tea "green' | {s: 'green'} | {s: 'red'}
+            'tea -"green mint' | {s: 'green tea'} | {s: 'mint'}
+            'tea "hot -mint' | {s: 'mint'} | {s: 'red'}
+            'tea\\t-mint' | {s: 'mint'} | {s: 'red'}
+            'Son vélo', $language: 'fr' | {s: 'un vélo', language: 'fr'} | {s: 'son', language: 'fr'}
             'Coffee', $caseSensitive: true | {s: 'Coffee'} | {s: 'coffee'}
             'coffee -Shop', $caseSensitive: true | {s: 'coffee shop'} | {s: 'coffee Shop'}
             '"Con Leche"', $caseSensitive: true | {s: 'Con Léche'} | {s: 'Con leche'}
