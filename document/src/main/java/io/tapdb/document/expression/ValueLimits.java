@@ -16,7 +16,7 @@ public final class ValueLimits {
   /** Maximum size of one value in bytes, the same as MongoDB's buffer limit. */
   public static final int MAX_BYTES = 64 << 20;
 
-  private static final int MAX_DEPTH = 150;
+  private static final int MAX_DEPTH = 200;
 
   /** The least size of one nesting level: length, type, end of name, end. */
   private static final int BYTES_PER_LEVEL = 7;

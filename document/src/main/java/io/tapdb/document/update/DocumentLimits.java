@@ -8,6 +8,9 @@ package io.tapdb.document.update;
  * @param maxDepth maximum nesting depth of documents and arrays, including the outermost document
  */
 public record DocumentLimits(int maxBytes, int maxDepth) {
-  /** The documented limits: 16 MiB and 100 levels. */
-  public static final DocumentLimits DEFAULT = new DocumentLimits(16 * 1024 * 1024, 100);
+  /**
+   * MongoDB's limits. The depth needs no feature level: every release replicates, reads and
+   * validates documents of up to 200 levels.
+   */
+  public static final DocumentLimits DEFAULT = new DocumentLimits(16 * 1024 * 1024, 180);
 }

@@ -108,11 +108,11 @@ class DocumentRulesTest {
 
   @Test
   void aDocumentMayBeSoDeep() {
-    Doc fits = doc("{_id: 1, a: " + "[".repeat(99) + "]".repeat(99) + "}");
+    Doc fits = doc("{_id: 1, a: " + "[".repeat(179) + "]".repeat(179) + "}");
     assertThat(ready(fits)).isSameAs(fits);
     fails(
-        "{_id: 1, a: " + "[".repeat(100) + "]".repeat(100) + "}",
+        "{_id: 1, a: " + "[".repeat(180) + "]".repeat(180) + "}",
         15,
-        "cannot insert document because it exceeds 100 levels of nesting");
+        "cannot insert document because it exceeds 180 levels of nesting");
   }
 }

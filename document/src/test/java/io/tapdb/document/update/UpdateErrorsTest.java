@@ -134,22 +134,22 @@ class UpdateErrorsTest {
 
   @Test
   void documentsMayNotGrowTooDeep() {
-    String path = "a" + ".a".repeat(99);
+    String path = "a" + ".a".repeat(179);
     Doc deepest = Updates.apply("{}", "{$set: {'" + path + "': 1}}");
-    assertThat(io.tapdb.document.bson.Nesting.of(deepest)).isEqualTo(100);
+    assertThat(io.tapdb.document.bson.Nesting.of(deepest)).isEqualTo(180);
     failures(
-        "{} | {$set: {'%s.a': 1}} | 15 | Document exceeds maximum nesting depth of 100\n"
+        "{} | {$set: {'%s.a': 1}} | 15 | Document exceeds maximum nesting depth of 180\n"
                 .formatted(path)
-            + "{} | {$set: {'%s': {}}} | 15 | Document exceeds maximum nesting depth of 100\n"
+            + "{} | {$set: {'%s': {}}} | 15 | Document exceeds maximum nesting depth of 180\n"
                 .formatted(path)
-            + "{} | {$push: {'%s': 1}} | 15 | Document exceeds maximum nesting depth of 100\n"
+            + "{} | {$push: {'%s': 1}} | 15 | Document exceeds maximum nesting depth of 180\n"
                 .formatted(path)
-            + "{} | {$addToSet: {'%s': 1}} | 15 | Document exceeds maximum nesting depth of 100\n"
+            + "{} | {$addToSet: {'%s': 1}} | 15 | Document exceeds maximum nesting depth of 180\n"
                 .formatted(path)
-            + "{} | {$max: {'%s': {}}} | 15 | Document exceeds maximum nesting depth of 100\n"
+            + "{} | {$max: {'%s': {}}} | 15 | Document exceeds maximum nesting depth of 180\n"
                 .formatted(path)
-            + "{b: {c: {}}} | {$rename: {b: '%s'}} | 15 | maximum nesting depth of 100"
-                .formatted("a" + ".a".repeat(98)));
+            + "{b: {c: {}}} | {$rename: {b: '%s'}} | 15 | maximum nesting depth of 180"
+                .formatted("a" + ".a".repeat(178)));
     staysSame("{}", "{$unset: {'" + path + ".a': 1}}");
   }
 

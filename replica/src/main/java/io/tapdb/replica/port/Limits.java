@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.port;
 
+import io.tapdb.document.update.DocumentLimits;
+
 /**
  * The limits of a node on requests, clients and their memory; most depend on the size of the heap.
  *
@@ -45,7 +47,7 @@ public record Limits(
     return new Limits(
         16 << 20,
         MESSAGE_BYTES,
-        100,
+        DocumentLimits.DEFAULT.maxDepth(),
         100_000,
         Math.clamp(heapBytes / 2048, 10_000, 1_000_000),
         10_000,

@@ -162,9 +162,9 @@ class BoundsTest {
   @Test
   void requestsThatCannotBeReadHaveTheirCodes() {
     try (TestNode node = filled(1)) {
-      String deep = "{ping: 1, a: " + "[".repeat(130) + "]".repeat(130) + "}";
-      assertThat(node.fails(15, deep)).contains("120 levels");
-      String document = "{_id: 2, a: " + "{a: ".repeat(100) + "1" + "}".repeat(101);
+      String deep = "{ping: 1, a: " + "[".repeat(210) + "]".repeat(210) + "}";
+      assertThat(node.fails(15, deep)).contains("200 levels");
+      String document = "{_id: 2, a: " + "{a: ".repeat(180) + "1" + "}".repeat(181);
       Doc reply = node.run("test", "{insert: 'c', documents: [" + document + "]}");
       assertThat(TestNode.at(reply, "writeErrors.0.code").int32()).as("%s", reply).isEqualTo(15);
       node.fails(10334, "{ping: 1, a: '" + "x".repeat(2 * MEGABYTE) + "'}");

@@ -99,7 +99,7 @@ class JsonAndReflectionTest {
     assertRefused(9, "{a: HexData(0, 'x')}");
     assertRefused(9, "{'a\\u0000b': 1}");
     assertRefused(59, "{nonsense: 1}");
-    assertRefused(15, "{a: " + "[".repeat(150) + "]".repeat(150) + "}");
+    assertRefused(15, "{a: " + "[".repeat(250) + "]".repeat(250) + "}");
     assertRefused(15, "{a: " + "[".repeat(5000) + "]".repeat(5000) + "}");
   }
 
