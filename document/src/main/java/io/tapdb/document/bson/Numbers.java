@@ -4,6 +4,7 @@ package io.tapdb.document.bson;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import org.bson.types.Decimal128;
 
 /** Conversion and exact comparison of numbers of the four BSON types. */
@@ -33,6 +34,13 @@ public final class Numbers {
       case BsonTypes.DECIMAL128 -> decimalToLong(number);
       default -> throw notANumber(number);
     };
+  }
+
+  /** The number as a whole-number option: like {@link #toLong}, but a decimal is rounded. */
+  public static long toOption(Value number) {
+    boolean rounds =
+        number.type() == BsonTypes.DECIMAL128 && Math.abs(toDouble(number)) < TWO_TO_63;
+    return rounds ? exact(number).setScale(0, RoundingMode.HALF_EVEN).longValue() : toLong(number);
   }
 
   private static long decimalToLong(Value number) {

@@ -38,7 +38,7 @@ record CollationOptions(String locale, Map<String, Object> values) {
     Map<String, Object> values = new LinkedHashMap<>();
     FieldCursor field = spec.doc().fields();
     while (field.next()) {
-      if (field.value().isNullish()) {
+      if (field.value().isNullish() && !field.nameIs("backwards")) {
         continue;
       }
       switch (field.name()) {
@@ -91,7 +91,7 @@ record CollationOptions(String locale, Map<String, Object> values) {
 
   private static int strength(Value value) {
     require(value.isNumber(), ".strength", value, "int");
-    long strength = Numbers.toLong(value);
+    long strength = Numbers.toOption(value);
     if (strength < 1 || strength > MAX_STRENGTH) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "collation.strength must be from 1 to 5, not " + value);

@@ -51,6 +51,10 @@ public final class Arguments {
           "rawData",
           "operationKey");
 
+  /** Required arrays for which null is a wrong type; for others it is a missing field. */
+  private static final Set<String> NEVER_NULL =
+      Set.of("documents", "updates", "deletes", "ops", "nsInfo", "pipeline");
+
   private final String name;
   private final Doc command;
 
@@ -157,15 +161,14 @@ public final class Arguments {
   }
 
   public Doc requiredDocument(String field) {
-    require(field);
-    Value value = command.get(field);
+    Value value = required(field);
     if (!value.isDocument()) {
       throw wrongType(field, value, "object");
     }
     return value.doc();
   }
 
-  /** The documents of an array. */
+  /** The documents of a required array. */
   public List<Doc> documents(String field) {
     List<Doc> documents = new ArrayList<>();
     FieldCursor element = array(field).fields();
@@ -185,8 +188,10 @@ public final class Arguments {
 
   /** A required array. */
   public Doc array(String field) {
-    require(field);
     Value value = command.get(field);
+    if (value.isMissing() || (value.isNullish() && !NEVER_NULL.contains(field))) {
+      throw missing(field);
+    }
     if (!value.isArray()) {
       throw wrongType(field, value, "array");
     }
@@ -219,8 +224,7 @@ public final class Arguments {
   }
 
   public String requiredString(String field) {
-    require(field);
-    Value value = command.get(field);
+    Value value = required(field);
     if (!value.isString()) {
       throw wrongType(field, value, "string");
     }
@@ -238,7 +242,7 @@ public final class Arguments {
     };
   }
 
-  /** A whole number; fractions are truncated. */
+  /** A whole number; a double is truncated, a decimal rounded. */
   public long number(String field, long otherwise) {
     Value value = command.get(field);
     if (value.isNullish()) {
@@ -247,7 +251,7 @@ public final class Arguments {
     if (!value.isNumber()) {
       throw wrongType(field, value, "long");
     }
-    return Numbers.toLong(value);
+    return Numbers.toOption(value);
   }
 
   /** A whole number that must not be negative. */
@@ -278,11 +282,24 @@ public final class Arguments {
   /** Returns these arguments if they have that field. */
   public Arguments require(String field) {
     if (!command.has(field)) {
-      throw new TapdbException(
-          ErrorCode.IDL_FAILED_TO_PARSE,
-          "BSON field '" + name + "." + field + "' is missing but a required field");
+      throw missing(field);
     }
     return this;
+  }
+
+  /** A value of any type that is {@linkplain #isGiven given}. */
+  public Value required(String field) {
+    Value value = command.get(field);
+    if (value.isNullish()) {
+      throw missing(field);
+    }
+    return value;
+  }
+
+  private TapdbException missing(String field) {
+    return new TapdbException(
+        ErrorCode.IDL_FAILED_TO_PARSE,
+        "BSON field '" + name + "." + field + "' is missing but a required field");
   }
 
   /** The error for a value of a wrong type. */

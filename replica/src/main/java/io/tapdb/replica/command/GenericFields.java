@@ -9,12 +9,16 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.ClusterClock;
+import java.util.Set;
 
 /**
  * The fields that any command may have. One pass over the request finds those that are present, and
  * only they are parsed.
  */
 public final class GenericFields {
+  /** The commands for which a time limit that is no number is a wrong type, not a bad value. */
+  private static final Set<String> TYPED_TIME = Set.of("aggregate", "find", "getMore");
+
   private final Doc command;
   private final Arguments arguments;
   private boolean api;
@@ -129,7 +133,9 @@ public final class GenericFields {
       return;
     }
     if (!maxTime.isNumber()) {
-      throw arguments.wrongType("maxTimeMS", maxTime, "number");
+      throw TYPED_TIME.contains(command.firstName()) && !maxTime.isNullish()
+          ? arguments.wrongType("maxTimeMS", maxTime, "number")
+          : new TapdbException(ErrorCode.BAD_VALUE, "maxTimeMS must be a number");
     }
     if (!Numbers.isIntegral(maxTime)
         || Numbers.toLong(maxTime) < 0

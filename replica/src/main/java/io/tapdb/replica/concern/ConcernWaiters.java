@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -122,6 +123,7 @@ public final class ConcernWaiters {
           case WriteConcern.Who.Majority majority -> !config.majorityJournals();
           case WriteConcern.Who.Members members -> members.count() > 1;
           case WriteConcern.Who.Mode mode -> true;
+          case WriteConcern.Who.Tags tags -> true;
         };
   }
 
@@ -317,7 +319,28 @@ public final class ConcernWaiters {
           config.get().settings().modes().containsKey(mode.name())
               ? Optional.empty()
               : Optional.of(unknownMode(mode.name(), concern));
+      case WriteConcern.Who.Tags tags -> tooFewTagged(tags, config.get(), concern);
     };
+  }
+
+  private static Optional<WriteConcernError> tooFewTagged(
+      WriteConcern.Who.Tags tags, SetConfig config, WriteConcern concern) {
+    for (Map.Entry<String, Integer> tag : tags.counts().entrySet()) {
+      long values =
+          config.members().stream()
+              .map(each -> each.tags().get(tag.getKey()))
+              .filter(Objects::nonNull)
+              .distinct()
+              .count();
+      if (values < tag.getValue()) {
+        return Optional.of(
+            WriteConcernError.of(
+                values == 0 ? ErrorCode.NO_SUCH_KEY : ErrorCode.UNSATISFIABLE_WRITE_CONCERN,
+                "the members have " + values + " values of the tag '" + tag.getKey() + "'",
+                concern));
+      }
+    }
+    return Optional.empty();
   }
 
   private static WriteConcernError unknownMode(String name, WriteConcern concern) {

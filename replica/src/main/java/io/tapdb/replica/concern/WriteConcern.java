@@ -9,6 +9,9 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * When a write is acknowledged to the client.
@@ -31,6 +34,9 @@ public record WriteConcern(
 
     /** The members that a custom mode of the configuration selects by tags. */
     record Mode(String name) implements Who {}
+
+    /** Members with at least so many different values of each tag: a mode without a name. */
+    record Tags(Map<String, Integer> counts) implements Who {}
   }
 
   /** Where a write must be durable. */
@@ -70,6 +76,7 @@ public record WriteConcern(
       new WriteConcern(new Who.Majority(), Journaling.UNSAID, 0, Provenance.IMPLICIT);
 
   private static final int MAX_MEMBERS = 50;
+  private static final int MAX_TAGS = 100;
 
   /**
    * Parses the {@code writeConcern} field of a command.
@@ -115,6 +122,10 @@ public record WriteConcern(
               + mode.name()
               + "\" when a host is not a member of a replica set");
     }
+    if (who instanceof Who.Tags) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE, "cannot use tags as 'w' when a host is not replicated");
+    }
     if (who instanceof Who.Members members && members.count() > 1) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "cannot use 'w' > 1 when a host is not replicated");
@@ -150,8 +161,17 @@ public record WriteConcern(
     return write(new DocWriter(64)).put("provenance", provenance.shown()).build();
   }
 
-  /** The form in which it is stored and set. */
+  /**
+   * The form in which it is stored and set.
+   *
+   * @throws TapdbException for tags, which members of older versions could not read
+   */
   public Doc toDoc() {
+    if (who instanceof Who.Tags) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE,
+          "tags cannot be a default write concern; give them a name in settings.getLastErrorModes");
+    }
     return write(new DocWriter(64)).build();
   }
 
@@ -160,6 +180,11 @@ public record WriteConcern(
       case Who.Members members -> into.put("w", members.count());
       case Who.Majority majority -> into.put("w", "majority");
       case Who.Mode mode -> into.put("w", mode.name());
+      case Who.Tags tags -> {
+        into.open("w");
+        tags.counts().forEach((tag, count) -> into.put(tag, count.longValue()));
+        into.close();
+      }
     }
     if (journaling != Journaling.UNSAID) {
       into.put("j", journaling == Journaling.YES);
@@ -171,12 +196,15 @@ public record WriteConcern(
     if (w.isString()) {
       return w.string().equals("majority") ? new Who.Majority() : new Who.Mode(w.string());
     }
+    if (w.isDocument()) {
+      return tags(w.doc());
+    }
     if (!w.isNumber()) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE,
           "w has to be a number, string, or object, but is " + BsonTypes.name(w.type()));
     }
-    long members = Numbers.toLong(w);
+    long members = Numbers.toOption(w);
     if (Numbers.isNaN(w) || members < 0 || members > MAX_MEMBERS) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE,
@@ -185,6 +213,23 @@ public record WriteConcern(
     return new Who.Members((int) members);
   }
 
+  private static Who tags(Doc given) {
+    if (given.isEmpty()
+        || given.size() > MAX_TAGS
+        || !given.values().stream().allMatch(Value::isNumber)) {
+      throw new TapdbException(
+          ErrorCode.FAILED_TO_PARSE,
+          "an object as w has to have 1 to " + MAX_TAGS + " tags, each with a number");
+    }
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    FieldCursor tag = given.fields();
+    while (tag.next()) {
+      counts.put(tag.name(), Math.clamp(Numbers.toOption(tag.value()), 1, Integer.MAX_VALUE));
+    }
+    return new Who.Tags(Collections.unmodifiableMap(counts));
+  }
+
+  /** Either of {@code j} and {@code fsync} is enough to ask for the disk. */
   private static Journaling journaling(String name, Value flag, Journaling otherwise) {
     if (flag.isNullish()) {
       return otherwise;
@@ -193,12 +238,12 @@ public record WriteConcern(
       throw wrongType("writeConcern." + name, flag, "bool");
     }
     boolean set = flag.isNumber() ? Numbers.toDouble(flag) != 0 : flag.bool();
-    return set ? Journaling.YES : Journaling.NO;
+    return set || otherwise == Journaling.YES ? Journaling.YES : Journaling.NO;
   }
 
   /** As in MongoDB, what is no number sets no limit, not even the text of one. */
   private static long timeout(Value value) {
-    return value.isNumber() ? Math.max(0, Numbers.toLong(value)) : 0;
+    return value.isNumber() ? Math.clamp(Numbers.toOption(value), 0, Integer.MAX_VALUE) : 0;
   }
 
   private static TapdbException wrongType(String name, Value value, String expected) {

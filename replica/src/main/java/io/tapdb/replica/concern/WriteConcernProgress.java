@@ -54,6 +54,7 @@ public record WriteConcernProgress(
       case WriteConcern.Who.Majority majority -> majority(wanted);
       case WriteConcern.Who.Members members -> highest(positions(wanted), members.count());
       case WriteConcern.Who.Mode mode -> tagged(wanted, config.settings().modes().get(mode.name()));
+      case WriteConcern.Who.Tags tags -> tagged(wanted, tags.counts());
     };
   }
 

@@ -65,6 +65,13 @@ class AsClientsSendItTest {
   }
 
   @Test
+  void aDecimalOptionIsRoundedToEvenAndADoubleIsTruncated() {
+    assertThat(node.find("{find: 'c', limit: {$numberDecimal: '1.5'}}")).hasSize(2);
+    assertThat(node.find("{find: 'c', limit: {$numberDecimal: '2.5'}}")).hasSize(2);
+    assertThat(node.find("{find: 'c', limit: 1.9}")).hasSize(1);
+  }
+
+  @Test
   void aSampleMayBeEmpty() {
     assertThat(node.find("{aggregate: 'c', cursor: {}, pipeline: [{$sample: {size: 0}}]}"))
         .isEmpty();
@@ -72,7 +79,7 @@ class AsClientsSendItTest {
 
   @Test
   void aRequiredFieldMustNotBeNull() {
-    node.fails(14, "{distinct: 'c', key: null}");
+    node.fails(40414, "{distinct: 'c', key: null}");
     node.fails(14, "{createIndexes: 'c', indexes: [{key: {k: 1}, collation: null}]}");
     node.fails(9, "{insert: 'c', documents: [{}], writeConcern: {w: NaN}}");
   }

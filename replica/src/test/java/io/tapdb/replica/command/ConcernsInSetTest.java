@@ -199,6 +199,21 @@ class ConcernsInSetTest {
   }
 
   @Test
+  void anEndlessTimeoutDoesNotEndAtOnce() {
+    Pending write = begin("{insert: 'c', documents: [{}], writeConcern: {w: 2, wtimeout: 1e300}}");
+    node.threads().advance(100);
+    assertThat(write.isDone()).isFalse();
+  }
+
+  @Test
+  void tagsMustBeThoseOfMembersAndAreNoDefault() {
+    Doc reply = node.ok("{insert: 'c', documents: [{}], writeConcern: {w: {planet: 2}}}");
+    assertThat(show(reply, "writeConcernError.code")).isEqualTo("4");
+    node.fails(9, "{insert: 'c', documents: [{}], writeConcern: {w: {planet: 'Mars'}}}");
+    node.fails("admin", 2, "{setDefaultRWConcern: 1, defaultWriteConcern: {w: {planet: 2}}}");
+  }
+
+  @Test
   void aRequestThatMakesNoSenseWaitsForNobody() {
     node.ok("{insert: 'c', documents: [{_id: 1}], writeConcern: {w: 1}}");
     node.fails(9, "{findAndModify: 'c', remove: true, upsert: true}");

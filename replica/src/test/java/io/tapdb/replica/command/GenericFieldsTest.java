@@ -205,7 +205,8 @@ class GenericFieldsTest {
     assertThat(node.fails(14, "{find: 'c', maxTimeMS: '5'}"))
         .isEqualTo(
             "BSON field 'find.maxTimeMS' is the wrong type 'string', expected type 'number'");
-    node.fails(14, "{delete: 'c', deletes: [{q: {}, limit: 0}], maxTimeMS: {}}");
+    node.fails(2, "{find: 'c', maxTimeMS: null}");
+    node.fails(2, "{delete: 'c', deletes: [{q: {}, limit: 0}], maxTimeMS: {}}");
     stillHas(3);
   }
 

@@ -68,6 +68,7 @@ class WriteConcernTest {
 
   @Test
   void thereAreNoOtherModes() {
+    refuses(2, "{w: {city: 2}}", "cannot use tags as 'w' when a host is not replicated");
     refuses(
         2,
         "{w: 'twoCities'}",
@@ -114,7 +115,10 @@ class WriteConcernTest {
 
   @Test
   void aWriteIsAcknowledgedWhenItIsOnDisk() {
-    for (String concern : new String[] {"{}", "{w: 1}", "{w: 'majority'}", "{w: 1, j: true}"}) {
+    for (String concern :
+        new String[] {
+          "{}", "{w: 1}", "{w: 'majority'}", "{w: 1, j: true}", "{j: true, fsync: false}"
+        }) {
       Pending waiting = node.begin("test", with("{insert: 'd', documents: [{}]#}", concern));
       assertThat(waiting.isDone()).as(concern).isFalse();
       node.threads().settle();

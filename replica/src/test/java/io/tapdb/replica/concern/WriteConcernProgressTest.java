@@ -93,9 +93,10 @@ class WriteConcernProgressTest {
 
   private static WriteConcern concern(RandomGenerator random) {
     WriteConcern.Who who =
-        switch (random.nextInt(3)) {
+        switch (random.nextInt(4)) {
           case 0 -> new WriteConcern.Who.Majority();
           case 1 -> new WriteConcern.Who.Mode(random.nextInt(6) == 0 ? "none" : "spread");
+          case 2 -> new WriteConcern.Who.Tags(Map.of("dc", random.nextInt(1, 4)));
           default -> new WriteConcern.Who.Members(random.nextInt(1, 6));
         };
     WriteConcern.Journaling[] all = WriteConcern.Journaling.values();
@@ -116,16 +117,18 @@ class WriteConcernProgressTest {
       case WriteConcern.Who.Members members ->
           reach.config().members().stream().filter(each -> has(reach, each, wanted, at)).count()
               >= members.count();
-      case WriteConcern.Who.Mode mode -> isSpread(reach, mode, wanted, at);
+      case WriteConcern.Who.Mode mode ->
+          isSpread(reach, reach.config().settings().modes().get(mode.name()), wanted, at);
+      case WriteConcern.Who.Tags tags -> isSpread(reach, tags.counts(), wanted, at);
     };
   }
 
   private static boolean isSpread(
       WriteConcernProgress reach,
-      WriteConcern.Who.Mode mode,
+      Map<String, Integer> counts,
       WriteConcernProgress.Wanted wanted,
       OpTime at) {
-    Map<String, Integer> counts = reach.config().settings().modes().get(mode.name());
+
     if (counts == null) {
       return false;
     }
