@@ -11,7 +11,6 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Parses filters, and analyses whole ones. */
@@ -126,11 +125,17 @@ public final class Filters {
   }
 
   /**
-   * The values that the filter fixes by equality, by path: an upsert sets these fields in the
-   * document it inserts.
+   * The equalities that every matching document meets: an upsert sets these fields in the document
+   * it inserts.
    */
-  public static Map<String, Value> equalities(Filter filter) {
-    return new EqualityValues().of(filter);
+  public static List<PathFilter> equalities(Filter filter) {
+    List<PathFilter> equalities = new ArrayList<>();
+    for (Filter part : filter instanceof And ? filter.children() : List.of(filter)) {
+      if (part instanceof PathFilter leaf && leaf.equality() != null) {
+        equalities.add(leaf);
+      }
+    }
+    return equalities;
   }
 
   /** Whether the condition for a path is a document of operators, not a value to compare with. */

@@ -67,7 +67,7 @@ final class PathWalk {
         return found(i, position);
       }
     }
-    return test.accepts(array, position);
+    return test.acceptsAfterElements(array, position);
   }
 
   private boolean array(Doc array, int part, ValueMatcher test, ArrayPosition position) {

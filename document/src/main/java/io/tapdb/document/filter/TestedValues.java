@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,20 +19,20 @@ record TestedValues(boolean elements, List<Value> values) implements ValueMatche
 
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
-    if (elements && value.isArray()) {
-      FieldCursor element = value.doc().fields();
-      while (values.size() < MAX && element.next()) {
-        values.add(element.value());
-      }
-    } else if (!value.isMissing()) {
+    if (!value.isMissing()) {
       values.add(value);
     }
     return values.size() >= MAX;
   }
 
   @Override
-  public boolean descendsIntoArrays() {
+  public boolean acceptsAfterElements(Value array, ArrayPosition position) {
     return false;
+  }
+
+  @Override
+  public boolean descendsIntoArrays() {
+    return elements;
   }
 
   @Override

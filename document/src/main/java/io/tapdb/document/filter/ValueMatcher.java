@@ -15,6 +15,11 @@ interface ValueMatcher {
    */
   boolean accepts(Value value, ArrayPosition position);
 
+  /** Tests an array of which no element has passed. */
+  default boolean acceptsAfterElements(Value array, ArrayPosition position) {
+    return accepts(array, position);
+  }
+
   /**
    * Whether an array at the end of a path is tested element by element before it is tested itself.
    */

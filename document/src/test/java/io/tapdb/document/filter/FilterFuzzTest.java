@@ -42,7 +42,7 @@ class FilterFuzzTest {
       for (int i = 0; i < 5; i++) {
         filter.matches(operators.data(), new ArrayPosition());
       }
-      Filters.equalities(filter);
+      Filters.equalities(filter).forEach(Filters::describe);
       return true;
     } catch (TapdbException refused) {
       assertThat(refused.getMessage()).isNotBlank();

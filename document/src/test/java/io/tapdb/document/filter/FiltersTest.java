@@ -3,12 +3,12 @@ package io.tapdb.document.filter;
 
 import static io.tapdb.document.QueryFixture.context;
 import static io.tapdb.document.QueryFixture.doc;
-import static io.tapdb.document.QueryFixture.failsWith;
 import static io.tapdb.document.QueryFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class FiltersTest {
@@ -75,14 +75,13 @@ class FiltersTest {
             {$nor: [{a: 1}]} | {}
             {a: /x/} | {}
             """)) {
-      assertThat(Filters.equalities(parse(row[0]))).as(row[0]).hasToString(row[1]);
+      assertThat(
+              Filters.equalities(parse(row[0])).stream()
+                  .map(leaf -> leaf.path() + "=" + leaf.equality())
+                  .collect(Collectors.joining(", ", "{", "}")))
+          .as(row[0])
+          .hasToString(row[1]);
     }
-  }
-
-  @Test
-  void conflictingEqualitiesAreRejected() {
-    failsWith(54, "twice", () -> Filters.equalities(parse("{$and: [{a: 1}, {a: 2}]}")));
-    failsWith(54, "prefix", () -> Filters.equalities(parse("{a: {}, 'a.b': 2}")));
   }
 
   @Test

@@ -16,7 +16,6 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.PlanBuilder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.bson.types.ObjectId;
@@ -106,9 +105,10 @@ final class ParsedUpdate {
 
   /** Adds the document to upsert when none matched, and returns it. */
   Doc upsert(ReadView view, PlanBuilder plan) {
-    List<Upsert.Equality> equalities = new ArrayList<>();
-    Filters.equalities(query.filter())
-        .forEach((path, value) -> equalities.add(new Upsert.Equality(path, value)));
+    List<Upsert.Equality> equalities =
+        Filters.equalities(query.filter()).stream()
+            .map(leaf -> new Upsert.Equality(leaf.path().text(), leaf.equality()))
+            .toList();
     Doc made = Upsert.document(equalities, update, () -> freshId, context.updating());
     new InsertTarget(statement.target().namespace(), newCollection, view, plan, context)
         .insert(made);

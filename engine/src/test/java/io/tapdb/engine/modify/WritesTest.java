@@ -232,6 +232,14 @@ class WritesTest {
   }
 
   @Test
+  void onlyAReplacementIgnoresEqualitiesThatConflict() {
+    String filter = "{_id: 9, b: {$all: [1, 2]}}";
+    failsWith(54, "twice", () -> engine.update(filter, "{$set: {r: 1}}", false, true));
+    engine.update(filter, "{r: 1}", false, true);
+    assertThat(one(9)).isEqualTo(json("{_id: 9, r: 1}"));
+  }
+
+  @Test
   void anUpsertMakesADocumentOnlyWhenNoneMatches() {
     UpdateResult made =
         engine.update(

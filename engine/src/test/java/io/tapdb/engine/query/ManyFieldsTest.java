@@ -33,7 +33,7 @@ class ManyFieldsTest {
   }
 
   @Test
-  void aFilterFixesManyValues() {
+  void aFilterHasManyEqualities() {
     Doc filter = fields(1);
     assertThat(Filters.equalities(Filters.parse(filter, QueryFixture.context()))).hasSize(MANY);
   }
