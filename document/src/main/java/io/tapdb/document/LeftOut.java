@@ -10,15 +10,14 @@ public final class LeftOut {
     return switch (name) {
       case "$where", "$function", "$accumulator", "mapReduce" ->
           ": this server runs no JavaScript; use aggregation expressions, in a filter with $expr";
-      case "$listClusterCatalog", "$listSampledQueries", "$shardedDataDistribution" ->
+      case "$listSampledQueries", "$shardedDataDistribution" ->
           ": it is for sharded clusters, and this server has no sharding";
       case "$queryStats" -> ": statistics by query shape are a service of Atlas; use the profiler";
       case "$rankFusion" -> ": it combines results of a hosted search service; use $unionWith";
       case "$listCatalog" -> ": use listCollections and listIndexes";
       case "$listCachedAndActiveUsers" -> ": use usersInfo and $currentOp";
       case "$operationMetrics" -> ": resources are not counted by database; use top";
-      case "$querySettings", "setQuerySettings", "removeQuerySettings" ->
-          ": settings by query shape are not stored; use a hint or hide the index";
+
       default -> "";
     };
   }

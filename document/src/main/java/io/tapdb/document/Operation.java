@@ -53,6 +53,11 @@ public interface Operation {
     return Value.array(Doc.EMPTY);
   }
 
+  /** Whether it may write while the writes of users are blocked. */
+  default boolean bypassesWriteBlock() {
+    return false;
+  }
+
   /**
    * Where it goes on after a wait. A request that may be long keeps off the {@code usual} threads,
    * which short ones need.

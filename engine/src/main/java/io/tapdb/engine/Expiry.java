@@ -5,7 +5,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
-import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
@@ -59,7 +58,7 @@ public final class Expiry {
       List<Aging> aging =
           catalog.having(Trait.EXPIRING).stream()
               .filter(each -> Retention.maxAge(each) >= 0 && isOn(each))
-              .filter(each -> !catalog.cluster().isReadOnly(each.namespace().database()))
+              .filter(each -> catalog.expiresIn(each.namespace().database()))
               .map(each -> new Aging(each.namespace(), each.uuid(), Retention.maxAge(each)))
               .toList();
       last = new Known(catalog, aging);
@@ -116,11 +115,11 @@ public final class Expiry {
 
   /** How many documents expiry does delete at that time, in the collections where it is on. */
   public long countDue(long nowMillis, Operation operation) {
-    ClusterRoles roles = replicated.catalogs().newest().cluster();
+    Catalog catalog = replicated.catalogs().newest();
     return Stream.of(replicated, local)
         .flatMap(set -> set.catalogs().newest().having(Trait.EXPIRING).stream())
         .filter(Expiry::isOn)
-        .filter(each -> !roles.isReadOnly(each.namespace().database()))
+        .filter(each -> catalog.expiresIn(each.namespace().database()))
         .mapToLong(each -> countExpiredIn(each.namespace(), nowMillis, operation))
         .sum();
   }

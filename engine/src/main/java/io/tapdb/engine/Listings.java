@@ -293,7 +293,7 @@ public final class Listings {
     try (ReadView readView = replicated.readView()) {
       return readView.catalog().having(Trait.EXPIRING).stream()
           .filter(collection -> !Retention.isExpiryOff(collection))
-          .filter(each -> !readView.catalog().cluster().isReadOnly(each.namespace().database()))
+          .filter(each -> readView.catalog().expiresIn(each.namespace().database()))
           .flatMap(collection -> TtlRule.of(collection).stream())
           .toList();
     }

@@ -18,6 +18,7 @@ import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.Aggregations;
+import io.tapdb.engine.query.IndexUses;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.query.ResolvedView;
 import io.tapdb.engine.query.ViewResults;
@@ -28,9 +29,11 @@ import io.tapdb.engine.request.Verbosity;
 import io.tapdb.engine.store.CollectionTotals;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** All operations that read documents; those on a view become aggregations here. Thread-safe. */
 public final class Reads {
@@ -217,48 +220,24 @@ public final class Reads {
     return collection == null ? 0 : set.store().published(collection.recordTable()).changed();
   }
 
-  /**
-   * The usage of each index of a collection, as shown by {@code $indexStats}; empty if there is no
-   * such collection.
-   *
-   * @param host the name of this node
-   */
-  public List<Doc> indexUses(Namespace namespace, String host) {
-    try (ReadView readView = sets.apply(namespace).readView()) {
-      CollectionEntry collection = readView.find(namespace);
-      readView.catalog().refuseView(namespace);
-      return collection == null ? List.of() : queries.indexUses(collection, host);
-    }
+  /** What the plans of all collections have used since the data were opened. */
+  public IndexUses uses() {
+    return queries.uses();
   }
 
-  /**
-   * The plan cache of a collection, as shown by {@code $planCacheStats}; empty if there is no such
-   * collection.
-   *
-   * @param host the name of this node
-   */
-  public List<Doc> planCacheStats(Namespace namespace, String host) {
-    try (ReadView readView = sets.apply(namespace).readView()) {
-      CollectionEntry collection = readView.find(namespace);
-      readView.catalog().refuseView(namespace);
-      return collection == null ? List.of() : queries.planCacheStats(collection, host);
-    }
+  /** The plans of a collection; empty if there is none of that name. Refuses a view. */
+  public Optional<CollectionPlans> plans(Namespace namespace) {
+    Catalog catalog = sets.apply(namespace).catalogs().newest();
+    catalog.refuseView(namespace);
+    return Optional.ofNullable(catalog.find(namespace))
+        .map(collection -> new CollectionPlans(queries, catalog, collection, this::exists));
   }
 
-  /**
-   * Clears the plan cache of a collection.
-   *
-   * @param like only for queries of the same shape, or null for all
-   */
-  public void clearPlanCache(Namespace namespace, FindRequest like, Operation operation) {
-    try (ReadView readView = sets.apply(namespace).readView()) {
-      CollectionEntry collection = readView.find(namespace);
-      readView.catalog().refuseView(namespace);
-      if (collection != null) {
-        queries.clearPlanCache(
-            collection, like == null ? null : like.inheriting(readView.catalog()), operation);
-      }
-    }
+  /** Whether a collection is in the replicated or in the local data. */
+  private boolean exists(UUID collection) {
+    return Stream.of("admin", "local")
+        .map(database -> sets.apply(new Namespace(database, "")))
+        .anyMatch(set -> set.catalogs().newest().find(collection) != null);
   }
 
   /**

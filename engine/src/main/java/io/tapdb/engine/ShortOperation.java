@@ -81,6 +81,11 @@ public final class ShortOperation implements Operation {
   }
 
   @Override
+  public boolean bypassesWriteBlock() {
+    return operation.bypassesWriteBlock();
+  }
+
+  @Override
   public Value userRoles() {
     return operation.userRoles();
   }

@@ -3,9 +3,11 @@ package io.tapdb.engine;
 
 import io.tapdb.document.Operation;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.define.BlockWrites;
 import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.modify.StoredDocuments;
 import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.write.StoppableTask;
 import io.tapdb.engine.write.WriteListener;
 import java.util.function.Function;
 
@@ -43,6 +45,12 @@ public final class SystemCollections {
     replicated
         .lane()
         .submit(DocumentEdit.task(change, asOneEntry, context(operation)), false, listener);
+  }
+
+  /** Begins or ends the block of users' writes. */
+  public void blockWrites(
+      BlockWrites change, Operation operation, WriteListener<Boolean> listener) {
+    replicated.lane().submit(new StoppableTask<>(change, operation), false, listener);
   }
 
   private WriteContext context(Operation operation) {

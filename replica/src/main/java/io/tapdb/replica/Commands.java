@@ -17,9 +17,7 @@ import io.tapdb.replica.command.admin.ConnPoolStatsCommand;
 import io.tapdb.replica.command.admin.CurrentOpCommand;
 import io.tapdb.replica.command.admin.FsyncCommand;
 import io.tapdb.replica.command.admin.FsyncUnlockCommand;
-import io.tapdb.replica.command.admin.GetClusterParameterCommand;
 import io.tapdb.replica.command.admin.GetCmdLineOptsCommand;
-import io.tapdb.replica.command.admin.GetDefaultRwConcernCommand;
 import io.tapdb.replica.command.admin.GetDiagnosticDataCommand;
 import io.tapdb.replica.command.admin.GetLogCommand;
 import io.tapdb.replica.command.admin.GetParameterCommand;
@@ -31,20 +29,15 @@ import io.tapdb.replica.command.admin.LogApplicationMessageCommand;
 import io.tapdb.replica.command.admin.LogRotateCommand;
 import io.tapdb.replica.command.admin.OperationRows;
 import io.tapdb.replica.command.admin.PingCommand;
-import io.tapdb.replica.command.admin.PlanCacheClearCommand;
 import io.tapdb.replica.command.admin.ProfileCommand;
 import io.tapdb.replica.command.admin.RotateCertificatesCommand;
 import io.tapdb.replica.command.admin.ServerStatusCommand;
 import io.tapdb.replica.command.admin.SessionKiller;
 import io.tapdb.replica.command.admin.SessionListCommand;
-import io.tapdb.replica.command.admin.SetClusterParameterCommand;
-import io.tapdb.replica.command.admin.SetDefaultRwConcernCommand;
-import io.tapdb.replica.command.admin.SetFeatureCompatibilityVersionCommand;
 import io.tapdb.replica.command.admin.SetParameterCommand;
 import io.tapdb.replica.command.admin.ShutdownCommand;
 import io.tapdb.replica.command.admin.StartSessionCommand;
 import io.tapdb.replica.command.admin.StoreStatus;
-import io.tapdb.replica.command.admin.StoredSettings;
 import io.tapdb.replica.command.admin.TopCommand;
 import io.tapdb.replica.command.admin.TransactionStatus;
 import io.tapdb.replica.command.admin.WhatsMyUriCommand;
@@ -71,7 +64,6 @@ import io.tapdb.replica.command.definition.ValidateCommand;
 import io.tapdb.replica.command.document.AggregateCommand;
 import io.tapdb.replica.command.document.BulkWriteCommand;
 import io.tapdb.replica.command.document.ChangeStreamOpening;
-import io.tapdb.replica.command.document.CollStatsStage;
 import io.tapdb.replica.command.document.CountCommand;
 import io.tapdb.replica.command.document.DataSizeCommand;
 import io.tapdb.replica.command.document.DeleteCommand;
@@ -85,7 +77,6 @@ import io.tapdb.replica.command.document.GetMoreCommand;
 import io.tapdb.replica.command.document.InsertCommand;
 import io.tapdb.replica.command.document.KillCursorsCommand;
 import io.tapdb.replica.command.document.MirroredReadCommand;
-import io.tapdb.replica.command.document.NodeStages;
 import io.tapdb.replica.command.document.UpdateCommand;
 import io.tapdb.replica.command.document.WritingAggregation;
 import io.tapdb.replica.command.feed.CreateReaderCommand;
@@ -94,7 +85,6 @@ import io.tapdb.replica.command.feed.FeedHoldCommand;
 import io.tapdb.replica.command.feed.ReaderCommand;
 import io.tapdb.replica.command.link.CollectionLinks;
 import io.tapdb.replica.command.link.LinkCommands;
-import io.tapdb.replica.command.replset.AppendOplogNoteCommand;
 import io.tapdb.replica.command.replset.HelloCommand;
 import io.tapdb.replica.command.replset.MemoryDocumentsCommand;
 import io.tapdb.replica.command.replset.ReplSetAbortPrimaryCatchUpCommand;
@@ -116,10 +106,12 @@ import io.tapdb.replica.command.replset.ReplSetStepUpCommand;
 import io.tapdb.replica.command.replset.ReplSetSyncFromCommand;
 import io.tapdb.replica.command.replset.ReplSetTestEgressCommand;
 import io.tapdb.replica.command.replset.SetFacts;
+import io.tapdb.replica.command.report.CollectionReports;
+import io.tapdb.replica.command.report.NodeReports;
+import io.tapdb.replica.command.report.NodeStages;
 import io.tapdb.replica.command.transaction.AbortTransactionCommand;
 import io.tapdb.replica.command.transaction.CommitTransactionCommand;
 import io.tapdb.replica.command.user.UserCommands;
-import io.tapdb.replica.concern.ConcernDefaults;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.report.LinkServices;
@@ -127,7 +119,6 @@ import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.ShutdownSequence;
 import io.tapdb.replica.node.WriteLock;
-import io.tapdb.replica.parameter.ClusterParameters;
 import io.tapdb.replica.slow.SlowOperations;
 import io.tapdb.replica.sync.Checkpoints;
 import java.util.ArrayList;
@@ -161,7 +152,11 @@ public final class Commands {
     this.slow = node.requestHooks().slow();
     this.options = new QueryOptions(node.limits(), node.parameters(), node.concerns().reads());
     this.reads =
-        new DocumentReads(data, new VirtualCollections(data, member), node.watching().cursors());
+        new DocumentReads(
+            data,
+            new VirtualCollections(data, member),
+            node.watching().cursors(),
+            node.requestHooks().querySettings());
     this.acknowledgement = new Acknowledgement(member, node.concerns(), data.waiters());
     this.replies = new CursorReplies(node.limits(), node.cursors(), node.counters());
     this.facts = new SetFacts(member, node.shutdownState());
@@ -195,7 +190,7 @@ public final class Commands {
     commands.addAll(all.sessions());
     commands.addAll(all.administration());
     commands.addAll(all.set());
-    commands.addAll(all.settings());
+    commands.addAll(SettingCommands.of(node, all.writeServices()));
     commands.add(new ReplSetCheckpointCommand(checkpoints));
     commands.add(new MemoryDocumentsCommand(node.data()));
     commands.add(new FeedCommand(node, links.feeds()));
@@ -250,7 +245,7 @@ public final class Commands {
             new WritingAggregation(writeServices(), node.requestHooks().flow()),
             new ChangeStreamOpening(node, links.feeds(), replies)),
         new CountCommand(reads, options),
-        new DistinctCommand(data, options),
+        new DistinctCommand(reads, options),
         new DataSizeCommand(data, options, node.clock()),
         new FileMd5Command(data, options),
         new ExplainCommand(reads, options, node.process()),
@@ -265,8 +260,9 @@ public final class Commands {
   }
 
   private NodeStages stages() {
-    CollStatsStage stage = new CollStatsStage(collStats, slow, node.process(), node.clock());
-    return new NodeStages(data, node.sessions(), node.process(), operations, stage);
+    return new NodeStages(
+        new NodeReports(data, node.sessions(), operations, node.requestHooks().querySettings()),
+        new CollectionReports(data, collStats, slow, node.process(), node.clock()));
   }
 
   private List<Command> catalog() {
@@ -294,7 +290,6 @@ public final class Commands {
         new CountExpiredCommand(data, node.clock()),
         new DbHashCommand(data, node.clock(), node.process()),
         new TopCommand(data, slow),
-        new PlanCacheClearCommand(data, options),
         new ReIndexCommand(member));
   }
 
@@ -377,19 +372,5 @@ public final class Commands {
         new ReplSetAbortPrimaryCatchUpCommand(member),
         new ReplSetHeartbeatCommand(member),
         new ReplSetRequestVotesCommand(member));
-  }
-
-  private List<Command> settings() {
-    StoredSettings settings = new StoredSettings(writeServices());
-    ConcernDefaults defaults = node.concerns().defaults();
-    GetDefaultRwConcernCommand shown =
-        new GetDefaultRwConcernCommand(defaults, member, node.clock());
-    return List.of(
-        new AppendOplogNoteCommand(data, member, acknowledgement),
-        shown,
-        new SetDefaultRwConcernCommand(settings, shown, defaults, data, node.clock(), node.log()),
-        new GetClusterParameterCommand(new ClusterParameters(data)),
-        new SetClusterParameterCommand(settings),
-        new SetFeatureCompatibilityVersionCommand(settings, node.requestHooks().compatibility()));
   }
 }

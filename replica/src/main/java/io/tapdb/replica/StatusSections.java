@@ -39,7 +39,7 @@ final class StatusSections {
         new MetricsStatus(commands, node.counters(), node.cursors(), waiters, member);
     QueueStatus queues = new QueueStatus(node.operations(), node.requestHooks().flow(), waiters);
     MemoryStatus memory = new MemoryStatus(node.operations(), node.counters(), node.process());
-    SetStatus set = new SetStatus(member, facts);
+    SetStatus set = new SetStatus(member, facts, node.data());
     List<Section> sections = new ArrayList<>();
     sections.add(new Section("accessControl", true, into -> accessControl(node, into)));
     sections.add(new Section("asserts", true, requests::asserts));
@@ -63,6 +63,7 @@ final class StatusSections {
             "opLatencies", true, into -> node.requestHooks().slow().latencies().write(into)));
     sections.add(new Section("opcountersRepl", true, set::opcountersRepl));
     sections.add(new Section("oplogTruncation", true, store::oplogTruncation));
+    sections.add(new Section("querySettings", true, node.requestHooks().querySettings()::status));
     sections.add(new Section("queues", true, queues::write));
     sections.add(new Section("security", true, node.process().transport()::status));
     sections.add(new Section("storageEngine", true, store::storageEngine));

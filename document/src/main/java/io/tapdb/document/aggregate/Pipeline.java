@@ -31,9 +31,11 @@ public final class Pipeline {
           "$collStats",
           "$currentOp",
           "$indexStats",
+          "$listClusterCatalog",
           "$listLocalSessions",
           "$listSessions",
-          "$planCacheStats");
+          "$planCacheStats",
+          "$querySettings");
 
   private final List<Stage> stages;
 
@@ -111,7 +113,7 @@ public final class Pipeline {
       throw new TapdbException(
           QueryErrorCode.STAGE_NOT_FIRST,
           name
-              + " is only valid as the first stage of the outermost pipeline, and cannot be explained");
+              + " is only valid as the first stage of a pipeline, not in a view, and cannot be explained");
     }
     if (parser == null) {
       throw new TapdbException(

@@ -11,6 +11,7 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -60,6 +61,7 @@ public final class Catalog {
   private final CollectionMaps collections;
   private final ViewMaps views;
   private final ClusterRoles cluster;
+  private final WriteBlock writeBlock;
   private final int nextTable;
   private final long version;
   private final Heap heap;
@@ -68,12 +70,14 @@ public final class Catalog {
       CollectionMaps collections,
       ViewMaps views,
       ClusterRoles cluster,
+      WriteBlock writeBlock,
       int nextTable,
       long version,
       Heap heap) {
     this.collections = collections;
     this.views = views;
     this.cluster = cluster;
+    this.writeBlock = writeBlock;
     this.nextTable = nextTable;
     this.version = version;
     this.heap = heap;
@@ -84,6 +88,7 @@ public final class Catalog {
         CollectionMaps.EMPTY,
         ViewMaps.EMPTY,
         ClusterRoles.NONE,
+        WriteBlock.NONE,
         Tables.FIRST_FREE,
         0,
         new Heap(memory, 0, 0));
@@ -99,6 +104,8 @@ public final class Catalog {
           read = read.numberedFrom(row.get("next").int32());
         } else if (rows.key().length == ClusterRoles.KEY.length) {
           read = read.with(ClusterRoles.decode(row));
+        } else if (Arrays.equals(rows.key(), WriteBlock.KEY)) {
+          read = read.with(WriteBlock.decode(row));
         } else if (ViewEntry.isRow(row)) {
           ViewEntry stored = ViewEntry.decode(row);
           ViewEntry known = view(stored.namespace());
@@ -200,6 +207,20 @@ public final class Catalog {
     return cluster;
   }
 
+  public WriteBlock writeBlock() {
+    return writeBlock;
+  }
+
+  /** Whether documents of a database expire here: not while users cannot write to it. */
+  public boolean expiresIn(String database) {
+    return !cluster.isReadOnly(database) && !writeBlock.covers(database);
+  }
+
+  /** Whether a node keeps collections of its own in that database. */
+  public static boolean isOfNode(String database) {
+    return NODE_DATABASES.contains(database);
+  }
+
   /** The timestamp of the newest DDL operation. */
   public long version() {
     return version;
@@ -232,7 +253,7 @@ public final class Catalog {
   public void requireRoom(Catalog start, Catalog before, String database, Doc command) {
     long more = heapBytes() - before.heapBytes();
     boolean mayBeOwn =
-        NODE_DATABASES.contains(database)
+        isOfNode(database)
             && command.firstName().equals("create")
             && more <= NODE_COLLECTION_BYTES
             && inDatabase(database).size() + viewsIn(database).size() <= NODE_COLLECTIONS;
@@ -244,7 +265,7 @@ public final class Catalog {
 
   /** The same collections, with other numbers for further tables. */
   public Catalog numberedFrom(int table) {
-    return new Catalog(collections, views, cluster, table, version, heap);
+    return new Catalog(collections, views, cluster, writeBlock, table, version, heap);
   }
 
   /** This catalog with the collection added or changed. */
@@ -255,6 +276,7 @@ public final class Catalog {
         rest.collections.plus(collection),
         views,
         cluster,
+        writeBlock,
         nextTable + tablesUsed,
         Math.max(version, collection.version()),
         rest.heap.plus(HeapSizes.of(collection)));
@@ -265,6 +287,7 @@ public final class Catalog {
         collections.minus(collection),
         views,
         cluster,
+        writeBlock,
         nextTable,
         Math.max(version, timestamp),
         heap.minus(HeapSizes.of(collection)));
@@ -278,6 +301,7 @@ public final class Catalog {
         collections,
         rest.views.plus(view),
         cluster,
+        writeBlock,
         nextTable,
         Math.max(version, view.version()),
         rest.heap.plus(HeapSizes.of(view)));
@@ -288,6 +312,7 @@ public final class Catalog {
         collections,
         views.minus(view),
         cluster,
+        writeBlock,
         nextTable,
         Math.max(version, timestamp),
         heap.minus(HeapSizes.of(view)));
@@ -295,7 +320,12 @@ public final class Catalog {
 
   Catalog with(ClusterRoles roles) {
     return new Catalog(
-        collections, views, roles, nextTable, Math.max(version, roles.version()), heap);
+        collections, views, roles, writeBlock, nextTable, Math.max(version, roles.version()), heap);
+  }
+
+  Catalog with(WriteBlock block) {
+    return new Catalog(
+        collections, views, cluster, block, nextTable, Math.max(version, block.version()), heap);
   }
 
   static byte[] key(UUID uuid) {

@@ -71,6 +71,7 @@ public final class CatalogUpdate {
       case "abortIndexBuild", "dropIndexes" -> dropIndexes();
       case "dropDatabase" -> new Outcome(before, List.of(), List.of());
       case RoleChange.COMMAND -> changeRoles();
+      case WriteBlock.COMMAND -> changeWriteBlock();
       default -> throw new IllegalStateException("the log holds an unknown command: " + name);
     };
   }
@@ -100,6 +101,12 @@ public final class CatalogUpdate {
     ClusterRoles roles = before.cluster().after(command, timestamp);
     Row row = new Row(ClusterRoles.KEY, roles.encode().toByteArray());
     return new Outcome(before.with(roles), List.of(row), List.of());
+  }
+
+  private Outcome changeWriteBlock() {
+    WriteBlock block = WriteBlock.after(command, timestamp);
+    Row row = new Row(WriteBlock.KEY, block.encode().toByteArray());
+    return new Outcome(before.with(block), List.of(row), List.of());
   }
 
   private Outcome dropView() {

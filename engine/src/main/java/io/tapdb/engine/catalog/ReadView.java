@@ -3,6 +3,7 @@ package io.tapdb.engine.catalog;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.store.HeldRecords;
 import io.tapdb.engine.store.Snapshot;
@@ -13,16 +14,25 @@ import io.tapdb.engine.store.Snapshot;
  * @param snapshot the data; closed with this object
  * @param catalog the catalog at the same timestamp
  * @param writeMemory where writes that are planned on it are charged
+ * @param writeBlock the block that those writes have to obey
  */
-public record ReadView(Snapshot snapshot, Catalog catalog, WriteMemory writeMemory)
+public record ReadView(
+    Snapshot snapshot, Catalog catalog, WriteMemory writeMemory, WriteBlock writeBlock)
     implements AutoCloseable {
   public ReadView(Snapshot snapshot, Catalog catalog) {
-    this(snapshot, catalog, WriteMemory.NONE);
+    this(snapshot, catalog, WriteMemory.NONE, WriteBlock.NONE);
   }
 
   /** The same for planning a write; only one of the two is to be closed. */
   public ReadView charging(WriteMemory memory) {
-    return new ReadView(snapshot, catalog, memory);
+    return new ReadView(snapshot, catalog, memory, WriteBlock.NONE);
+  }
+
+  /** Like {@link #charging} for the write of an operation, which may be blocked. */
+  public ReadView writtenBy(Operation operation, WriteMemory memory) {
+    WriteBlock block = catalog.writeBlock();
+    boolean bypasses = block.isOn() && operation.bypassesWriteBlock();
+    return new ReadView(snapshot, catalog, memory, bypasses ? WriteBlock.NONE : block);
   }
 
   public long timestamp() {

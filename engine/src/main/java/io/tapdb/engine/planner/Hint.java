@@ -17,7 +17,7 @@ import java.util.List;
  * @param natural 1 or -1 for a collection scan in that direction, otherwise 0
  */
 record Hint(IndexEntry index, int natural) {
-  private static final Hint NONE = new Hint(null, 0);
+  static final Hint NONE = new Hint(null, 0);
 
   /**
    * Resolves a hint, which may be missing.

@@ -31,8 +31,9 @@ public final class PlanCache {
    * @param rivals the names of all candidates
    * @param works the keys that the winner examined for its first results
    * @param outline the winner as shown by {@code $planCacheStats}
+   * @param filtered whether an index filter has restricted the candidates
    */
-  public record Entry(String name, List<String> rivals, long works, Doc outline) {
+  public record Entry(String name, List<String> rivals, long works, Doc outline, boolean filtered) {
     private int bytes() {
       return outline.length() + rivals.stream().mapToInt(each -> 48 + each.length()).sum();
     }

@@ -21,19 +21,23 @@ public final class PlanSelection {
   private final String shape;
   private final List<Candidate> candidates;
   private final PlanTrial trial;
+  private final boolean filtered;
 
   /**
    * Prepares the choice.
    *
    * @param shape the same for all queries that can share a plan
    * @param wanted the number of results that the query needs, 0 for all
+   * @param filtered whether an index filter has restricted the candidates
    */
   public PlanSelection(
       PlanCache cache,
       CollectionEntry collection,
       String shape,
       List<Candidate> candidates,
-      long wanted) {
+      long wanted,
+      boolean filtered) {
+    this.filtered = filtered;
     this.cache = cache;
     this.collection = collection;
     this.shape = shape;
@@ -105,7 +109,7 @@ public final class PlanSelection {
     cache.put(
         collection,
         shape,
-        new PlanCache.Entry(winner.name(), names(), works, outline(winner.rows())));
+        new PlanCache.Entry(winner.name(), names(), works, outline(winner.rows()), filtered));
   }
 
   /** The step at which a plan begins or branches, without the constants of the query. */

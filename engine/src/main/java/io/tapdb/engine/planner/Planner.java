@@ -7,7 +7,9 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.LimitRows;
 import io.tapdb.engine.plan.MatchMetadata;
@@ -40,6 +42,7 @@ public final class Planner {
   private final SortMemory memory;
   private final FindRequest.Options options;
   private final Hint hint;
+  private final AllowedIndexes allowed;
   private final AccessPaths paths;
 
   /**
@@ -48,24 +51,28 @@ public final class Planner {
    * @param reader will run the plan, and holds its memory
    * @param options whether a collection scan is allowed, and the options about index keys
    * @param special plans for the operators that have their own kinds of indexes
+   * @param allowed null unless an administrator has restricted the query
    */
   public Planner(
       Reader reader,
       QuerySpec spec,
       SortMemory memory,
       FindRequest.Options options,
-      List<SpecialAccess> special) {
+      List<SpecialAccess> special,
+      AllowedIndexes allowed) {
     this.collection = reader.collection();
     this.spec = spec;
     this.memory = memory;
     this.options = options;
-    this.hint = Hint.of(spec.hint(), collection);
+    this.allowed = allowed;
+    this.hint = allowed == null ? Hint.of(spec.hint(), collection) : Hint.NONE;
+    List<IndexEntry> usable = hint.allowed(collection);
     this.paths =
         new AccessPaths(
             reader,
             spec,
             new Predicates(spec.filter()),
-            hint.allowed(collection),
+            allowed == null ? usable : usable.stream().filter(allowed::contains).toList(),
             special,
             options.sortBytes());
     reader.hold(INTERVAL_BYTES * paths.scope().predicates().weight());
@@ -76,6 +83,19 @@ public final class Planner {
     List<Candidate> candidates = new ArrayList<>();
     ways().forEach(way -> candidates.add(candidate(way)));
     return candidates;
+  }
+
+  /** Whether the {@link AllowedIndexes} leave a way to answer the query. */
+  public boolean hasAllowedPlan() {
+    try {
+      return !candidates().getFirst().isScan() || scanDirection() != 0;
+    } catch (TapdbException failed) {
+      if (failed.code() == ErrorCode.NO_QUERY_EXECUTION_PLANS
+          || failed.code() == ErrorCode.INDEX_NOT_FOUND) {
+        return false;
+      }
+      throw failed;
+    }
   }
 
   /** Whether the filter has an operator that only its own kind of index can answer. */
@@ -119,9 +139,13 @@ public final class Planner {
     found.addAll(paths.optional());
     found.addAll(branches.all());
     if (found.isEmpty()) {
-      found.add(hint.index() == null ? byScan(hint.natural() < 0) : byHintedIndex());
+      found.add(hint.index() == null ? byScan(scanDirection() < 0) : byHintedIndex());
     }
     return found;
+  }
+
+  private int scanDirection() {
+    return allowed == null ? hint.natural() : allowed.scanDirection();
   }
 
   private Access byScan(boolean backward) {
@@ -137,8 +161,7 @@ public final class Planner {
   }
 
   private static boolean isInternal(Namespace namespace) {
-    return List.of("admin", "config", "local").contains(namespace.database())
-        || namespace.collection().startsWith("system.");
+    return Catalog.isOfNode(namespace.database()) || namespace.collection().startsWith("system.");
   }
 
   /** A hint is followed even if a sparse or partial index lacks some of the matching documents. */

@@ -13,12 +13,21 @@ import java.util.List;
  * @param rejected the roots of other plans
  * @param trials all plans as their trial left them; empty if there was none
  * @param cached whether the plan cache has this choice
+ * @param filtered whether an index filter has restricted the choice
  */
 public record QueryPlan(
-    PlanNode root, List<PlanNode> rejected, List<Stage> trials, boolean cached) {
+    PlanNode root, List<PlanNode> rejected, List<Stage> trials, boolean cached, boolean filtered) {
   /** The plan for a query on a collection that does not exist. */
   public static final QueryPlan NOTHING =
       new QueryPlan(new NoRows("EOF"), List.of(), List.of(), false);
+
+  QueryPlan(PlanNode root, List<PlanNode> rejected, List<Stage> trials, boolean cached) {
+    this(root, rejected, trials, cached, false);
+  }
+
+  public QueryPlan withFiltered(boolean other) {
+    return new QueryPlan(root, rejected, trials, cached, other);
+  }
 
   /** A plan without rivals. */
   public static QueryPlan of(Candidate only) {

@@ -55,6 +55,11 @@ public final class CurrentOperation implements Operation {
   }
 
   @Override
+  public boolean bypassesWriteBlock() {
+    return current.bypassesWriteBlock();
+  }
+
+  @Override
   public Value userRoles() {
     return current.userRoles();
   }

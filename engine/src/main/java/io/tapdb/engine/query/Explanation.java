@@ -45,7 +45,7 @@ final class Explanation {
         .put("isActive", true)
         .put("works", entry.works())
         .put("cachedPlan", entry.outline())
-        .put("indexFilterSet", false)
+        .put("indexFilterSet", entry.filtered())
         .put("host", host)
         .build();
   }
@@ -109,6 +109,7 @@ final class Explanation {
    */
   Doc toDoc(CollectionEntry collection, boolean wholePipeline) {
     Collation collation = query.spec().collation();
+    Doc settings = query.request().options().settings().document();
     DocWriter writer =
         new DocWriter()
             .put("explainVersion", "1")
@@ -116,7 +117,8 @@ final class Explanation {
             .put("namespace", query.request().namespace().toString())
             .put("parsedQuery", Filters.describe(query.filter()))
             .put("collation", collation.isSimple() ? Value.MISSING : Value.of(collation.spec()))
-            .put("indexFilterSet", false)
+            .put("querySettings", settings.isEmpty() ? Value.MISSING : Value.of(settings))
+            .put("indexFilterSet", plan.filtered())
             .copyAll(hashes(query.shape(), collection))
             .put("optimizedPipeline", wholePipeline ? Value.TRUE : Value.MISSING)
             .open("winningPlan")

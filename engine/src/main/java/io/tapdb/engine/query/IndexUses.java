@@ -7,33 +7,72 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.SortRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts how often queries have used each index. Thread-safe. */
-final class IndexUses {
+/**
+ * Counts how often queries have used each index, scanned each collection, and sorted. Thread-safe.
+ */
+public final class IndexUses {
   /** At this number of entries, those of dropped indexes are removed. */
   private static final int MAX = 20_000;
 
-  /** An index, identified by its table, since its name may be long. */
-  private record Key(UUID collection, int table) {}
+  /** An index or the records, identified by the table, since a name may be long. */
+  private record Key(UUID collection, int table, boolean tailed) {}
 
   private final Cache<Key, LongAdder> uses =
       Caffeine.newBuilder().maximumSize(MAX).executor(Runnable::run).build();
 
-  /** Counts the indexes that a plan uses. */
-  void add(CollectionEntry collection, PlanNode node) {
+  private final LongAdder scans = new LongAdder();
+  private final LongAdder tailedScans = new LongAdder();
+  private final LongAdder sorts = new LongAdder();
+
+  /** Counts the steps of a plan. */
+  void add(CollectionEntry collection, PlanNode node, boolean tailable) {
     if (node.index() != null) {
-      add(collection, node.index());
+      add(new Key(collection.uuid(), node.index().table(), false));
+    } else if (node instanceof CollectionScan) {
+      add(new Key(collection.uuid(), collection.recordTable(), tailable));
+      (tailable ? tailedScans : scans).increment();
+    } else if (node instanceof SortRows) {
+      sorts.increment();
     }
-    node.inputs().forEach(input -> add(collection, input));
+    node.inputs().forEach(input -> add(collection, input, tailable));
   }
 
-  private void add(CollectionEntry collection, IndexEntry index) {
-    uses.get(new Key(collection.uuid(), index.table()), unused -> new LongAdder()).increment();
+  private void add(Key key) {
+    uses.get(key, unused -> new LongAdder()).increment();
+  }
+
+  /** The number of sorts that no index has saved. */
+  public long sorts() {
+    return sorts.sum();
+  }
+
+  /** The field {@code collectionScans} for all collections. */
+  public Doc scans() {
+    return scans(scans.sum(), tailedScans.sum());
+  }
+
+  /** The same for one. */
+  public Doc scans(CollectionEntry collection) {
+    return scans(
+        of(new Key(collection.uuid(), collection.recordTable(), false)),
+        of(new Key(collection.uuid(), collection.recordTable(), true)));
+  }
+
+  private static Doc scans(long plain, long tailed) {
+    return new DocWriter()
+        .open("collectionScans")
+        .put("total", plain + tailed)
+        .put("nonTailable", plain)
+        .close()
+        .build();
   }
 
   /** A row of {@code $indexStats} for each index of the collection. */
@@ -46,7 +85,7 @@ final class IndexUses {
               .put("key", index.keyPattern())
               .put("host", host)
               .open("accesses")
-              .put("ops", of(collection, index))
+              .put("ops", of(new Key(collection.uuid(), index.table(), false)))
               .putDate("since", since)
               .close()
               .put("spec", index.spec());
@@ -55,8 +94,8 @@ final class IndexUses {
     return shown;
   }
 
-  private long of(CollectionEntry collection, IndexEntry index) {
-    LongAdder count = uses.getIfPresent(new Key(collection.uuid(), index.table()));
+  private long of(Key key) {
+    LongAdder count = uses.getIfPresent(key);
     return count == null ? 0 : count.sum();
   }
 }

@@ -191,11 +191,20 @@ public final class ParsedQuery {
 
   /** The start of the shape: what {@code planCacheClear} can name of it. */
   String visibleShape() {
+    return shapeWith(spec.needed().isWhole() ? "" : spec.needed().paths());
+  }
+
+  /** The shape by which index filters apply: a count has that of a find without a projection. */
+  String filterShape() {
+    return shapeWith(spec.onePerValue() == null ? request.projection() : spec.needed().paths());
+  }
+
+  private String shapeWith(Object fields) {
     return Filters.shape(filter)
         + "|"
         + (sort == null ? "" : sort.describe())
         + "|"
-        + (spec.needed().isWhole() ? "" : spec.needed().paths())
+        + fields
         + "|"
         + (spec.collation().isSimple() ? "" : spec.collation())
         + "|";

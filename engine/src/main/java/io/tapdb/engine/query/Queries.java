@@ -18,6 +18,7 @@ import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.planner.AllowedIndexes;
 import io.tapdb.engine.planner.Candidate;
 import io.tapdb.engine.planner.PlanCache;
 import io.tapdb.engine.planner.PlanSelection;
@@ -42,6 +43,7 @@ public final class Queries {
   private static final List<SpecialAccess> SPECIAL = List.of(new TextAccess(), new GeoAccess());
 
   private final PlanCache cache = new PlanCache();
+  private final IndexFilters filters = new IndexFilters();
   private final IndexUses uses = new IndexUses();
   private final long since;
   private final InstantSource clock;
@@ -107,16 +109,23 @@ public final class Queries {
    * @param joins may have a better plan; null if the query is no part of a join
    */
   QueryPlan planToRun(ParsedQuery query, Reader reader, JoinTables joins) {
+    QueryPlan plan = choose(query, reader, joins);
+    uses.add(reader.collection(), plan.root(), query.request().options().tailable());
+    return plan;
+  }
+
+  private QueryPlan choose(ParsedQuery query, Reader reader, JoinTables joins) {
     Planner planner = planner(query, reader);
     List<Candidate> candidates = planner.candidates();
     Candidate first = candidates.getFirst();
     Candidate hashed = joins == null ? null : joins.plan(planner, first.isScan(), reader);
-    QueryPlan plan =
-        hashed == null && candidates.size() > 1
-            ? selection(query, reader, candidates).toRun(reader)
-            : QueryPlan.of(hashed == null ? first : hashed);
-    uses.add(reader.collection(), plan.root());
-    return plan;
+    return hashed == null && candidates.size() > 1
+        ? selection(query, reader, candidates).toRun(reader)
+        : QueryPlan.of(hashed == null ? first : hashed);
+  }
+
+  public IndexUses uses() {
+    return uses;
   }
 
   /**
@@ -144,8 +153,12 @@ public final class Queries {
    *
    * @param like only for queries of the same shape, or null for all
    */
-  public void clearPlanCache(CollectionEntry collection, FindRequest like, Operation operation) {
-    cache.forget(collection, like == null ? "" : parse(like, operation).visibleShape());
+  public void clearPlanCache(CollectionEntry collection, ParsedQuery like) {
+    cache.forget(collection, like == null ? "" : like.visibleShape());
+  }
+
+  public IndexFilters indexFilters() {
+    return filters;
   }
 
   /**
@@ -156,19 +169,34 @@ public final class Queries {
       return QueryPlan.NOTHING;
     }
     List<Candidate> candidates = planner(query, reader).candidates();
-    return candidates.size() == 1
-        ? QueryPlan.of(candidates.getFirst())
-        : selection(query, reader, candidates).toExplain(reader);
+    QueryPlan plan =
+        candidates.size() == 1
+            ? QueryPlan.of(candidates.getFirst())
+            : selection(query, reader, candidates).toExplain(reader);
+    return plan.withFiltered(filters.isFiltered(query, reader.collection()));
   }
 
   private Planner planner(ParsedQuery query, Reader reader) {
+    AllowedIndexes allowed = filters.allowed(query, reader.collection());
+    Planner planner = planner(query, reader, allowed);
+    return allowed == null || allowed.ofFilter() || planner.hasAllowedPlan()
+        ? planner
+        : planner(query, reader, null);
+  }
+
+  private Planner planner(ParsedQuery query, Reader reader, AllowedIndexes allowed) {
     FindRequest request = query.request();
-    return new Planner(reader, query.spec(), memory(request), request.options(), SPECIAL);
+    return new Planner(reader, query.spec(), memory(request), request.options(), SPECIAL, allowed);
   }
 
   private PlanSelection selection(ParsedQuery query, Reader reader, List<Candidate> candidates) {
     return new PlanSelection(
-        cache, reader.collection(), query.shape(), candidates, query.spec().wanted());
+        cache,
+        reader.collection(),
+        query.shape(),
+        candidates,
+        query.spec().wanted(),
+        filters.isFiltered(query, reader.collection()));
   }
 
   private SortMemory memory(FindRequest request) {
@@ -195,7 +223,11 @@ public final class Queries {
     }
     try (Reader reader = Reader.borrowed(view, collection)) {
       reader.operation(operation);
-      return first(planToRun(query, reader), reader);
+      QueryPlan plan = choose(query, reader, null);
+      Found found = first(plan, reader);
+      // not before: an attempt that needs the disk begins again on a worker
+      uses.add(collection, plan.root(), false);
+      return found;
     }
   }
 

@@ -29,4 +29,8 @@ public record AggregateRequest(
   public AggregateRequest withAt(ReadAt other) {
     return new AggregateRequest(namespace, pipeline, hint, let, options.withAt(other));
   }
+
+  public AggregateRequest withSettings(QuerySettings other) {
+    return new AggregateRequest(namespace, pipeline, hint, let, options.withSettings(other));
+  }
 }

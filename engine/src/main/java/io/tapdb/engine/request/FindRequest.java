@@ -2,10 +2,12 @@
 package io.tapdb.engine.request;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 
@@ -43,6 +45,7 @@ public record FindRequest(
    * @param at the state of the data to read
    * @param keys options about index keys and record ids
    * @param collation how strings are compared; null for the default of the collection
+   * @param settings those for the shape of the whole request
    */
   public record Options(
       boolean allowDiskUse,
@@ -51,22 +54,39 @@ public record FindRequest(
       long sortBytes,
       ReadAt at,
       KeyRequest keys,
-      Collation collation) {
+      Collation collation,
+      QuerySettings settings) {
     /** Options for a read of the newest state. */
     public Options(boolean allowDiskUse, boolean tailable, boolean allowScan, long sortBytes) {
-      this(allowDiskUse, tailable, allowScan, sortBytes, ReadAt.NEWEST, KeyRequest.NONE, null);
+      this(
+          allowDiskUse,
+          tailable,
+          allowScan,
+          sortBytes,
+          ReadAt.NEWEST,
+          KeyRequest.NONE,
+          null,
+          QuerySettings.NONE);
     }
 
     public Options withAt(ReadAt other) {
-      return new Options(allowDiskUse, tailable, allowScan, sortBytes, other, keys, collation);
+      return new Options(
+          allowDiskUse, tailable, allowScan, sortBytes, other, keys, collation, settings);
     }
 
     public Options withKeys(KeyRequest other) {
-      return new Options(allowDiskUse, tailable, allowScan, sortBytes, at, other, collation);
+      return new Options(
+          allowDiskUse, tailable, allowScan, sortBytes, at, other, collation, settings);
     }
 
     public Options withCollation(Collation other) {
-      return new Options(allowDiskUse, tailable, allowScan, sortBytes, at, keys, other);
+      return new Options(allowDiskUse, tailable, allowScan, sortBytes, at, keys, other, settings);
+    }
+
+    Options withSettings(QuerySettings other) {
+      return other == settings
+          ? this
+          : new Options(allowDiskUse, tailable, allowScan, sortBytes, at, keys, collation, other);
     }
 
     /**
@@ -97,6 +117,21 @@ public record FindRequest(
   public static FindRequest ofSetting(Namespace namespace, String id) {
     Doc filter = new DocWriter().put("_id", id).build();
     return of(namespace, filter, new Options(false, false, true, 1 << 16)).withWindow(0, 1);
+  }
+
+  /**
+   * Whether it asks for one value of {@code _id} and nothing else: such a plan is never steered.
+   */
+  public boolean isById() {
+    Value id = filter.get("_id");
+    return !id.isMissing()
+        && filter.size() == 1
+        && id.type() != BsonTypes.REGEX
+        && !Filters.isOperators(id);
+  }
+
+  public FindRequest withSettings(QuerySettings other) {
+    return withOptions(options.withSettings(other));
   }
 
   public FindRequest withAt(ReadAt other) {

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.WriteBlock;
 import io.tapdb.engine.link.LinkOptions;
 
 /** Decides who may write what. Every step of every plan passes here. */
@@ -22,9 +23,15 @@ final class AuthorRules {
    * @throws TapdbException if the author may not make it
    */
   static void checkDocument(
-      Author author, Catalog catalog, CollectionEntry collection, Doc before, Doc after) {
+      Author author,
+      WriteBlock block,
+      Catalog catalog,
+      CollectionEntry collection,
+      Doc before,
+      Doc after) {
     if (author != Author.LINK) {
       catalog.cluster().requireWritable(collection.namespace().database());
+      block.requireWritable(collection.namespace().database());
     }
     if (author == Author.USER && !collection.options().isEmpty()) {
       checkWritable(collection);
@@ -57,7 +64,8 @@ final class AuthorRules {
    *
    * @throws TapdbException if the author may not make it
    */
-  static void checkDefinition(Author author, Catalog catalog, String database, Doc command) {
+  static void checkDefinition(
+      Author author, WriteBlock block, Catalog catalog, String database, Doc command) {
     // indexes and options of a mirror are its own, and so are the index builds of a replica
     String name = command.firstName();
     if (author == Author.LINK
@@ -66,8 +74,22 @@ final class AuthorRules {
       return;
     }
     catalog.cluster().requireWritable(database);
-    if (name.equals("renameCollection")) {
-      catalog.cluster().requireWritable(Namespace.parse(command.get("to").string()).database());
+    if (!dropsLeftover(database, command)) {
+      block.requireWritable(database);
     }
+    if (name.equals("renameCollection")) {
+      String target = Namespace.parse(command.get("to").string()).database();
+      catalog.cluster().requireWritable(target);
+      block.requireWritable(target);
+    }
+  }
+
+  /** Whether it drops the hidden collection of an output or a clone that has failed. */
+  private static boolean dropsLeftover(String database, Doc command) {
+    if (!command.firstName().equals("drop")) {
+      return false;
+    }
+    Namespace dropped = new Namespace(database, command.get("drop").string());
+    return dropped.isUnfinishedOutput() || dropped.isUnfinishedClone();
   }
 }

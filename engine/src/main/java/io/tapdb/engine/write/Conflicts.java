@@ -38,7 +38,8 @@ final class Conflicts {
     if (plan.reliesOnRow() && LinkRows.changedSince(store, plan.link().link(), plan.timestamp())) {
       return true;
     }
-    if (Long.compareUnsigned(now.cluster().version(), plan.timestamp()) > 0) {
+    if (Long.compareUnsigned(now.cluster().version(), plan.timestamp()) > 0
+        || Long.compareUnsigned(now.writeBlock().version(), plan.timestamp()) > 0) {
       // a database may have become read-only, or have been taken over
       return true;
     }

@@ -111,7 +111,7 @@ public final class PlanBuilder {
    * @param about what the command only names or replaces, such as specifications of indexes
    */
   public void define(String database, UUID uuid, Doc command, Doc about) {
-    AuthorRules.checkDefinition(author, catalog, database, command);
+    AuthorRules.checkDefinition(author, view.writeBlock(), catalog, database, command);
     memory.checkDefinition(uuid, command);
     Catalog changed =
         CatalogUpdate.apply(catalog, database, uuid, command, view.timestamp()).catalog();
@@ -123,7 +123,7 @@ public final class PlanBuilder {
 
   /** Throws if the author of the plan may not replace documents of the collection. */
   public void checkWritable(CollectionEntry collection) {
-    AuthorRules.checkDocument(author, catalog, collection, Doc.EMPTY, Doc.EMPTY);
+    AuthorRules.checkDocument(author, view.writeBlock(), catalog, collection, Doc.EMPTY, Doc.EMPTY);
   }
 
   /** Makes the plan valid only while the collection is empty. */
@@ -168,7 +168,7 @@ public final class PlanBuilder {
    * @param born its {@link io.tapdb.engine.store.Birth}; 0 for that of an ordinary insert
    */
   public void insert(CollectionEntry collection, long recordId, Doc document, long born) {
-    AuthorRules.checkDocument(author, catalog, collection, null, document);
+    AuthorRules.checkDocument(author, view.writeBlock(), catalog, collection, null, document);
 
     memory.checkDocument(collection, null, document);
     DocumentWrite write = derive(collection, recordId, null, document).bornIn(born);
@@ -187,7 +187,7 @@ public final class PlanBuilder {
    * @throws io.tapdb.document.TapdbException for a duplicate key; the plan is unchanged then
    */
   public void update(CollectionEntry collection, long recordId, Doc before, Doc after, Doc diff) {
-    AuthorRules.checkDocument(author, catalog, collection, before, after);
+    AuthorRules.checkDocument(author, view.writeBlock(), catalog, collection, before, after);
     memory.checkDocument(collection, before, after);
     DocumentWrite write = derive(collection, recordId, before, after);
     unique.admit(write);
@@ -214,7 +214,7 @@ public final class PlanBuilder {
 
   private void delete(
       Author by, CollectionEntry collection, long recordId, Doc before, boolean expired) {
-    AuthorRules.checkDocument(by, catalog, collection, before, null);
+    AuthorRules.checkDocument(by, view.writeBlock(), catalog, collection, before, null);
     memory.checkDocument(collection, before, null);
     DocumentWrite write = derive(collection, recordId, before, null);
     write.expired(expired);
@@ -276,7 +276,8 @@ public final class PlanBuilder {
     if (present == null || !present.namespace().equals(planned.namespace())) {
       throw changedCollection(planned.namespace().toString());
     }
-    AuthorRules.checkDocument(author, catalog, present, write.before(), write.after());
+    AuthorRules.checkDocument(
+        author, view.writeBlock(), catalog, present, write.before(), write.after());
     if (!isSame(planned, present) && derives) {
       if (present.isCapped()) {
         throw CommitTransaction.conflict(present.namespace() + " has become capped");

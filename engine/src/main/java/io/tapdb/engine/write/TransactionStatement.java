@@ -111,7 +111,7 @@ final class TransactionStatement<R> implements LaneItem {
       }
       memory.clear();
       memory.work().limit(checks);
-      planned = task.plan(view.charging(memory));
+      planned = task.plan(view.writtenBy(task.operation(), memory));
       memory.keep(0);
       isCostly |= view.snapshot().hasReadMuch();
     } catch (PlanMemory.NoRoom shortage) {

@@ -79,7 +79,7 @@ final class WriteJob<R> implements LaneItem {
   /** Plans it on that view, in place of the plan that it had. */
   void plan(ReadView view) {
     memory.clear();
-    planned = task.plan(view.charging(memory));
+    planned = task.plan(view.writtenBy(task.operation(), memory));
     memory.finish(transaction == null);
     isCostly |= view.snapshot().hasReadMuch();
     outdated = false;

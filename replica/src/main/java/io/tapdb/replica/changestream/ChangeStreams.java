@@ -77,7 +77,8 @@ public final class ChangeStreams {
         given.sortBytes(),
         ReadAt.NEWEST,
         given.keys(),
-        given.collation());
+        given.collation(),
+        given.settings());
   }
 
   /**

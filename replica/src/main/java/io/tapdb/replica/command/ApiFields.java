@@ -70,9 +70,11 @@ final class ApiFields {
       Set.of(
           "$currentOp",
           "$indexStats",
+          "$listClusterCatalog",
           "$listLocalSessions",
           "$listSessions",
           "$planCacheStats",
+          "$querySettings",
           "$search");
 
   private ApiFields() {}

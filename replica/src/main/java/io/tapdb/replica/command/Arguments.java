@@ -302,6 +302,15 @@ public final class Arguments {
         "BSON field '" + name + "." + field + "' is missing but a required field");
   }
 
+  /** A flag for which neither a number nor null will do. */
+  public boolean bool(String field, boolean otherwise) {
+    Value value = command.get(field);
+    if (!value.isMissing() && value.type() != BsonTypes.BOOLEAN) {
+      throw wrongType(field, value, "bool");
+    }
+    return value.isMissing() ? otherwise : value.bool();
+  }
+
   /** The error for a value of a wrong type. */
   public TapdbException wrongType(String field, Value value, String expected) {
     return new TapdbException(

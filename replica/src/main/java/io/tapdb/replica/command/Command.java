@@ -2,6 +2,7 @@
 package io.tapdb.replica.command;
 
 import io.tapdb.document.TapdbException;
+import java.util.function.Consumer;
 
 /** One command of the database: found by name, run once for each request that names it. */
 public abstract class Command {
@@ -9,6 +10,16 @@ public abstract class Command {
 
   protected Command(CommandSpec spec) {
     this.spec = spec;
+  }
+
+  /** A command that is one of several methods of a class. */
+  public static Command of(CommandSpec spec, Consumer<Invocation> body) {
+    return new Command(spec) {
+      @Override
+      public void run(Invocation invocation) {
+        body.accept(invocation);
+      }
+    };
   }
 
   /** What the node has to know about the command to run it. */

@@ -26,10 +26,12 @@ public final class PipelinePrivileges {
           "$collStats",
           "$currentOp",
           "$indexStats",
+          "$listClusterCatalog",
           "$listLocalSessions",
           "$listSearchIndexes",
           "$listSessions",
-          "$planCacheStats");
+          "$planCacheStats",
+          "$querySettings");
 
   /** It brings back views without being able to read; it can grant itself any role anyway. */
   private static final QualifiedName RESTORE = new QualifiedName("restore", "admin");
@@ -118,6 +120,9 @@ public final class PipelinePrivileges {
       case "$indexStats" -> request.need(Action.INDEX_STATS, source);
       case "$planCacheStats" -> request.need(Action.PLAN_CACHE_READ, source);
       case "$listSearchIndexes" -> request.need(Action.LIST_SEARCH_INDEXES, source);
+      case "$listClusterCatalog" ->
+          request.need(Action.LIST_COLLECTIONS, Resource.database(source.database()));
+      case "$querySettings" -> request.need(Action.QUERY_SETTINGS, Resource.CLUSTER);
       case "$currentOp" -> {
         if (isSet(argument, "allUsers")) {
           request.need(Action.INPROG, Resource.CLUSTER);

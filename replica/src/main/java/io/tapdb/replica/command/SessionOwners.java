@@ -4,11 +4,13 @@ package io.tapdb.replica.command;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,13 +57,27 @@ public final class SessionOwners implements Predicate<SessionId> {
   public static SessionOwners asked(String stage, Doc options, Identity sender) {
     Arguments given = Arguments.part(stage, options, Set.of("allUsers", "users"));
     boolean all = given.flag("allUsers", false);
-    if (all && given.has("users")) {
+    List<Doc> users = given.isGiven("users") ? withoutNulls(given, "users") : List.of();
+    SessionOwners named = of(stage + ".users", users);
+    if (all && !users.isEmpty()) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE, stage + " takes either allUsers: true or users, not both");
+          ErrorCode.UNSUPPORTED_FORMAT, stage + " takes either allUsers: true or users, not both");
     }
-    return all
-        ? ALL
-        : given.has("users") ? of(stage + ".users", given.documents("users")) : of(sender);
+    return all ? ALL : users.isEmpty() ? of(sender) : named;
+  }
+
+  /** The documents of an array of users or sessions, in which null stands for nothing. */
+  public static List<Doc> withoutNulls(Arguments given, String field) {
+    List<Doc> documents = new ArrayList<>();
+    FieldCursor each = given.array(field).fields();
+    while (each.next()) {
+      if (each.value().isDocument()) {
+        documents.add(each.value().doc());
+      } else if (!each.value().isNullish()) {
+        throw given.wrongType(field + "." + each.name(), each.value(), "object");
+      }
+    }
+    return documents;
   }
 
   /** The digest in the ids of the sessions of a user; missing for nobody. */

@@ -71,6 +71,7 @@ public enum Action {
   PLAN_CACHE_INDEX_FILTER("planCacheIndexFilter"),
   PLAN_CACHE_READ("planCacheRead"),
   PLAN_CACHE_WRITE("planCacheWrite"),
+  QUERY_SETTINGS("querySettings"),
   REMOVE("remove"),
   RENAME_COLLECTION_SAME_DB("renameCollectionSameDB"),
   REPL_SET_CONFIGURE("replSetConfigure"),

@@ -39,6 +39,12 @@ public final class FeatureLevel {
   /** Resume tokens that begin with a type byte. None is stored, so they never raise the level. */
   public static final int TYPED_TOKENS = 5;
 
+  /** Query settings, which earlier versions would ignore. */
+  public static final int QUERY_SETTINGS = 5;
+
+  /** The block of users' writes, with its oplog entry and its row in the catalog. */
+  public static final int WRITE_BLOCK = 5;
+
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
 

@@ -8,6 +8,7 @@ import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.mirroredread.ReadMirror;
 import io.tapdb.replica.parameter.Compatibility;
 import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.parameter.StoredQuerySettings;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.slow.SlowOperations;
 
@@ -18,6 +19,7 @@ import io.tapdb.replica.slow.SlowOperations;
  * @param mirror mirrors some reads to other members
  * @param slow logs and profiles slow operations
  * @param compatibility the feature compatibility version
+ * @param querySettings steer or reject queries by their shape
  * @param audit keeps the audit log
  */
 public record RequestHooks(
@@ -25,6 +27,7 @@ public record RequestHooks(
     ReadMirror mirror,
     SlowOperations slow,
     Compatibility compatibility,
+    StoredQuerySettings querySettings,
     Audit audit) {
 
   /**
@@ -49,6 +52,7 @@ public record RequestHooks(
         new SlowOperations(
             data, parameters, ports.clock(), ports.workers(), ports.log(), ports.random()),
         compatibility,
+        new StoredQuerySettings(data),
         new Audit(ports, parameters));
   }
 }

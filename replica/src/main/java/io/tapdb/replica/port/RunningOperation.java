@@ -11,8 +11,10 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.SessionId;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
+import io.tapdb.replica.identity.Resource;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
@@ -98,6 +100,11 @@ public final class RunningOperation implements Operation {
 
   public void session(SessionId id) {
     session = id;
+  }
+
+  @Override
+  public boolean bypassesWriteBlock() {
+    return identity.allows(Action.BYPASS_WRITE_BLOCKING_MODE, Resource.CLUSTER);
   }
 
   @Override

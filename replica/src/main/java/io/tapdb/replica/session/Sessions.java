@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.SessionState;
@@ -128,7 +129,14 @@ public final class Sessions {
   }
 
   private static Doc row(SessionId id, Used used) {
-    DocWriter row = new DocWriter().put("_id", id.lsid()).putDate("lastUse", used.lastMillis);
+    Value uid = id.user().isMissing() ? Identity.NOBODY.uid() : id.user();
+    DocWriter row =
+        new DocWriter()
+            .open("_id")
+            .copyAllBut(id.lsid(), "uid")
+            .put("uid", uid)
+            .close()
+            .putDate("lastUse", used.lastMillis);
     Identity user = used.user;
     if (user.isLoggedIn()) {
       row.open("user").put("name", user.toString()).close();

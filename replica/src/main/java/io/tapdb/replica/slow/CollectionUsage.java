@@ -73,6 +73,8 @@ public final class CollectionUsage {
     reads.write("reads", histograms, into);
     writes.write("writes", histograms, into);
     commands.write("commands", histograms, into);
+    // empty in MongoDB too: the statements of a transaction count as reads and writes
+    new Histogram().write("transactions", histograms, into);
   }
 
   /** Writes a row of {@code top}, in microseconds. */

@@ -47,6 +47,8 @@ class CommandAccessTest {
           Action.REVOKE_ROLE,
           Action.APPEND_OPLOG_NOTE,
           Action.SET_CLUSTER_PARAMETER,
+          Action.QUERY_SETTINGS,
+          Action.SET_USER_WRITE_BLOCK_MODE,
           Action.REPL_SET_CONFIGURE,
           Action.SET_DEFAULT_RW_CONCERN,
           Action.SET_FEATURE_COMPATIBILITY_VERSION);

@@ -279,7 +279,7 @@ class IndexCommandsTest {
         .containsExactly("\"_id_\"1", "\"a\"4", "\"b\"0");
     assertThat(show(uses.getLast(), "key")).isEqualTo("{\"b\": 1}");
     assertThat(show(uses.getLast(), "host")).isEqualTo("\"testhost:27017\"");
-    node.fails(40415, "{aggregate: 'c', pipeline: [{$indexStats: {a: 1}}], cursor: {}}");
+    node.fails(28803, "{aggregate: 'c', pipeline: [{$indexStats: {a: 1}}], cursor: {}}");
     assertThat(
             node.drain(
                 "test", node.ok("{aggregate: 'x', pipeline: [{$indexStats: {}}], cursor: {}}")))

@@ -126,6 +126,6 @@ class NodeStagesTest {
                         .toString())
                 .get("code")
                 .int32())
-        .isEqualTo(9);
+        .isEqualTo(5447000);
   }
 }

@@ -53,7 +53,8 @@ public final class BuiltinRoles {
       actions(
           "appendOplogNote applicationMessage getClusterParameter getDefaultRWConcern listSessions"
               + " replSetConfigure replSetGetConfig replSetGetStatus replSetStateChange resync"
-              + " setClusterParameter setDefaultRWConcern setFeatureCompatibilityVersion");
+              + " setClusterParameter setDefaultRWConcern setFeatureCompatibilityVersion"
+              + " querySettings");
   private static final Set<Action> MANAGE_HOST =
       actions(
           "applicationMessage compact cpuProfiler dropConnections fsync invalidateUserCache"

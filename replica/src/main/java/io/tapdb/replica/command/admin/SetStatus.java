@@ -2,8 +2,10 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.WriteBlock;
 import io.tapdb.replica.command.Admission;
 import io.tapdb.replica.command.replset.SetFacts;
+import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.DataMetrics;
@@ -12,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The sections of {@code serverStatus} about the set and this member of it. */
-public record SetStatus(Membership member, SetFacts facts) {
+public record SetStatus(Membership member, SetFacts facts, NodeData data) {
   public void opcountersRepl(DocWriter into) {
     DataMetrics moved = member.replicationMetrics();
     into.put("insert", moved.insertsApplied.sum())
@@ -34,6 +36,11 @@ public record SetStatus(Membership member, SetFacts facts) {
         .put("entries", rollbacks.entries())
         .put("documentsSaved", rollbacks.documents())
         .close();
+    WriteBlock block = data.engine().databases().catalog().writeBlock();
+    into.put("userWriteBlockMode", block.isOn() ? 2 : 1)
+        .put(
+            "userWriteBlockReason",
+            block.isOn() ? SetUserWriteBlockModeCommand.REASONS.indexOf(block.reason()) : 0);
   }
 
   /** Counters with a common prefix are grouped under it. */

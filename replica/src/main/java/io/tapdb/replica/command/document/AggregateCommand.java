@@ -22,6 +22,7 @@ import io.tapdb.replica.command.PipelinePrivileges;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
+import io.tapdb.replica.command.report.NodeStages;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.OpenCursor;
 import java.util.Set;
@@ -43,7 +44,9 @@ public final class AggregateCommand extends Command {
               Action.REMOVE.onCollection(),
               Action.BYPASS_DOCUMENT_VALIDATION.onCollection(),
               Action.INPROG.onCluster(),
-              Action.LIST_SESSIONS.onCluster())
+              Action.LIST_SESSIONS.onCluster(),
+              Action.QUERY_SETTINGS.onCluster(),
+              Action.LIST_COLLECTIONS.onDatabase())
           .readsDocuments()
           .readsSnapshots()
           .transactional()
@@ -51,17 +54,7 @@ public final class AggregateCommand extends Command {
           .writeConcern(request -> true)
           .build();
 
-  private static final Set<String> NOT_IN_TRANSACTIONS =
-      Set.of(
-          "$changeStream",
-          "$collStats",
-          "$currentOp",
-          "$indexStats",
-          "$listLocalSessions",
-          "$listSessions",
-          "$merge",
-          "$out",
-          "$planCacheStats");
+  private static final Set<String> NOT_IN_TRANSACTIONS = Set.of("$changeStream", "$merge", "$out");
 
   static final Set<String> FIELDS =
       Set.of(
@@ -102,7 +95,10 @@ public final class AggregateCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     AggregateRequest asked =
         request(options, namespace(invocation.database(), arguments), arguments);
-    AggregateRequest request = asked.withAt(invocation.readAt(asked.options().at()));
+    AggregateRequest request =
+        asked
+            .withAt(invocation.readAt(asked.options().at()))
+            .withSettings(reads.settings().of(invocation.operation()));
     if (invocation.transaction() != null) {
       checkTransactional(request.pipeline());
     }

@@ -99,14 +99,14 @@ final class ChangeStreamStage {
     }
     checkConcern(invocation.command().get("readConcern"));
     ChangeStreamStage parsed =
-        new ChangeStreamStage(request, NodeStages.options(NAME, stage.get(NAME), FIELDS));
+        new ChangeStreamStage(request, options(NAME, stage.get(NAME), FIELDS));
     return parsed.stream(now);
   }
 
   /** The reader that a valid request names, or null. */
   static NamedReader reader(AggregateRequest request) {
     Value stage = request.pipeline().doc().get("0").doc().get(NAME);
-    Arguments options = NodeStages.options(NAME, stage, FIELDS);
+    Arguments options = options(NAME, stage, FIELDS);
     if (!options.has(READER)) {
       return null;
     }
@@ -228,7 +228,7 @@ final class ChangeStreamStage {
     if (!last.isDocument() || !last.doc().has(SPLIT)) {
       return false;
     }
-    NodeStages.options(SPLIT, last.doc().get(SPLIT), Set.of());
+    options(SPLIT, last.doc().get(SPLIT), Set.of());
     return true;
   }
 
@@ -250,5 +250,13 @@ final class ChangeStreamStage {
       rest.add(stage.value());
     }
     return rest.buildArray();
+  }
+
+  private static Arguments options(String stage, Value options, Set<String> allowed) {
+    if (!options.isDocument()) {
+      throw new TapdbException(
+          ErrorCode.FAILED_TO_PARSE, stage + " takes a document, not " + options);
+    }
+    return Arguments.part(stage, options.doc(), allowed);
   }
 }

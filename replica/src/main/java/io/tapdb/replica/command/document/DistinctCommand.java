@@ -14,7 +14,6 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
-import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
@@ -31,12 +30,12 @@ public final class DistinctCommand extends Command {
 
   static final Set<String> FIELDS = Set.of("key", "query", "hint", "collation");
 
-  private final NodeData data;
+  private final DocumentReads reads;
   private final QueryOptions options;
 
-  public DistinctCommand(NodeData data, QueryOptions options) {
+  public DistinctCommand(DocumentReads reads, QueryOptions options) {
     super(SPEC);
-    this.data = data;
+    this.reads = reads;
     this.options = options;
   }
 
@@ -49,8 +48,7 @@ public final class DistinctCommand extends Command {
     FindRequest request = asked.withAt(invocation.readAt(asked.options().at()));
     String key = arguments.requiredString("key");
     DocWriter reply =
-        new DocWriter()
-            .put("values", data.engine().reads().distinct(request, key, invocation.operation()));
+        new DocWriter().put("values", reads.distinct(request, key, invocation.operation()));
     if (request.options().at().isPinned()) {
       reply.putTimestamp("atClusterTime", request.options().at().timestamp());
     }

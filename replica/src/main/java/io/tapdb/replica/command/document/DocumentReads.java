@@ -2,7 +2,9 @@
 package io.tapdb.replica.command.document;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.ShortOperation;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
@@ -15,17 +17,41 @@ import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.parameter.StoredQuerySettings;
 import io.tapdb.replica.port.RunningOperation;
 
 /** Runs queries over collections, and over the oplog and the like, which are stored elsewhere. */
-public record DocumentReads(NodeData data, VirtualCollections virtual, CursorSignals signals) {
+public record DocumentReads(
+    NodeData data,
+    VirtualCollections virtual,
+    CursorSignals signals,
+    StoredQuerySettings settings) {
   QueryCursor find(FindRequest request, Invocation invocation) {
     if (!VirtualCollections.has(request.namespace())) {
-      return data.engine().reads().find(request, invocation.isMemoryOnly(), invocation.work());
+      return data.engine()
+          .reads()
+          .find(steered(request, invocation), invocation.isMemoryOnly(), invocation.work());
     }
     // there is no index, so it scans files
     ShortOperation.requireTime(invocation.work());
     return virtual.seenBy(invocation).find(request, invocation.operation());
+  }
+
+  /** The query with the settings for its shape. A point read has none, and stays on its thread. */
+  private FindRequest steered(FindRequest request, Invocation invocation) {
+    if (settings.areNone() || request.isById()) {
+      return request;
+    }
+    if (invocation.isMemoryOnly() && settings.areStale()) {
+      throw WouldBlock.INSTANCE;
+    }
+    return request.withSettings(settings.of(invocation.operation()));
+  }
+
+  Value distinct(FindRequest request, String path, RunningOperation operation) {
+    return data.engine()
+        .reads()
+        .distinct(request.withSettings(settings.of(operation)), path, operation);
   }
 
   long count(FindRequest request, Invocation invocation) {
@@ -43,17 +69,23 @@ public record DocumentReads(NodeData data, VirtualCollections virtual, CursorSig
   }
 
   Doc explain(AggregateRequest request, Verbosity verbosity, RunningOperation operation) {
-    return data.engine().reads().explain(request, verbosity, operation);
+    return data.engine()
+        .reads()
+        .explain(request.withSettings(settings.of(operation)), verbosity, operation);
   }
 
   Doc explain(
       FindRequest request, boolean counting, Verbosity verbosity, RunningOperation operation) {
-    return data.engine().reads().explain(request, counting, verbosity, operation);
+    return data.engine()
+        .reads()
+        .explain(request.withSettings(settings.of(operation)), counting, verbosity, operation);
   }
 
   Doc explainDistinct(
       FindRequest request, String path, Verbosity verbosity, RunningOperation operation) {
-    return data.engine().reads().explainDistinct(request, path, verbosity, operation);
+    return data.engine()
+        .reads()
+        .explainDistinct(request.withSettings(settings.of(operation)), path, verbosity, operation);
   }
 
   long wouldModify(UpdateStatement statement, RunningOperation operation) {

@@ -24,6 +24,7 @@ import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.WritePrivileges;
 import io.tapdb.replica.command.admin.BuildInfoCommand;
 import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.parameter.QueryShape;
 import io.tapdb.replica.port.ProcessFacts;
 import java.util.List;
 import java.util.Set;
@@ -98,6 +99,11 @@ public final class ExplainCommand extends Command {
     Verbosity verbosity = verbosity(own.string("verbosity", "allPlansExecution"));
     Doc account = explain(explained, verbosity, invocation);
     DocWriter reply = new DocWriter(account.length() + 512).copyAll(account);
+    if (QueryShape.existsFor(explained)) {
+      reply.put(
+          "queryShapeHash",
+          QueryShape.hash(invocation.database(), explained, invocation.operation()));
+    }
     reply.put("command", withDatabase(explained, invocation.database()));
     serverInfo(reply);
     invocation.reply(reply);

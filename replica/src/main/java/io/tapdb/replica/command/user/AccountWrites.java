@@ -45,12 +45,9 @@ final class AccountWrites {
 
   /** A command that changes users or roles. */
   static Command command(CommandSpec.Builder draft, Set<String> fields, Body body) {
-    return new Command(draft.writes().withoutTicket().onExternal().build()) {
-      @Override
-      public void run(Invocation invocation) {
-        body.run(invocation, Arguments.strict(invocation.command(), fields));
-      }
-    };
+    return Command.of(
+        draft.writes().withoutTicket().onExternal().build(),
+        invocation -> body.run(invocation, Arguments.strict(invocation.command(), fields)));
   }
 
   /** The user or role that the first field of a command names. */

@@ -118,7 +118,7 @@ class ViewDefinitionsTest {
         166 {explain: {delete: 'v', deletes: [{q: {}, limit: 0}]}}
         166 {aggregate: 'c', pipeline: [{$out: 'v'}], cursor: {}}
         166 {aggregate: 'nothing', pipeline: [{$merge: 'v'}], cursor: {}}
-        166 {aggregate: 'v', pipeline: [{$indexStats: {}}], cursor: {}}
+        40602 {aggregate: 'v', pipeline: [{$indexStats: {}}], cursor: {}}
         166 {aggregate: 'v', pipeline: [{$collStats: {count: {}}}], cursor: {}}
         166 {createIndexes: 'v', indexes: [{key: {n: 1}}]}
         166 {dropIndexes: 'v', index: '*'}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica;
+
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.WriteServices;
+import io.tapdb.replica.command.admin.GetClusterParameterCommand;
+import io.tapdb.replica.command.admin.GetDefaultRwConcernCommand;
+import io.tapdb.replica.command.admin.SetClusterParameterCommand;
+import io.tapdb.replica.command.admin.SetDefaultRwConcernCommand;
+import io.tapdb.replica.command.admin.SetFeatureCompatibilityVersionCommand;
+import io.tapdb.replica.command.admin.SetUserWriteBlockModeCommand;
+import io.tapdb.replica.command.admin.StoredSettings;
+import io.tapdb.replica.command.plan.PlanCacheCommands;
+import io.tapdb.replica.command.plan.QuerySettingsCommands;
+import io.tapdb.replica.command.replset.AppendOplogNoteCommand;
+import io.tapdb.replica.concern.ConcernDefaults;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.parameter.ClusterParameters;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the commands for what holds for the whole set, and for steering the planner. */
+final class SettingCommands {
+  private SettingCommands() {}
+
+  static List<Command> of(NodeContext node, WriteServices services) {
+    NodeData data = node.data();
+    StoredSettings settings = new StoredSettings(services);
+    ConcernDefaults defaults = node.concerns().defaults();
+    GetDefaultRwConcernCommand shown =
+        new GetDefaultRwConcernCommand(defaults, node.member(), node.clock());
+    List<Command> commands =
+        new ArrayList<>(
+            List.of(
+                new AppendOplogNoteCommand(data, node.member(), services.acknowledgement()),
+                shown,
+                new SetDefaultRwConcernCommand(
+                    settings, shown, defaults, data, node.clock(), node.log()),
+                new GetClusterParameterCommand(new ClusterParameters(data)),
+                new SetClusterParameterCommand(settings),
+                new SetFeatureCompatibilityVersionCommand(
+                    settings, node.requestHooks().compatibility()),
+                new SetUserWriteBlockModeCommand(data, node.levels(), services.acknowledgement())));
+    commands.addAll(new PlanCacheCommands(data, services.options()).all());
+    commands.addAll(
+        new QuerySettingsCommands(services, node.levels(), node.requestHooks().querySettings())
+            .all());
+    return commands;
+  }
+}

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.report;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.replica.command.Invocation;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Runs the stages that report on the node or on a collection. Each must be the first of its
+ * pipeline, and is replaced by {@code $documents} with its results before that is parsed. What is
+ * malformed is left to the parser.
+ */
+public final class NodeStages {
+  /** How many copies of the rows exist while a pipeline is put together. */
+  private static final int COPIES = 3;
+
+  private final Map<String, Function<ReportRequest, List<Doc>>> reports;
+
+  public NodeStages(NodeReports node, CollectionReports collection) {
+    this.reports =
+        Map.of(
+            "$collStats",
+            collection::collStats,
+            "$currentOp",
+            node::currentOp,
+            "$indexStats",
+            collection::indexStats,
+            "$listClusterCatalog",
+            node::catalog,
+            "$listLocalSessions",
+            node::localSessions,
+            "$listSessions",
+            node::allSessions,
+            "$planCacheStats",
+            collection::planCacheStats,
+            "$querySettings",
+            node::querySettings);
+  }
+
+  /**
+   * The request with the results of such stages in their places, also in the pipelines of joins.
+   */
+  public AggregateRequest replace(AggregateRequest request, Invocation invocation) {
+    if (!hasReport(request.pipeline())) {
+      return request;
+    }
+    Namespace source = request.namespace();
+    DocWriter pipeline = DocWriter.array();
+    new Replacement(invocation, pipeline).stages(source, request.pipeline());
+    return new AggregateRequest(
+        beginsWithReport(request.pipeline()) ? nowhere(source) : source,
+        pipeline.buildArray(),
+        request.hint(),
+        request.let(),
+        request.options());
+  }
+
+  private boolean beginsWithReport(Value pipeline) {
+    FieldCursor first = pipeline.doc().fields();
+    return first.next() && reports.containsKey(nameOf(first.value()));
+  }
+
+  private boolean hasReport(Value pipeline) {
+    if (!pipeline.isArray()) {
+      return false;
+    }
+    FieldCursor stage = pipeline.doc().fields();
+    while (stage.next()) {
+      if (hasReport(joined(stage.value()))) {
+        return true;
+      }
+    }
+    return beginsWithReport(pipeline);
+  }
+
+  /** The pipeline of a stage that joins a collection by its name, or none; otherwise missing. */
+  private static Value joined(Value stage) {
+    String name = nameOf(stage);
+    Value join =
+        name.equals("$lookup") || name.equals("$unionWith") ? stage.doc().get(name) : Value.MISSING;
+    if (!join.isDocument()) {
+      return Value.MISSING;
+    }
+    Value collection = join.doc().get(collectionField(name));
+    return (collection.isString() || collection.isMissing()) && !join.doc().has("db")
+        ? join.doc().get("pipeline")
+        : Value.MISSING;
+  }
+
+  private static String collectionField(String join) {
+    return join.equals("$lookup") ? "from" : "coll";
+  }
+
+  private static String nameOf(Value stage) {
+    return stage.isDocument() && stage.doc().size() == 1 ? stage.doc().firstName() : "";
+  }
+
+  private static Namespace nowhere(Namespace in) {
+    return new Namespace(in.database(), AggregateRequest.NO_COLLECTION);
+  }
+
+  /** Writes the pipeline of one request. */
+  private final class Replacement {
+    private final Invocation invocation;
+    private final DocWriter into;
+
+    Replacement(Invocation invocation, DocWriter into) {
+      this.invocation = invocation;
+      this.into = into;
+    }
+
+    void stages(Namespace source, Value pipeline) {
+      FieldCursor each = pipeline.doc().fields();
+      for (boolean first = true; each.next(); first = false) {
+        Value stage = each.value();
+        String name = nameOf(stage);
+        if (first && reports.containsKey(name)) {
+          report(new ReportRequest(name, stage.doc().get(name), source, invocation));
+        } else if (hasReport(joined(stage))) {
+          join(source, name, stage.doc().get(name).doc());
+        } else {
+          into.add(stage);
+        }
+      }
+    }
+
+    private void join(Namespace outer, String name, Doc join) {
+      String field = collectionField(name);
+      Value collection = join.get(field);
+      Value pipeline = join.get("pipeline");
+      into.addOpen()
+          .open(name)
+          .copyAllBut(join, field, "pipeline")
+          .put(field, beginsWithReport(pipeline) ? Value.MISSING : collection)
+          .openArray("pipeline");
+      stages(
+          collection.isMissing()
+              ? nowhere(outer)
+              : Namespace.of(outer.database(), collection.string()),
+          pipeline);
+      into.close().close().close();
+    }
+
+    private void report(ReportRequest request) {
+      if (invocation.transaction() != null) {
+        throw new TapdbException(
+            ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
+            request.stage() + " cannot run within a multi-document transaction.");
+      }
+      invocation.operation().checkForInterrupt();
+      List<Doc> rows = reports.get(request.stage()).apply(request);
+      long bytes = rows.stream().mapToLong(Doc::length).sum();
+      invocation.operation().memory().grow(COPIES * bytes, "the results of " + request.stage());
+      into.addOpen().open("$documents").putDocs("$literal", rows).close().close();
+    }
+  }
+}

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.parameter;
+
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.filter.Filters;
+import io.tapdb.engine.request.AggregateRequest;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * The shape of a {@code find}, {@code distinct} or {@code aggregate}: the request with a name for
+ * the type of each constant, and without what only says how the results are delivered.
+ *
+ * <p>Settings are stored under its hash, so it is a part of the data format. That is why it is made
+ * from the text of the request, whatever the parsers make of it. The request may be malformed.
+ */
+public final class QueryShape {
+  /** The fields that count, in their order, by command. */
+  private static final Map<String, List<String>> FIELDS =
+      Map.of(
+          "find",
+              List.of(
+                  "filter",
+                  "projection",
+                  "min",
+                  "max",
+                  "sort",
+                  "limit",
+                  "skip",
+                  "singleBatch",
+                  "allowDiskUse",
+                  "returnKey",
+                  "showRecordId",
+                  "tailable",
+                  "awaitData"),
+          "distinct", List.of("key", "query"),
+          "aggregate", List.of("pipeline", "allowDiskUse"));
+
+  /** How many times its size a growing writer may take. */
+  private static final int GROWTH = 3;
+
+  private final DocWriter shape = new DocWriter();
+  private final Operation operation;
+  private long charged;
+
+  private QueryShape(Operation operation) {
+    this.operation = operation;
+  }
+
+  public static boolean existsFor(Doc command) {
+    return !command.isEmpty() && FIELDS.containsKey(command.firstName());
+  }
+
+  /** The shape of a command for which one {@link #existsFor exists}; charged to the operation. */
+  public static Doc of(String database, Doc command, Operation operation) {
+    return new QueryShape(operation).command(database, command);
+  }
+
+  /** The hash of that shape, as users see it. */
+  public static String hash(String database, Doc command, Operation operation) {
+    Doc shape = of(database, command, operation);
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update(shape.bytes(), shape.offset(), shape.length());
+      return HexFormat.of().withUpperCase().formatHex(digest.digest());
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every JDK has SHA-256", impossible);
+    }
+  }
+
+  private Doc command(String database, Doc command) {
+    String name = command.firstName();
+    Value collection = command.get(name);
+    shape
+        .open("cmdNs")
+        .put("db", database)
+        .put("coll", collection.isString() ? collection.string() : AggregateRequest.NO_COLLECTION)
+        .close();
+    options(command, List.of("collation", "let"));
+    shape.put("command", name);
+    options(command, FIELDS.get(name));
+    return shape.build();
+  }
+
+  private void options(Doc command, List<String> names) {
+    for (String name : names) {
+      Value value = command.get(name);
+      if (!value.isNullish() && !(value.isDocument() && value.doc().isEmpty())) {
+        part(name, value);
+      }
+    }
+  }
+
+  /** A field of the command, a stage, or an option of a stage. */
+  private void part(String name, Value value) {
+    switch (name) {
+      case "filter", "query", "$match", "restrictSearchWithMatch" -> filter(name, value);
+      case "projection", "$project" -> each(name, value, this::projected);
+      case "sort", "sortBy", "$sort" -> each(name, value, this::sorted);
+      case "pipeline" -> pipeline(name, value);
+      case "$facet" -> each(name, value, this::pipeline);
+      case "collation", "into", "on", "partitionByFields", "$out", "$unset" ->
+          shape.put(name, value);
+      case "$densify",
+          "$fill",
+          "$geoNear",
+          "$graphLookup",
+          "$lookup",
+          "$merge",
+          "$setWindowFields",
+          "$unionWith",
+          "$unwind" ->
+          each(name, value, this::part);
+      default -> {
+        // names and switches are no constants
+        if (value.isString() || value.type() == BsonTypes.BOOLEAN) {
+          shape.put(name, value);
+        } else {
+          expression(name, value);
+        }
+      }
+    }
+  }
+
+  private void pipeline(String name, Value stages) {
+    each(name, stages, (index, stage) -> each(index, stage, this::part));
+  }
+
+  private void filter(String name, Value filter) {
+    each(name, filter, this::condition);
+  }
+
+  private void condition(String name, Value value) {
+    switch (name) {
+      case "$and", "$or", "$nor" -> each(name, value, this::filter);
+      case "$elemMatch" -> filter(name, value);
+      case "$expr" -> expression(name, value);
+      case "$type" -> shape.put(name, value);
+      case "$comment" -> {}
+      default -> {
+        if (name.startsWith("$") && !name.equals("$not")) {
+          shape.put(name, typeOf(value));
+        } else if (Filters.isOperators(value)) {
+          filter(name, value);
+        } else if (value.type() == BsonTypes.REGEX) {
+          shape.open(name).put("$regex", "?string").close();
+        } else {
+          shape.open(name).put("$eq", typeOf(value)).close();
+        }
+      }
+    }
+  }
+
+  private void projected(String name, Value value) {
+    if (name.startsWith("$")) {
+      expression(name, value);
+    } else if (value.isNumber()) {
+      shape.put(name, Numbers.toDouble(value) != 0);
+    } else if (value.isDocument() || value.type() == BsonTypes.BOOLEAN) {
+      each(name, value, this::projected);
+    } else {
+      expression(name, value);
+    }
+  }
+
+  private void sorted(String name, Value direction) {
+    shape.put(
+        name,
+        direction.isNumber() ? Value.of(Numbers.toDouble(direction) < 0 ? -1 : 1) : direction);
+  }
+
+  private void expression(String name, Value value) {
+    if (name.equals("$literal") || isConstant(value)) {
+      shape.put(name, typeOf(value));
+    } else {
+      each(name, value, this::expression);
+    }
+  }
+
+  private boolean isConstant(Value value) {
+    if (!value.isArray()) {
+      return !value.isDocument() && !(value.isString() && value.string().startsWith("$"));
+    }
+    FieldCursor element = value.doc().fields();
+    while (element.next()) {
+      operation.meter().step();
+      if (!isConstant(element.value())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Writes a document or an array with the shapes of its fields, and any other value as it is. */
+  private void each(String name, Value value, BiConsumer<String, Value> writer) {
+    if (value.isDocument()) {
+      shape.open(name);
+    } else if (value.isArray()) {
+      shape.openArray(name);
+    } else {
+      shape.put(name, value);
+      return;
+    }
+    FieldCursor field = value.doc().fields();
+    while (field.next()) {
+      operation.meter().step();
+      writer.accept(field.name(), field.value());
+      charge();
+    }
+    shape.close();
+  }
+
+  private void charge() {
+    long more = (long) GROWTH * shape.size() - charged;
+    if (more >= MemoryClaim.STEP_BYTES) {
+      operation.memory().grow(more, "the shape of a query");
+      charged += more;
+    }
+  }
+
+  /** All numbers have one type, and the length of an array does not count unless it is empty. */
+  private String typeOf(Value constant) {
+    if (!constant.isArray()) {
+      return plainType(constant);
+    }
+    String common = null;
+    FieldCursor element = constant.doc().fields();
+    while (element.next()) {
+      operation.meter().step();
+      String type = plainType(element.value());
+      common = common == null || common.equals(type) ? type : "";
+    }
+    return common == null ? "[]" : "?array<" + common + ">";
+  }
+
+  private static String plainType(Value constant) {
+    return constant.isNumber() ? "?number" : "?" + BsonTypes.name(constant.type());
+  }
+}
