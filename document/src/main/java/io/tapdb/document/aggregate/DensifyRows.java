@@ -49,6 +49,10 @@ final class DensifyRows extends TransformedRows {
   private Doc waiting;
 
   private Series current;
+
+  /** Its partition as that row spells it, which a collation lets differ from that of the series. */
+  private Doc currentPartition;
+
   private boolean completing;
   private boolean ended;
 
@@ -76,7 +80,7 @@ final class DensifyRows extends TransformedRows {
     while (completing && !open.isEmpty()) {
       Series series = open.firstEntry().getValue();
       if (isInRange(series.next)) {
-        return generate(series);
+        return generate(series, series.partition);
       }
       bytes -= open.pollFirstEntry().getKey().length() + OVERHEAD;
     }
@@ -103,11 +107,12 @@ final class DensifyRows extends TransformedRows {
     Value value = stage.field().valueIn(row);
     if (!value.isNullish()) {
       if (current == null) {
-        current = seriesOf(row, value);
+        currentPartition = stage.partitionOf(row, variables);
+        current = seriesOf(currentPartition, value);
       }
       int order = BsonOrder.compare(current.next, value);
       if (order < 0 && (range.upper() == null || isInRange(current.next))) {
-        return generate(current);
+        return generate(current, currentPartition);
       }
       if (order == 0) {
         current.next = range.after(current.next);
@@ -118,13 +123,13 @@ final class DensifyRows extends TransformedRows {
     return row;
   }
 
-  private Series seriesOf(Doc row, Value value) {
+  private Series seriesOf(Doc partition, Value value) {
     range.check(value);
     greatest = value.detached();
     if (least == null || !range.full()) {
       least = greatest;
     }
-    Doc partition = stage.partitionOf(row, variables);
+
     Series series = open.get(partition);
     return series == null
         ? start(partition, range.lower() == null ? least : range.lower())
@@ -145,7 +150,7 @@ final class DensifyRows extends TransformedRows {
     return series;
   }
 
-  private Doc generate(Series series) {
+  private Doc generate(Series series, Doc partition) {
     step();
     if (++generated > MAX_GENERATED) {
       throw new TapdbException(
@@ -160,7 +165,7 @@ final class DensifyRows extends TransformedRows {
           QueryErrorCode.DENSIFY_TOO_MANY,
           "$densify would never end, because its step does not change the value " + following);
     }
-    Doc row = FieldEdit.set(series.partition, stage.field(), series.next);
+    Doc row = FieldEdit.set(partition, stage.field(), series.next);
     series.next = following;
     return row;
   }

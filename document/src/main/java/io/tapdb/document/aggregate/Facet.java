@@ -40,17 +40,13 @@ final class Facet implements Stage {
     Facet facet = new Facet(specification);
     FieldCursor field = specification.doc().fields();
     while (field.next()) {
-      facet.add(field.name(), field.value(), context.deeper());
+      facet.add(field.name(), field.value(), context.deeper(QueryErrorCode.FACET_STAGE));
     }
     return facet;
   }
 
   private void add(String name, Value stages, PipelineContext context) {
-    if (QueryPaths.parse(name).size() > 1) {
-      throw new TapdbException(
-          QueryErrorCode.DOT_IN_PATH_PART,
-          "a name in $facet may not contain '.', as '" + name + "' does");
-    }
+    QueryPaths.checkField(name);
     if (!stages.isArray()) {
       throw new TapdbException(
           AnyErrorCode.of(40170),
@@ -61,9 +57,11 @@ final class Facet implements Stage {
     }
     FieldCursor stage = stages.doc().fields();
     while (stage.next()) {
-      boolean facet =
-          stage.value().isDocument() && "$facet".equals(stage.value().doc().firstName());
-      if (facet) {
+      if (!stage.value().isDocument()) {
+        throw new TapdbException(
+            AnyErrorCode.of(40171), "the stages of '" + name + "' in $facet must be objects");
+      }
+      if ("$facet".equals(stage.value().doc().firstName())) {
         throw new TapdbException(
             QueryErrorCode.FACET_STAGE, "$facet is not allowed to be used within a $facet stage");
       }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -39,7 +39,7 @@ record Group(Value specification, Expression id, GroupFields fields, Collation c
         id = OneFieldKey.parseKey(field.value(), context.expressions());
       } else {
         throw new TapdbException(
-            ErrorCode.FAILED_TO_PARSE, "a group's _id may only be specified once");
+            AnyErrorCode.of(15948), "a group's _id may only be specified once");
       }
     }
     if (id == null) {

@@ -76,6 +76,13 @@ final class GroupFields {
   }
 
   void add(String name, Value specification, ParseContext context) {
+    if (!specification.isDocument()
+        || specification.doc().isEmpty()
+        || !specification.doc().firstName().startsWith("$")) {
+      throw new TapdbException(
+          QueryErrorCode.GROUP_FIELD_NOT_OBJECT,
+          "The field '" + name + "' must be an accumulator object");
+    }
     if (name.indexOf('.') >= 0) {
       throw new TapdbException(
           QueryErrorCode.GROUP_FIELD_WITH_DOT, "The field name '" + name + "' cannot contain '.'");
@@ -89,11 +96,7 @@ final class GroupFields {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "duplicate field name '" + name + "' in a group");
     }
-    if (!specification.isDocument() || specification.doc().isEmpty()) {
-      throw new TapdbException(
-          QueryErrorCode.GROUP_FIELD_NOT_OBJECT,
-          "The field '" + name + "' must be an accumulator object");
-    }
+
     Doc accumulator = specification.doc();
     if (accumulator.size() != 1) {
       throw new TapdbException(

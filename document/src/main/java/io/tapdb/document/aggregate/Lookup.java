@@ -49,7 +49,7 @@ final class Lookup implements Stage {
   }
 
   static Stage parse(Value specification, PipelineContext context) {
-    PipelineContext inside = context.deeper();
+    PipelineContext inside = context.deeper(QueryErrorCode.LOOKUP_STAGE);
     return new Lookup(LookupArguments.parse(specification, inside), inside);
   }
 

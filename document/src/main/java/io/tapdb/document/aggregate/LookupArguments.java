@@ -60,12 +60,28 @@ final class LookupArguments {
         pipeline = value;
       }
       case "let" -> let(value, context);
-      case "from" -> from = text(name, value);
-      case "as" -> as = QueryPaths.parse(text(name, value));
-      case "localField" -> localField = QueryPaths.parse(text(name, value));
-      case "foreignField" -> foreignField = QueryPaths.parse(text(name, value));
+      case "from" -> from = collection(value);
+      case "as" -> as = path(name, value);
+      case "localField" -> localField = path(name, value);
+      case "foreignField" -> foreignField = path(name, value);
       default -> throw failed("unknown argument to $lookup: " + name);
     }
+  }
+
+  private static String collection(Value from) {
+    if (from.isDocument()) {
+      throw failed(
+          "$lookup reads only its own database, so 'from' must be a string such as '"
+              + OutputTarget.parse("from", from.doc()).collection()
+              + "'");
+    }
+    return text("from", from);
+  }
+
+  /** An empty path counts as none, and gives null. */
+  private static FieldPath path(String name, Value value) {
+    String path = text(name, value);
+    return path.isEmpty() ? null : QueryPaths.parse(path);
   }
 
   private static String text(String name, Value value) {

@@ -79,25 +79,13 @@ final class MergeParser {
     if (!value.isDocument()) {
       throw wrongForm(QueryErrorCode.MERGE_INTO_FORM, "into", "a string or an object", value);
     }
-    FieldCursor field = value.doc().fields();
-    while (field.next()) {
-      if (!field.nameIs("db") && !field.nameIs("coll")) {
-        throw new TapdbException(
-            ErrorCode.IDL_UNKNOWN_FIELD,
-            "BSON field 'into." + field.name() + "' is an unknown field.");
-      }
-      if (field.type() != BsonTypes.STRING) {
-        throw wrongType("into." + field.name(), field.value(), "string");
-      }
-    }
-    Value collection = value.doc().get("coll");
-    if (collection.isMissing() || collection.string().isEmpty()) {
+    OutputTarget target = OutputTarget.parse("into", value.doc());
+    if (target.collection().isEmpty()) {
       throw new TapdbException(
           QueryErrorCode.MERGE_INTO_WITHOUT_COLL,
           "$merge 'into' field must specify a 'coll' that is not empty, null or undefined");
     }
-    Value database = value.doc().get("db");
-    return new OutputTarget(database.isMissing() ? null : database.string(), collection.string());
+    return target;
   }
 
   private static List<FieldPath> on(Value value) {

@@ -2,14 +2,15 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import java.util.Set;
 
 /** {@code $out}: replaces the content of a collection by the rows. */
 public final class Out implements OutputStage {
@@ -33,42 +34,19 @@ public final class Out implements OutputStage {
           "$out only supports a string or object argument, but found "
               + BsonTypes.name(specification.type()));
     }
-    FieldCursor field = specification.doc().fields();
-    while (field.next()) {
-      switch (field.name()) {
-        case "db", "coll" -> {}
-        case "timeseries" ->
-            throw new TapdbException(
-                ErrorCode.INVALID_OPTIONS,
-                "the option 'timeseries' of $out is not supported, because there are no time"
-                    + " series collections");
-        default ->
-            throw new TapdbException(
-                ErrorCode.IDL_UNKNOWN_FIELD,
-                "BSON field '$out." + field.name() + "' is an unknown field.");
-      }
-    }
-    Doc fields = specification.doc();
-    return new Out(specification, new OutputTarget(text(fields, "db"), text(fields, "coll")));
-  }
-
-  private static String text(Doc specification, String field) {
-    Value value = specification.get(field);
-    if (value.isMissing()) {
+    Fields fields =
+        Fields.of(NAME, specification.doc()).only(Set.of("db", "coll", "timeseries")::contains);
+    OutputTarget target =
+        new OutputTarget(
+            fields.required("db", BsonTypes.STRING).string(),
+            fields.required("coll", BsonTypes.STRING).string());
+    if (fields.optional("timeseries", BsonTypes.DOCUMENT).isPresent()) {
       throw new TapdbException(
-          ErrorCode.IDL_FAILED_TO_PARSE,
-          "BSON field '$out." + field + "' is missing but a required field");
+          ErrorCode.INVALID_OPTIONS,
+          "the option 'timeseries' of $out is not supported, because there are no time series"
+              + " collections");
     }
-    if (!value.isString()) {
-      throw new TapdbException(
-          ErrorCode.TYPE_MISMATCH,
-          "BSON field '$out."
-              + field
-              + "' is the wrong type '"
-              + BsonTypes.name(value.type())
-              + "', expected type 'string'");
-    }
-    return value.string();
+    return new Out(specification, target);
   }
 
   @Override
@@ -78,6 +56,10 @@ public final class Out implements OutputStage {
 
   @Override
   public Namespace target(String database) {
+    if (target.collection().contains("$")) {
+      throw new TapdbException(
+          ErrorCode.ILLEGAL_OPERATION, "Can't $out to a name with '$': " + target.collection());
+    }
     return target.in(
         database, "Can't $out", QueryErrorCode.OUT_INTO_SYSTEM, QueryErrorCode.OUT_INTO_INTERNAL);
   }

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import java.util.Set;
 
 /**
@@ -13,6 +17,15 @@ import java.util.Set;
  */
 record OutputTarget(String database, String collection) {
   private static final Set<String> INTERNAL = Set.of("admin", "config", "local");
+
+  /** Parses {@code {db, coll}}. Without {@code coll}, the name of the collection is empty. */
+  static OutputTarget parse(String subject, Doc name) {
+    Fields fields = Fields.of(subject, name).only(Set.of("db", "coll")::contains);
+    String database = fields.optional("db", BsonTypes.STRING).map(Value::string).orElse("");
+    return new OutputTarget(
+        database.isEmpty() ? null : database,
+        fields.optional("coll", BsonTypes.STRING).map(Value::string).orElse(""));
+  }
 
   /**
    * The full name, checked.

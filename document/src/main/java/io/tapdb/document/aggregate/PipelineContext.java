@@ -2,6 +2,7 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.expression.ParseContext;
 import java.util.Map;
@@ -12,26 +13,36 @@ import java.util.Map;
  * @param expressions the context of its filters and expressions
  * @param engineStages parsers of stages that the engine implements, by name
  * @param depth the nesting depth of the pipeline
+ * @param misplaced the code that refuses a stage which cannot stand in this pipeline
  */
 public record PipelineContext(
-    ParseContext expressions, Map<String, StageParser> engineStages, int depth) {
+    ParseContext expressions,
+    Map<String, StageParser> engineStages,
+    int depth,
+    QueryErrorCode misplaced) {
   private static final int MAX_DEPTH = 20;
 
   public PipelineContext(ParseContext expressions, Map<String, StageParser> engineStages) {
-    this(expressions, Map.copyOf(engineStages), 0);
+    this(expressions, Map.copyOf(engineStages), 0, QueryErrorCode.STAGE_NOT_FIRST);
   }
 
-  /** The context of a nested pipeline. */
-  PipelineContext deeper() {
+  /** Whether a {@code $facet} is around the pipeline, at any depth. */
+  boolean isInFacet() {
+    return misplaced == QueryErrorCode.FACET_STAGE;
+  }
+
+  /** The context of the pipeline inside of a stage, given that stage's code for a misplaced one. */
+  PipelineContext deeper(QueryErrorCode ofStage) {
     if (depth >= MAX_DEPTH) {
       throw new TapdbException(
           ErrorCode.MAX_SUB_PIPELINE_DEPTH_EXCEEDED,
           "Maximum number of nested sub-pipelines exceeded. Limit is " + MAX_DEPTH);
     }
-    return new PipelineContext(expressions, engineStages, depth + 1);
+    return new PipelineContext(
+        expressions, engineStages, depth + 1, isInFacet() ? misplaced : ofStage);
   }
 
   PipelineContext with(ParseContext otherExpressions) {
-    return new PipelineContext(otherExpressions, engineStages, depth);
+    return new PipelineContext(otherExpressions, engineStages, depth, misplaced);
   }
 }

@@ -59,7 +59,7 @@ record ProjectionStage(String name, Value specification, Projection projection) 
             "$unset specification must be a string or an array with at least one field");
       }
     } else if (specification.isString()) {
-      paths.add(specification.string());
+      paths.add(path(specification));
     } else {
       throw new TapdbException(
           AnyErrorCode.of(31002), "$unset specification must be a string or an array");
@@ -73,6 +73,10 @@ record ProjectionStage(String name, Value specification, Projection projection) 
       throw new TapdbException(
           QueryErrorCode.UNSET_NOT_STRING,
           "$unset specification must be an array that contains only strings");
+    }
+    if (value.string().indexOf('\0') >= 0) {
+      throw new TapdbException(
+          AnyErrorCode.of(9527900), "a path in $unset must not have a null character");
     }
     return value.string();
   }

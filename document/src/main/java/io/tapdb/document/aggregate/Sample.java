@@ -32,19 +32,21 @@ record Sample(long size) implements Stage {
             AnyErrorCode.of(28748), "unrecognized option to $sample: " + option.name());
       }
       size = option.value();
+      if (!size.isNumber()) {
+        throw new TapdbException(
+            AnyErrorCode.of(28746), "size argument to $sample must be a number");
+      }
     }
     if (size == null) {
       throw new TapdbException(AnyErrorCode.of(28749), "$sample stage must specify a size");
     }
-    if (!size.isNumber()) {
-      throw new TapdbException(AnyErrorCode.of(28746), "size argument to $sample must be a number");
-    }
+
     // MongoDB takes NaN for 0, which empties the target of a later $out
     if (!(Numbers.toDouble(size) >= 0)) {
       throw new TapdbException(
           QueryErrorCode.SAMPLE_SIZE_NEGATIVE, "size argument to $sample must be 0 or more");
     }
-    return new Sample(Numbers.toLong(size));
+    return new Sample(Numbers.toOption(size));
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.List;
 /** {@code $unionWith}: the rows, followed by those of another collection. */
 record UnionWith(Value specification, String collection, Pipeline pipeline) implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
-    PipelineContext inside = context.deeper();
+    PipelineContext inside = context.deeper(QueryErrorCode.UNION_WITH_STAGE);
     if (specification.isString()) {
       return new UnionWith(specification, specification.string(), Pipeline.of(List.of()));
     }
@@ -32,11 +32,11 @@ record UnionWith(Value specification, String collection, Pipeline pipeline) impl
     while (option.next()) {
       switch (option.name()) {
         case "coll" -> {
-          if (!option.value().isString()) {
+          if (!option.value().isString() && !option.value().isNullish()) {
             throw new TapdbException(
                 ErrorCode.TYPE_MISMATCH, "'coll' of $unionWith must be a string");
           }
-          collection = option.value().string();
+          collection = option.value().isString() ? option.value().string() : null;
         }
         case "pipeline" ->
             pipeline =

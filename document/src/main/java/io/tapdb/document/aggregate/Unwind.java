@@ -49,9 +49,13 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
       }
     }
     if (path == null) {
-      throw new TapdbException(AnyErrorCode.of(28812), "no path specified to $unwind stage");
+      throw noPath();
     }
     return new Unwind(specification, path, indexPath, preserve);
+  }
+
+  private static TapdbException noPath() {
+    return new TapdbException(AnyErrorCode.of(28812), "no path specified to $unwind stage");
   }
 
   private static FieldPath path(Value value) {
@@ -61,6 +65,13 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
           "expected a string as the path for $unwind stage, got " + BsonTypes.name(value.type()));
     }
     String text = value.string();
+    if (text.isEmpty()) {
+      throw noPath();
+    }
+    if (text.indexOf('\0') >= 0) {
+      throw new TapdbException(
+          AnyErrorCode.of(16419), "the path of $unwind must not have a null character");
+    }
     if (!text.startsWith("$")) {
       throw new TapdbException(
           AnyErrorCode.of(28818),

@@ -94,7 +94,7 @@ class GroupTest {
             """
             1 | 15947
             {} | 15955
-            {_id: 1, _id: 2} | 9
+            {_id: 1, _id: 2} | 15948
             {_id: null, a: 1} | 40234
             {_id: null, a: {}} | 40234
             {_id: null, a: {$sum: 1, $avg: 1}} | 40238

@@ -194,8 +194,8 @@ class StagesTest {
             {$unset: 1} | 31002
             {$unset: []} | 31119
             {$unset: [1]} | 31120
-            {$unset: "a\\u0000b"} | 16411
-            {$unwind: "$a\\u0000b"} | 16411
+            {$unset: "a\\u0000b"} | 9527900
+            {$unwind: "$a\\u0000b"} | 16419
             {$count: "a\\u0000b"} | 40159
             {$sort: 1} | 15973
             {$sort: {}} | 15976
@@ -229,6 +229,16 @@ class StagesTest {
             {$sample: {size: -1}} | 28747
             {$facet: {}} | 40169
             {$facet: {a: 1}} | 40170
+            {$facet: {a: ["$match"]}} | 40171
+            {$facet: {"": []}} | 15998
+            {$lookup: {from: {db: 5, coll: "c"}, pipeline: [], as: "x"}} | 14
+            {$lookup: {from: "c", localField: "", foreignField: "k", as: "x"}} | 9
+            {$unionWith: {coll: null}} | 9
+            {$group: {_id: 1, total: {sum: "$a"}}} | 40234
+            {$bucket: {groupBy: "$a", boundaries: [1, 2], output: {_id: {$max: 1}}}} | 15948
+            {$unwind: ""} | 28812
+            {$out: {db: null, coll: "d"}} | 40414
+            {$merge: {into: {coll: null}}} | 5786801
             {$facet: {a: [{$facet: {b: []}}]}} | 40600
             {$facet: {"a.b": []}} | 16412
             {$bucket: 1} | 40201

@@ -7,7 +7,6 @@ import io.tapdb.document.aggregate.Merge.WhenMatched;
 import io.tapdb.document.aggregate.Merge.WhenNotMatched;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.collation.Collation;
-import io.tapdb.document.update.DocDiff;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.modify.InsertTarget;
@@ -112,7 +111,7 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
       if (after != found.document()) {
         Doc before = found.document();
         boolean replaces = merger.stage().whenMatched() == WhenMatched.REPLACE;
-        Doc diff = replaces ? null : DocDiff.between(before, after);
+        Doc diff = replaces ? null : row.update().diff(before, after);
         context.validate(collection, before, after);
         plan.update(collection, found.recordId(), before, after, diff);
         modified++;

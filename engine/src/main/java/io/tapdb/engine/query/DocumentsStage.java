@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -38,7 +39,7 @@ record DocumentsStage(Value text, Expression documents) implements SourceStage {
   public Rows open(StageContext context) {
     Value array = documents.evaluate(Doc.EMPTY, new Variables(context.operation()));
     if (!array.isArray()) {
-      throw notDocuments(array);
+      throw notDocuments(AnyErrorCode.of(5858203), array);
     }
     QueryMemory.Part memory = context.operation().queryMemory().part(NAME);
     memory.resize(array.length());
@@ -50,7 +51,7 @@ record DocumentsStage(Value text, Expression documents) implements SourceStage {
           return null;
         }
         if (!element.value().isDocument()) {
-          throw notDocuments(element.value());
+          throw notDocuments(QueryErrorCode.REPLACE_ROOT_RESULT, element.value());
         }
         return element.value().doc();
       }
@@ -62,9 +63,8 @@ record DocumentsStage(Value text, Expression documents) implements SourceStage {
     };
   }
 
-  private static TapdbException notDocuments(Value found) {
-    return new TapdbException(
-        ErrorCode.BAD_VALUE, NAME + " must be an array of documents, but there is " + found);
+  private static TapdbException notDocuments(AnyErrorCode code, Value found) {
+    return new TapdbException(code, NAME + " must be an array of documents, but there is " + found);
   }
 
   @Override

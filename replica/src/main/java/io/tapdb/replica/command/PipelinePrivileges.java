@@ -173,7 +173,7 @@ public final class PipelinePrivileges {
     Value other = only(name, "db");
     Value collection = only(name, "coll");
     return Resource.collection(
-        other.isString() ? other.string() : database,
+        other.isString() && !other.string().isEmpty() ? other.string() : database,
         collection.isString() ? collection.string() : "");
   }
 
