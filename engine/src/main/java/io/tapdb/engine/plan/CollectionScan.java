@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.filter.Filter;
@@ -15,9 +17,15 @@ import java.util.List;
  * Reads every document of a collection in natural order and returns those that match.
  *
  * @param filter null accepts everything
+ * @param tailing whether it follows a capped collection, and must not pass over a document silently
  */
-public record CollectionScan(CollectionEntry collection, Filter filter, boolean backward)
+public record CollectionScan(
+    CollectionEntry collection, Filter filter, boolean backward, boolean tailing)
     implements PlanNode {
+  public CollectionScan(CollectionEntry collection, Filter filter, boolean backward) {
+    this(collection, filter, backward, false);
+  }
+
   @Override
   public String stage() {
     return "COLLSCAN";
@@ -61,7 +69,11 @@ public record CollectionScan(CollectionEntry collection, Filter filter, boolean 
         if (!cursor.next()) {
           return false;
         }
-        last = Tables.recordId(cursor.key());
+        long next = Tables.recordId(cursor.key());
+        if (node.tailing) {
+          checkNotOvertaken(next);
+        }
+        last = next;
         stats.docsExamined++;
         Doc document = new Doc(cursor.value());
         if (node.filter == null || node.filter.matches(document)) {
@@ -70,6 +82,19 @@ public record CollectionScan(CollectionEntry collection, Filter filter, boolean 
           row.key = null;
           return true;
         }
+      }
+    }
+
+    /**
+     * The oldest documents go first, so a gap after one that is still there is a client's delete.
+     */
+    private void checkNotOvertaken(long next) {
+      if (last != 0 && next > last + 1 && reader.document(last) == null) {
+        throw new TapdbException(
+            ErrorCode.CAPPED_POSITION_LOST,
+            "the capped collection "
+                + node.collection.namespace()
+                + " has dropped documents that the tailable cursor had not read yet");
       }
     }
 

@@ -28,11 +28,11 @@ public record LimitRows(PlanNode input, long count) implements PlanNode {
 
       @Override
       protected boolean advance(Row row) {
-        if (left == 0) {
+        if (left == 0 || !input().next(row)) {
           return false;
         }
         left--;
-        return input().next(row);
+        return true;
       }
     };
   }

@@ -64,6 +64,21 @@ final class IndexChoice {
     return List.of(new IndexChoice(index.name(), index, fields));
   }
 
+  /** A way to use an index however much it reads; null if a wildcard index has none. */
+  static IndexChoice hinted(IndexEntry index, PlanningScope scope) {
+    List<IndexChoice> usual = of(index, scope);
+    if (!usual.isEmpty()) {
+      return usual.getFirst();
+    }
+    Collation collation = scope.spec().collation();
+    if (index.definition().keys() instanceof WildcardKeys keys) {
+      return new WildcardChoices(index, keys, scope.predicates(), collation).byPresence();
+    }
+    // as with arrays, a document may have many keys, which give neither its values nor an order
+    IndexEntry seen = index.seenAs(index.fields(), -1L);
+    return new IndexChoice(index.name(), seen, unbounded(seen, collation));
+  }
+
   private static boolean hasOneKeyPerValue(IndexEntry index) {
     IndexKind kind = index.definition().kind();
     return kind instanceof OrdinaryKind || kind instanceof HashedKind;
@@ -76,9 +91,14 @@ final class IndexChoice {
       throw new TapdbException(
           ErrorCode.KEY_BOUNDS_OF_OTHER_INDEX, "min and max need an ordinary or a hashed index");
     }
+    return new IndexChoice(
+        index.name(), index, unbounded(index, collation), new IndexBounds(index, keys, meter));
+  }
+
+  private static FieldBounds unbounded(IndexEntry index, Collation collation) {
     FieldBounds open = new FieldBounds(index, collation);
     index.fields().forEach(field -> open.addGiven(null));
-    return new IndexChoice(index.name(), index, open, new IndexBounds(index, keys, meter));
+    return open;
   }
 
   String name() {

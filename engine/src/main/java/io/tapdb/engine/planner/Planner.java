@@ -120,6 +120,10 @@ public final class Planner {
     if (options.keys().isBounded()) {
       return List.of(between(options.keys()));
     }
+    if (options.tailable()) {
+      // only in the natural order do new documents come after all that have been read
+      return List.of(byScan(hint.natural() < 0));
+    }
     Access byId = hint.index() == null ? paths.byId() : null;
     if (byId != null) {
       return List.of(byId);
@@ -157,7 +161,9 @@ public final class Planner {
     }
     Filter filter = conditions.isEmpty() ? null : Filters.and(conditions);
     return new Access(
-        NATURAL, new CollectionScan(collection, filter, backward), spec.sort() == null);
+        NATURAL,
+        new CollectionScan(collection, filter, backward, options.tailable()),
+        spec.sort() == null);
   }
 
   private static boolean isInternal(Namespace namespace) {
@@ -166,8 +172,8 @@ public final class Planner {
 
   /** A hint is followed even if a sparse or partial index lacks some of the matching documents. */
   private Access byHintedIndex() {
-    List<IndexChoice> choices = IndexChoice.of(hint.index(), paths.scope());
-    if (choices.isEmpty()) {
+    IndexChoice choice = IndexChoice.hinted(hint.index(), paths.scope());
+    if (choice == null) {
       throw new TapdbException(
           ErrorCode.NO_QUERY_EXECUTION_PLANS,
           "error processing query: the filter has no condition for the hinted "
@@ -175,7 +181,7 @@ public final class Planner {
               + " index "
               + hint.index().name());
     }
-    return new IndexAccess(choices.getFirst(), paths.scope()).access();
+    return new IndexAccess(choice, paths.scope()).access();
   }
 
   private Access between(KeyRequest keys) {

@@ -2,11 +2,14 @@
 package io.tapdb.engine.planner;
 
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
+import io.tapdb.document.filter.PathFilter;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.WildcardKeys;
@@ -44,6 +47,25 @@ record WildcardChoices(
       choices.add(anyValue("", null));
     }
     return choices;
+  }
+
+  /**
+   * Reads all keys of a path at which every matching document has a value; null if there is none.
+   */
+  IndexChoice byPresence() {
+    for (Filter condition : predicates.conditions()) {
+      if (condition instanceof PathFilter leaf && keys.covers(leaf.path()) && needsValue(leaf)) {
+        return atOrBelow(leaf.path());
+      }
+    }
+    return null;
+  }
+
+  private boolean needsValue(PathFilter leaf) {
+    FieldPath path = leaf.path();
+    // an empty array on the way meets any negation
+    boolean belowArray = WildcardKeys.mayHaveArray(index.multikey(), path, path.size() - 1);
+    return !leaf.matches(Doc.EMPTY) && !mayHavePosition(path) && !(leaf.isNegated() && belowArray);
   }
 
   private boolean isUsable(Predicates.Predicate predicate) {

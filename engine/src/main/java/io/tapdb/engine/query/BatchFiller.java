@@ -21,6 +21,9 @@ final class BatchFiller {
   /** Room for the end of a reply, so that a long document is not copied again, uncharged. */
   private static final int TAIL_BYTES = 4096;
 
+  /** A computed document may be longer than a stored one, but has to fit into a message. */
+  private static final int MAX_DOCUMENT_BYTES = 48_000_000 - TAIL_BYTES;
+
   private final Supplier<Doc> source;
   private Doc waiting;
 
@@ -67,6 +70,11 @@ final class BatchFiller {
 
   /** Spares the work of a long reply that would be dropped. */
   private static void requireRoom(QueryCursor.Batch batch, long size) {
+    if (size > MAX_DOCUMENT_BYTES) {
+      throw new TapdbException(
+          ErrorCode.BSON_OBJECT_TOO_LARGE,
+          "a result of " + size + " bytes is too large for a reply");
+    }
     if (size >= MemoryClaim.STEP_BYTES && !batch.room().has(size)) {
       batch.room().refused(size);
       throw new TapdbException(

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.aggregate.PushedDownFind;
+import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
@@ -54,7 +57,7 @@ public final class ParsedQuery {
     SortPattern sort = null;
     if (!request.sort().isEmpty()) {
       if ("$natural".equals(request.sort().firstName()) && request.sort().size() == 1) {
-        hint = hint.isMissing() ? Value.of(request.sort()) : hint;
+        hint = naturalHint(Value.of(request.sort()), hint);
       } else {
         sort = SortPattern.parse(request.sort(), context.collation());
       }
@@ -74,6 +77,15 @@ public final class ParsedQuery {
     ParsedQuery query = new ParsedQuery(request, filter, sort, projection, spec);
     query.parsedBytes = context.cost().bytes();
     return query;
+  }
+
+  /** A sort in the natural order is a hint, which another must not contradict. */
+  private static Value naturalHint(Value sort, Value hint) {
+    if (!hint.isMissing() && !BsonOrder.equal(sort, hint)) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE, "the hint " + hint + " cannot give the order " + sort);
+    }
+    return sort;
   }
 
   /** The query for the part of a pipeline that runs on the collection. */

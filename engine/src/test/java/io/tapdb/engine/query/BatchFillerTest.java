@@ -36,6 +36,11 @@ class BatchFillerTest {
   }
 
   @Test
+  void aDocumentThatNoMessageCanCarryIsRefused() {
+    failsWith(10334, "read", () -> endless(48_000_000).fill(array, CRAMPED, Operation.UNSTOPPABLE));
+  }
+
+  @Test
   void theOnlyBatchOfACursorIsRefusedRatherThanCut() {
     failsWith(402, "read", () -> endless(20_000).fill(array, ONLY, Operation.UNSTOPPABLE));
   }

@@ -53,7 +53,7 @@ public final class Arguments {
 
   /** Required arrays for which null is a wrong type; for others it is a missing field. */
   private static final Set<String> NEVER_NULL =
-      Set.of("documents", "updates", "deletes", "ops", "nsInfo", "pipeline");
+      Set.of("documents", "updates", "deletes", "ops", "pipeline");
 
   private final String name;
   private final Doc command;

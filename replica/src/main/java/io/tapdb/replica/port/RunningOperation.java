@@ -25,6 +25,7 @@ public final class RunningOperation implements Operation {
   private final int requestBytes;
   private volatile String database = "";
   private volatile Doc command = Doc.EMPTY;
+  private Doc originating = Doc.EMPTY;
   private final NodeClock clock;
   private final long startNanos;
   private volatile long deadlineNanos = Long.MAX_VALUE;
@@ -149,6 +150,15 @@ public final class RunningOperation implements Operation {
   /** The command; empty until it has been parsed. */
   public Doc command() {
     return command;
+  }
+
+  /** The command that opened the cursor which this operation continues; empty if there is none. */
+  public Doc originating() {
+    return originating;
+  }
+
+  public void originating(Doc request) {
+    originating = request;
   }
 
   public int requestBytes() {

@@ -17,6 +17,7 @@ import io.tapdb.replica.port.RunningOperation;
  */
 public final class OperationRecord {
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final int MAX_INHERITED_BYTES = 4096;
 
   private final RunningOperation operation;
   private final Doc reply;
@@ -63,7 +64,7 @@ public final class OperationRecord {
     if (!operation.connection().appName().isEmpty()) {
       into.put("appName", operation.connection().appName());
     }
-    TruncatedCommand.write("command", operation.command(), into);
+    command(into);
     counts(into);
     concerns(into);
     flow(into);
@@ -76,7 +77,7 @@ public final class OperationRecord {
   Doc document(long nowMillis) {
     DocWriter into = new DocWriter(1024);
     into.put("op", kind(operation.command().firstName())).put("ns", namespace(operation));
-    TruncatedCommand.write("command", operation.command(), into);
+    command(into);
     counts(into);
     concerns(into);
     flow(into);
@@ -100,6 +101,22 @@ public final class OperationRecord {
       identity.name().write(into.addOpen(), "user").close();
     }
     return into.close();
+  }
+
+  /** A {@code getMore} is shown with the request for its cursor, and inherits the comment. */
+  private void command(DocWriter into) {
+    Doc command = operation.command();
+    Doc first = operation.originating();
+    Value comment = first.get("comment");
+    boolean inherits =
+        !comment.isMissing() && !command.has("comment") && comment.length() <= MAX_INHERITED_BYTES;
+    TruncatedCommand.write(
+        "command",
+        inherits ? new DocWriter().copyAll(command).put("comment", comment).build() : command,
+        into);
+    if (!first.isEmpty()) {
+      TruncatedCommand.write("originatingCommand", first, into);
+    }
   }
 
   private void counts(DocWriter into) {

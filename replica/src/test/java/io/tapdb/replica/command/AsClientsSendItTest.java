@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests as drivers, old dumps and applications send them, with the answers of MongoDB 8.0. */
@@ -36,6 +38,9 @@ class AsClientsSendItTest {
         "{update: 'c', updates: [{q: {}, u: {$set: {a: 1}}, arrayFilters: UNSET, c: UNSET}]}",
         "{findAndModify: 'c', remove: true, arrayFilters: UNSET, sort: UNSET}",
         "{aggregate: 'c', cursor: {}, pipeline: [{$merge: {into: 'd', let: UNSET}}]}",
+        "{aggregate: 'c', cursor: {}, pipeline: [{$merge: {into: {db: UNSET, coll: 'd'}}}]}",
+        "{aggregate: 'c', cursor: {}, pipeline: [{$out: {db: 'x', coll: 'd', timeseries: UNSET}}]}",
+        "{killCursors: 'c', cursors: [UNSET]}",
         "{create: 'd', size: UNSET, validator: UNSET, viewOn: UNSET, timeseries: UNSET}",
         "{collMod: 'c', validator: UNSET, index: UNSET}",
         "{collStats: 'c', scale: UNSET}"
@@ -51,6 +56,9 @@ class AsClientsSendItTest {
       strings = {
         "{aggregate: 'c', cursor: {}, pipeline: [], hint: {}, writeConcern: {w: 'majority'}}",
         "{aggregate: 'c', cursor: {}, pipeline: [{$sort: {_id: 1.9}}, {$sample: {size: 3.7}}]}",
+        "{aggregate: 'c', cursor: {}, pipeline: [{$sample: {size: {$numberDecimal: '2.6'}}}]}",
+        "{aggregate: 'c', cursor: {}, pipeline: [{$lookup: {from: 'c', localField: '',"
+            + " pipeline: [], as: 'all'}}]}",
         "{find: 'c', collation: {locale: 'simple', caseLevel: true}}",
         "{find: 'c', sort: {'shelf.$id': 1}, projection: {'shelf.$ref': 1}}"
       })
@@ -69,6 +77,47 @@ class AsClientsSendItTest {
     assertThat(node.find("{find: 'c', limit: {$numberDecimal: '1.5'}}")).hasSize(2);
     assertThat(node.find("{find: 'c', limit: {$numberDecimal: '2.5'}}")).hasSize(2);
     assertThat(node.find("{find: 'c', limit: 1.9}")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {distinct: 'c', key: 'k\\u0000'} | 31032
+          {getMore: null, collection: 'c'} | 40414
+          {find: 'c', sort: {$natural: -1}, hint: '_id_'} | 2
+          {find: 'c', sort: {$natural: -1}, hint: {$natural: 1}} | 2
+          {aggregate: 1, cursor: {}, pipeline: [{$documents: 7}]} | 5858203
+          {aggregate: 1, cursor: {}, pipeline: [{$documents: [7]}]} | 40228
+          {aggregate: 'c', cursor: {}, pipeline: [{$out: '$k'}]} | 20
+          """)
+  void aMalformedReadHasItsCode(String command, int code) {
+    node.fails(code, command);
+  }
+
+  @Test
+  void aHintOfAnyKindOfIndexFindsEachOfItsDocumentsOnce() {
+    node.ok("{insert: 'c', documents: [{_id: 4, p: [1, 2], t: 'green tea', o: {x: 1, y: 2}}]}");
+    for (String key : List.of("{p: '2d'}", "{k: 1, p: '2dsphere'}", "{t: 'text'}")) {
+      node.ok("{createIndexes: 'c', indexes: [{key: " + key + ", name: 'i'}]}");
+      assertThat(node.find("{find: 'c', hint: 'i', projection: {p: 1, _id: 0}, sort: {k: 1}}"))
+          .hasToString("[{\"p\": [1, 2]}]");
+      assertThat(show(node.ok("{count: 'c', hint: 'i'}"), "n")).isEqualTo("1");
+      assertThat(node.find("{find: 'c', hint: 'i', filter: {k: 30}}")).isEmpty();
+      node.ok("{dropIndexes: 'c', index: 'i'}");
+    }
+  }
+
+  @Test
+  void aHintedWildcardIndexAnswersWhatNoMissingFieldMeets() {
+    node.ok("{insert: 'c', documents: [{o: {}}, {o: {x: 1, y: 2}}, {o: null}, {l: []}]}");
+    node.ok("{createIndexes: 'c', indexes: [{key: {'$**': 1}, name: 'i'}]}");
+    assertThat(node.find("{find: 'c', hint: 'i', filter: {o: {}}}")).hasSize(1);
+    assertThat(node.find("{find: 'c', hint: 'i', filter: {o: {$ne: null}}}")).hasSize(2);
+    assertThat(node.find("{find: 'c', hint: 'i', filter: {o: {$type: 'object'}}}")).hasSize(2);
+    node.fails(291, "{find: 'c', hint: 'i', filter: {'l.x': {$ne: null}}}");
   }
 
   @Test

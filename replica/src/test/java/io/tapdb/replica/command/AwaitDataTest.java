@@ -10,6 +10,8 @@ import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tailable cursors that wait for data learn of them at once, without looking again and again. */
 class AwaitDataTest {
@@ -104,6 +106,48 @@ class AwaitDataTest {
     node.threads().settle();
     assertThat(insert.isDone()).isTrue();
     assertThat(show(waits.reply(), "cursor.nextBatch.0.o")).isEqualTo("{\"_id\": 1}");
+  }
+
+  private long tail(String options) {
+    return node.ok("{find: 'c', tailable: true, " + options + "}")
+        .get("cursor")
+        .doc()
+        .get("id")
+        .int64();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"filter: {_id: {$gt: 0}}", "filter: {_id: 2}", "hint: '_id_'", "limit: 2"})
+  void neitherAnIndexNorALimitHidesNewDocuments(String options) {
+    node.ok("{insert: 'c', documents: [{_id: 5}]}");
+    Pending waits = more("test", "c", tail("awaitData: true, " + options));
+    node.ok("{insert: 'c', documents: [{_id: 2}]}");
+    assertEnds(waits, "[{\"_id\": 2}]");
+  }
+
+  @Test
+  void aCursorFailsOnlyIfItHasMissedDocuments() {
+    node.ok("{drop: 'c'}");
+    assertThat(tail("awaitData: true")).isZero();
+    node.ok("{create: 'c', capped: true, size: 100000, max: 1}");
+    node.ok("{insert: 'c', documents: [{_id: 1}]}");
+    long id = cursor("test", "c");
+    node.ok("{insert: 'c', documents: [{_id: 2}]}");
+    assertEnds(more("test", "c", id), "[{\"_id\": 2}]");
+    node.ok("{insert: 'c', documents: [{_id: 3}, {_id: 4}]}");
+    assertThat(show(more("test", "c", id).reply(), "code")).isEqualTo("136");
+  }
+
+  @Test
+  void theProfileOfALaterBatchNamesItsQuery() {
+    long id = tail("comment: 'feed'");
+    node.ok("{insert: 'c', documents: [{_id: 1}]}");
+    node.ok("{profile: 2}");
+    more("test", "c", id);
+    Doc entry = node.find("{find: 'system.profile', filter: {op: 'getmore'}}").getFirst();
+    assertThat(show(entry, "command.comment")).isEqualTo("\"feed\"");
+    assertThat(show(entry, "originatingCommand.find")).isEqualTo("\"c\"");
   }
 
   @Test

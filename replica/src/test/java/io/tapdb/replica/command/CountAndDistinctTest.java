@@ -87,8 +87,8 @@ class CountAndDistinctTest {
   void whatCountCannotDoIsRefused() {
     assertThat(node.fails(14, "{count: 'c', query: 5}"))
         .isEqualTo("BSON field 'count.query' is the wrong type 'int', expected type 'object'");
-    assertThat(node.fails(14, "{count: 'c', limit: 'x'}"))
-        .isEqualTo("BSON field 'count.limit' is the wrong type 'string', expected type 'long'");
+    assertThat(node.fails(2, "{count: 'c', limit: 'x'}"))
+        .isEqualTo("the 'limit' of count must be a number");
     node.fails(2, "{count: 'c', query: {$foo: 1}}");
     node.fails(2, "{count: 'c', collation: {locale: 'xx'}}");
     node.fails(9, "{count: 'c', hint: 5}");
@@ -171,7 +171,7 @@ class CountAndDistinctTest {
     assertThat(node.fails(14, "{distinct: 'c', key: 'a', query: 'x'}"))
         .isEqualTo(
             "BSON field 'distinct.query' is the wrong type 'string', expected type 'object'");
-    node.fails(2, "{distinct: 'c', key: ''}");
+    node.fails(40352, "{distinct: 'c', key: ''}");
     node.fails(2, "{distinct: 'c', key: 'a', collation: {locale: 'xx'}}");
     node.fill("c", 1, 1, "");
     node.fails(2, "{distinct: 'c', key: 'a', hint: 'z'}");

@@ -314,8 +314,8 @@ class CursorCommandsTest {
   @Test
   void aTailableCursorHasMoreThanOneBatchAndNoOtherOrder() {
     node.ok("{create: 't', capped: true, size: 4096}");
-    node.fails(9, "{find: 't', tailable: true, sort: {n: 1}}");
-    assertThat(node.fails(9, "{find: 't', tailable: true, singleBatch: true}"))
+    node.fails(2, "{find: 't', tailable: true, sort: {n: 1}}");
+    assertThat(node.fails(2, "{find: 't', tailable: true, singleBatch: true}"))
         .isEqualTo("Cannot use tailable option with the 'singleBatch' option");
     node.ok("{find: 't', tailable: true, sort: {$natural: 1}}");
   }

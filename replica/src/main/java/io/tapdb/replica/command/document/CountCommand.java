@@ -50,6 +50,9 @@ public final class CountCommand extends Command {
   /** Parses the query. A negative limit means its absolute value. */
   static FindRequest request(QueryOptions options, Namespace namespace, Arguments arguments) {
 
+    if (arguments.isGiven("limit") && !arguments.value("limit").isNumber()) {
+      throw new TapdbException(ErrorCode.BAD_VALUE, "the 'limit' of count must be a number");
+    }
     long limit = arguments.number("limit", 0);
     if (limit == Long.MIN_VALUE) {
       throw new TapdbException(

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.document;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -58,9 +59,14 @@ public final class DistinctCommand extends Command {
   /** Parses the query. */
   static FindRequest request(QueryOptions options, Namespace namespace, Arguments arguments) {
     String key = arguments.requiredString("key");
-    if (key.isEmpty() || key.indexOf('\0') >= 0) {
+    if (key.isEmpty()) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE, "the 'key' of distinct must be a field name that is not empty");
+          QueryErrorCode.EMPTY_PATH,
+          "the 'key' of distinct must be a field name that is not empty");
+    }
+    if (key.indexOf('\0') >= 0) {
+      throw new TapdbException(
+          AnyErrorCode.of(31032), "the 'key' of distinct must not have a null character");
     }
 
     return FindRequest.of(

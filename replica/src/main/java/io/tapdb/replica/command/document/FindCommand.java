@@ -123,7 +123,7 @@ public final class FindCommand extends Command {
     }
     if (tailable && arguments.flag("singleBatch", false)) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE, "Cannot use tailable option with the 'singleBatch' option");
+          ErrorCode.BAD_VALUE, "Cannot use tailable option with the 'singleBatch' option");
     }
     Doc sort = arguments.document("sort", Doc.EMPTY);
     if (tailable) {
@@ -156,8 +156,7 @@ public final class FindCommand extends Command {
     while (field.next()) {
       if (!field.nameIs("$natural")) {
         throw new TapdbException(
-            ErrorCode.FAILED_TO_PARSE,
-            "cannot use tailable option with a sort other than {$natural: 1}");
+            ErrorCode.BAD_VALUE, "cannot use tailable option with a sort other than {$natural: 1}");
       }
     }
     if (reads.isView(namespace)) {
@@ -165,8 +164,7 @@ public final class FindCommand extends Command {
           ErrorCode.INVALID_PIPELINE_OPERATOR,
           "tailable cursors are not supported on the view " + namespace);
     }
-    boolean capped = reads.isCapped(namespace);
-    if (!capped) {
+    if (!reads.isCapped(namespace) && Targets.exists(reads.data(), namespace)) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
           "error processing query: tailable cursor requested on non capped collection "

@@ -79,7 +79,7 @@ public final class GetMoreCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    Value id = arguments.first();
+    Value id = arguments.required(name());
     if (id.type() != BsonTypes.INT64 && id.type() != BsonTypes.INT32) {
       throw arguments.wrongType("getMore", id, "long");
     }
@@ -93,6 +93,7 @@ public final class GetMoreCommand extends Command {
             .checkOut(id.type() == BsonTypes.INT64 ? id.int64() : id.int32(), namespace);
     replies.counters().getmore.increment();
     checkSession(invocation, open);
+    invocation.operation().originating(open.keeping().request());
     if (open.cursor().resumeToken() != null) {
       invocation.showsCommittedOnly();
     }

@@ -65,6 +65,9 @@ public final class KillCursorsCommand extends Command {
     List<Long> ids = new ArrayList<>();
     FieldCursor each = arguments.array("cursors").fields();
     while (each.next()) {
+      if (each.value().isNullish()) {
+        continue;
+      }
       if (each.type() != BsonTypes.INT64 && each.type() != BsonTypes.INT32) {
         throw arguments.wrongType("cursors." + each.name(), each.value(), "long");
       }
