@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * outside must have passed {@link BsonCheck}. Equality is identity; compare with {@link BsonOrder}
  * or {@link #sameBytes}.
  */
-public sealed class Doc permits AnnotatedDoc, PatchedDoc {
+public sealed class Doc permits AnnotatedDoc, OptionsDoc, PatchedDoc {
   /** The empty document. */
   public static final Doc EMPTY = new Doc(new byte[] {5, 0, 0, 0, 0});
 
@@ -122,6 +122,11 @@ public sealed class Doc permits AnnotatedDoc, PatchedDoc {
    */
   public Doc patched(Doc patch) {
     return new PatchedDoc(this, patch);
+  }
+
+  /** This document, prepared for many questions about fields that it does not have. */
+  public Doc asOptions() {
+    return new OptionsDoc(this);
   }
 
   /** A document with the wanted fields, for a reader that ignores all others; usually this one. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.testkit.Seeds;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DocTest {
@@ -23,6 +25,25 @@ class DocTest {
     assertThat(doc.get("").int32()).isEqualTo(4);
     assertThat(doc.get("b").isMissing()).isTrue();
     assertThat(doc.get("Ã©").isMissing()).isTrue();
+  }
+
+  @Test
+  void optionsHaveTheFieldsOfTheirDocument() {
+    Seeds.forEach(
+        500,
+        random -> {
+          RandomBson bson = new RandomBson(random);
+          List<String> names = Stream.generate(bson::text).limit(8).toList();
+          DocWriter writer = new DocWriter();
+          names.subList(0, random.nextInt(5)).forEach(name -> writer.put(name, random.nextInt()));
+          Doc plain = writer.build();
+          Doc options = plain.asOptions();
+          assertThat(options.firstName()).isEqualTo(plain.firstName());
+          for (String name : names) {
+            assertThat(options.has(name)).isEqualTo(plain.has(name));
+            assertThat(options.get(name)).hasToString(plain.get(name).toString());
+          }
+        });
   }
 
   @Test

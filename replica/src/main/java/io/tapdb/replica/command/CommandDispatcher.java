@@ -84,7 +84,7 @@ public final class CommandDispatcher implements Dispatcher {
 
   private void begin(Invocation invocation, String database, byte[] bytes) {
     TapdbException malformed = malformed(bytes);
-    Doc command = malformed == null ? new Doc(bytes) : Doc.EMPTY;
+    Doc command = malformed == null ? new Doc(bytes).asOptions() : Doc.EMPTY;
     invocation.operation().read(database == null ? named(command) : database, command);
     try {
       if (malformed != null) {
