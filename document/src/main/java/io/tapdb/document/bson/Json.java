@@ -2,6 +2,7 @@
 package io.tapdb.document.bson;
 
 import java.io.StringWriter;
+import java.io.Writer;
 import java.util.Arrays;
 import org.bson.BSONException;
 import org.bson.BsonBinary;
@@ -35,6 +36,31 @@ public final class Json {
 
   public static String write(Doc document) {
     StringWriter text = new StringWriter(document.length() * 2);
+    pipe(document, text);
+    return text.toString();
+  }
+
+  /** The value alone, without a field name. */
+  public static String write(Value value) {
+    return beginning(value, Integer.MAX_VALUE);
+  }
+
+  /** The first characters of a value's JSON. The rest is not converted. */
+  public static String beginning(Value value, int maxChars) {
+    if (value.isMissing()) {
+      return "missing";
+    }
+    int name = "{\"v\": ".length();
+    BoundedText text = new BoundedText((long) name + maxChars);
+    try {
+      pipe(new DocWriter(value.length() + 16).put("v", value).build(), text);
+      return text.kept.substring(name, text.kept.length() - 1);
+    } catch (BoundedText.Full full) {
+      return text.kept.substring(name);
+    }
+  }
+
+  private static void pipe(Doc document, Writer text) {
     java.nio.ByteBuffer bytes =
         java.nio.ByteBuffer.wrap(document.bytes(), document.offset(), document.length()).slice();
     bytes.order(java.nio.ByteOrder.LITTLE_ENDIAN);
@@ -42,16 +68,6 @@ public final class Json {
         new TolerantReader(new ByteBufferBsonInput(new ByteBufNIO(bytes)))) {
       new JsonWriter(text, RELAXED).pipe(reader);
     }
-    return text.toString();
-  }
-
-  /** The value alone, without a field name. */
-  public static String write(Value value) {
-    if (value.isMissing()) {
-      return "missing";
-    }
-    String document = write(new DocWriter(value.length() + 16).put("v", value).build());
-    return document.substring("{\"v\": ".length(), document.length() - 1);
   }
 
   /**
@@ -99,6 +115,33 @@ public final class Json {
       }
     }
     return new Doc(buffer.toByteArray());
+  }
+
+  /** Ends the writing at a length; the library's own limit only drops the rest, one by one. */
+  private static final class BoundedText extends Writer {
+    private final StringBuilder kept = new StringBuilder();
+    private final long maxChars;
+
+    private static final class Full extends RuntimeException {}
+
+    BoundedText(long maxChars) {
+      this.maxChars = maxChars;
+    }
+
+    @Override
+    public void write(char[] chars, int from, int length) {
+      int fitting = (int) Math.min(length, maxChars - kept.length());
+      kept.append(chars, from, fitting);
+      if (fitting < length) {
+        throw new Full();
+      }
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
   }
 
   /** Also reads old binary data that lack their second length, which a node stores as they are. */

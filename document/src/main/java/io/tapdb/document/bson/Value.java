@@ -13,6 +13,9 @@ import org.bson.types.ObjectId;
  * on that. Equality is identity; compare values with {@link BsonOrder}.
  */
 public final class Value {
+  /** The whole text can be six times as long as the value, and is in no account of memory. */
+  private static final int MAX_TEXT_CHARS = 1 << 18;
+
   private static final byte[] NO_BYTES = {};
 
   /** The value of a missing field. */
@@ -247,9 +250,9 @@ public final class Value {
         : new Value(type, Arrays.copyOfRange(bytes, offset, offset + length), 0, length);
   }
 
-  /** The value as relaxed Extended JSON, for messages. */
+  /** The value as relaxed Extended JSON, for messages; only the beginning of a very long one. */
   @Override
   public String toString() {
-    return Json.write(this);
+    return Json.beginning(this, MAX_TEXT_CHARS);
   }
 }

@@ -21,6 +21,21 @@ class JsonTest {
   }
 
   @Test
+  void aBeginningIsAPrefixOfTheWholeText() {
+    Doc document = Json.parse("{a: [1, 'two', {b: null}]}");
+    String whole = Json.write(document);
+    for (int chars = 0; chars <= whole.length() + 2; chars++) {
+      assertThat(Json.beginning(Value.of(document), chars))
+          .isEqualTo(whole.substring(0, Math.min(chars, whole.length())));
+    }
+  }
+
+  @Test
+  void aMessageGetsOnlyTheBeginningOfAHugeValue() {
+    assertThat(Value.of("\1".repeat(1 << 20)).toString()).hasSize(1 << 18);
+  }
+
+  @Test
   void oldBinaryDataAreWrittenWithOrWithoutTheirSecondLength() {
     String json = "{\"$binary\": {\"base64\": \"Bw==\", \"subType\": \"02\"}}";
     assertThat(Json.write(Value.binary(2, new byte[] {1, 0, 0, 0, 7}))).isEqualTo(json);

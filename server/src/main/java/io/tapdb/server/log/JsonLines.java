@@ -7,6 +7,7 @@ import ch.qos.logback.core.encoder.EncoderBase;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.replica.port.NodeLog;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -52,10 +53,8 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
 
   private static void attributes(DocWriter line, Doc attributes) {
     if (attributes.length() > MAX_ATTRIBUTE_BYTES) {
-      String text = Json.write(attributes);
-      line.open("attr")
-          .put("text", text.substring(0, Math.min(text.length(), MAX_ATTRIBUTE_BYTES)))
-          .close();
+      String text = Json.beginning(Value.of(attributes), MAX_ATTRIBUTE_BYTES);
+      line.open("attr").put("text", text).close();
       line.put("truncated", true).put("size", attributes.length());
     } else if (!attributes.isEmpty()) {
       line.put("attr", attributes);
