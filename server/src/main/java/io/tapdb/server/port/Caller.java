@@ -42,9 +42,10 @@ public final class Caller {
   private volatile boolean member;
   private volatile Connection user;
 
-  private Caller(Channel channel, Admission admission, ConnectionAccount account) {
+  private Caller(
+      Channel channel, Admission admission, ConnectionAccount account, BusySockets busy) {
     this.memory = new ConnectionMemory(channel, account);
-    this.turns = new Turns(channel, account::nanos);
+    this.turns = new Turns(busy);
     this.channel = channel;
     this.admission = admission;
     this.remote = PortListener.address(channel.remoteAddress());
@@ -52,8 +53,9 @@ public final class Caller {
     this.limited = admission.requiresLogin();
   }
 
-  static void attach(Channel channel, Admission admission, ConnectionAccount account) {
-    channel.attr(KEY).set(new Caller(channel, admission, account));
+  static void attach(
+      Channel channel, Admission admission, ConnectionAccount account, BusySockets busy) {
+    channel.attr(KEY).set(new Caller(channel, admission, account, busy));
   }
 
   /** A caller at a socket that no port has accepted, to which no limits apply. */
@@ -63,7 +65,8 @@ public final class Caller {
 
   /** A caller at a socket that no port has accepted, to which only limits of memory apply. */
   public static Caller chargedTo(ConnectionAccount account, Channel channel) {
-    return new Caller(channel, new Admission(1, 0), account);
+    BusySockets alone = new BusySockets(channel.eventLoop(), account::nanos);
+    return new Caller(channel, new Admission(1, 0), account, alone);
   }
 
   /** The caller at a socket that the port has accepted. */

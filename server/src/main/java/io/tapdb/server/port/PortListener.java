@@ -5,6 +5,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,6 +45,7 @@ public final class PortListener implements AutoCloseable {
   private final Settings settings;
   private final EventLoopGroup acceptor;
   private final EventLoopGroup loops;
+  private final Map<EventLoop, BusySockets> busy = new ConcurrentHashMap<>();
   private final AtomicInteger open = new AtomicInteger();
   private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
   private final AtomicLong accepted = new AtomicLong();
@@ -109,6 +112,10 @@ public final class PortListener implements AutoCloseable {
             NioIoHandler.newFactory());
   }
 
+  private BusySockets busyOn(EventLoop loop) {
+    return busy.computeIfAbsent(loop, each -> new BusySockets(each, System::nanoTime));
+  }
+
   /** The loops that serve connections. */
   public EventLoopGroup loops() {
     return loops;
@@ -161,7 +168,7 @@ public final class PortListener implements AutoCloseable {
                   @Override
                   protected void initChannel(Channel connection) {
                     if (count(connection)) {
-                      Caller.attach(connection, admission, account);
+                      Caller.attach(connection, admission, account, busyOn(connection.eventLoop()));
                       router.route(connection);
                     } else {
                       var unused = connection.close();
