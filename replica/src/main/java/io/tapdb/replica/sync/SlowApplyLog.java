@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.sync;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.EntryTimer;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.replica.parameter.Parameters;
@@ -45,8 +47,16 @@ public record SlowApplyLog(
     }
   }
 
+  /** The entry is a part of the line's message, where the log itself hides nothing. */
+  private Doc withoutSecrets(Doc entry) {
+    // users' keys are in admin, and so are transactions, which may change them
+    Value namespace = entry.get("ns");
+    boolean ofAdmin = namespace.isString() && namespace.string().startsWith("admin.");
+    return ofAdmin || parameters.redactClientLogData.get() ? entry.without("o", "o2") : entry;
+  }
+
   private void report(ParsedLogEntry entry, long millis) {
-    String text = Json.write(entry.entry());
+    String text = Json.beginning(Value.of(withoutSecrets(entry.entry())), SHOWN_CHARACTERS + 1);
     String shown =
         text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "…" : text;
     log.info(

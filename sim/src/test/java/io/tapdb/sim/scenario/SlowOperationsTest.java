@@ -44,6 +44,21 @@ final class SlowOperationsTest {
   }
 
   @Test
+  void theirLinesHaveNoKeysOfUsersAndNoRedactedValues() {
+    try (TestSet set = TestSet.of(2).initiate()) {
+      secondary(set).ok("{profile: 0, slowms: 0}");
+      set.primary().ok("{createUser: 'u', pwd: 'p', roles: [], writeConcern: {w: 2}}");
+      secondary(set).ok("admin", "{setParameter: 1, redactClientLogData: true}");
+      set.primary().ok("{insert: 'a', documents: [{_id: 'private'}], writeConcern: {w: 2}}");
+      insert(set, 0, 1);
+      assertThat(lines(secondary(set), 51801).stream().map(NodeLog.Event::message))
+          .anyMatch(line -> line.contains("admin.system.users"))
+          .anyMatch(line -> line.contains("test.a"))
+          .noneMatch(line -> line.contains("storedKey") || line.contains("private"));
+    }
+  }
+
+  @Test
   void theLevelOfTheLogChangesNothingOfThat() {
     try (TestSet set = TestSet.of(2).initiate()) {
       TestMember secondary = secondary(set);
