@@ -70,6 +70,7 @@ import io.tapdb.replica.command.document.DeleteCommand;
 import io.tapdb.replica.command.document.DistinctCommand;
 import io.tapdb.replica.command.document.DocumentReads;
 import io.tapdb.replica.command.document.ExplainCommand;
+import io.tapdb.replica.command.document.ExplainReplies;
 import io.tapdb.replica.command.document.FileMd5Command;
 import io.tapdb.replica.command.document.FindAndModifyCommand;
 import io.tapdb.replica.command.document.FindCommand;
@@ -208,6 +209,7 @@ public final class Commands {
     CommandTable table = new CommandTable(commands);
     table.add(new MirroredReadCommand(node.requestHooks().mirror(), node.clock(), table));
     table.add(new ListCommandsCommand(table));
+    table.add(new ExplainCommand(all.reads, all.options, all.explanations(), table));
     ServerStatusCommand status =
         new ServerStatusCommand(
             StatusSections.of(
@@ -223,6 +225,10 @@ public final class Commands {
     table.add(status);
     table.add(new GetDiagnosticDataCommand(status, all.setStatus, all.collStats, node.clock()));
     return table;
+  }
+
+  private ExplainReplies explanations() {
+    return new ExplainReplies(node.process(), options);
   }
 
   private WriteServices writeServices() {
@@ -241,6 +247,7 @@ public final class Commands {
             reads,
             options,
             replies,
+            explanations(),
             stages(),
             new WritingAggregation(writeServices(), node.requestHooks().flow()),
             new ChangeStreamOpening(node, links.feeds(), replies)),
@@ -248,7 +255,6 @@ public final class Commands {
         new DistinctCommand(reads, options),
         new DataSizeCommand(data, options, node.clock()),
         new FileMd5Command(data, options),
-        new ExplainCommand(reads, options, node.process()),
         new GetMoreCommand(
             data,
             node.failPoints(),

@@ -2,7 +2,6 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
@@ -16,26 +15,10 @@ import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseCost;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** A parsed pipeline. Immutable and reusable. */
 public final class Pipeline {
   private static final int MAX_STAGES = 1000;
-
-  private static final Set<String> SEARCH_STAGES =
-      Set.of("$listSearchIndexes", "$search", "$searchMeta", "$vectorSearch");
-
-  /** Stages that the node replaces by their results before a pipeline is parsed. */
-  private static final Set<String> NODE_STAGES =
-      Set.of(
-          "$collStats",
-          "$currentOp",
-          "$indexStats",
-          "$listClusterCatalog",
-          "$listLocalSessions",
-          "$listSessions",
-          "$planCacheStats",
-          "$querySettings");
 
   private final List<Stage> stages;
 
@@ -106,19 +89,8 @@ public final class Pipeline {
     if (parser == null) {
       parser = context.engineStages().get(name);
     }
-    if (parser == null && SEARCH_STAGES.contains(name)) {
-      throw searchNotEnabled();
-    }
-    if (parser == null && NODE_STAGES.contains(name)) {
-      throw new TapdbException(
-          QueryErrorCode.STAGE_NOT_FIRST,
-          name
-              + " is only valid as the first stage of a pipeline, not in a view, and cannot be explained");
-    }
     if (parser == null) {
-      throw new TapdbException(
-          QueryErrorCode.UNRECOGNIZED_STAGE,
-          "Unrecognized pipeline stage name: '" + name + "'" + LeftOut.because(name));
+      throw UnparsedStages.refusal(name, context);
     }
     return parser.parse(specification.get(name), context);
   }

@@ -231,6 +231,9 @@ class StagesTest {
             {$facet: {a: 1}} | 40170
             {$facet: {a: ["$match"]}} | 40171
             {$facet: {"": []}} | 15998
+            {$facet: {a: [{$unionWith: {coll: "c", pipeline: [{$indexStats: {}}]}}]}} | 40600
+            {$lookup: {from: "c", pipeline: [{$changeStream: {}}], as: "x"}} | 51047
+            {$changeStreamSplitLargeEvent: {}} | 20
             {$lookup: {from: {db: 5, coll: "c"}, pipeline: [], as: "x"}} | 14
             {$lookup: {from: "c", localField: "", foreignField: "k", as: "x"}} | 9
             {$unionWith: {coll: null}} | 9

@@ -15,6 +15,9 @@ import java.util.List;
 
 /** Describes an index and its bounds for {@code explain}, in the form that tools parse. */
 final class IndexText {
+  /** The text of a long {@code $in} would be many times the size of its query. */
+  private static final int MAX_BOUNDS_BYTES = 256 << 10;
+
   private IndexText() {}
 
   static void describe(IndexEntry index, IndexBounds bounds, boolean backward, DocWriter into) {
@@ -61,7 +64,12 @@ final class IndexText {
       boolean collated = !index.collation().isSimple() && field.form() == IndexField.Form.VALUE;
       boolean down = field.descending() != backward;
       shown.openArray(field.path().text());
+      int end = shown.size() + MAX_BOUNDS_BYTES;
       for (Interval each : down ? list.reversed() : list) {
+        if (shown.size() > end) {
+          shown.add("(truncated)");
+          break;
+        }
         shown.add(
             down
                 ? text(each.highInclusive(), each.high(), each.low(), each.lowInclusive(), collated)

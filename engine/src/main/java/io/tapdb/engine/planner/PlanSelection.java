@@ -53,7 +53,9 @@ public final class PlanSelection {
   public QueryPlan toRun(Reader reader) {
     PlanCache.Entry known = known();
     if (known == null) {
-      return QueryPlan.of(tryAll(reader).getFirst().candidate());
+      PlanTrial.Outcome best = trial.run(reader).getFirst();
+      remember(best.candidate(), best.examined());
+      return QueryPlan.of(best.candidate());
     }
     Candidate cached =
         candidates.stream()
@@ -65,10 +67,10 @@ public final class PlanSelection {
         new CachedPlan(cached, budget, trial.enough(cached), this), List.of(), List.of(), true);
   }
 
-  /** The winner of a new trial, with its rivals and what each did. */
+  /** The winner of a new trial, with its rivals and what each did; it is not cached. */
   public QueryPlan toExplain(Reader reader) {
     PlanCache.Entry known = known();
-    List<PlanTrial.Outcome> outcomes = tryAll(reader);
+    List<PlanTrial.Outcome> outcomes = trial.run(reader);
     Candidate winner = outcomes.getFirst().candidate();
     return new QueryPlan(
         winner.root(),
@@ -85,12 +87,6 @@ public final class PlanSelection {
 
   private List<String> names() {
     return candidates.stream().map(Candidate::name).toList();
-  }
-
-  private List<PlanTrial.Outcome> tryAll(Reader reader) {
-    List<PlanTrial.Outcome> outcomes = trial.run(reader);
-    remember(outcomes.getFirst().candidate(), outcomes.getFirst().examined());
-    return outcomes;
   }
 
   /**

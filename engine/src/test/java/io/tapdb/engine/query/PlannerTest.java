@@ -171,6 +171,7 @@ class PlannerTest {
     engine.createIndex("{key: {c: 1}}");
     engine.createIndex("{key: {a: 1}}");
     assertThat(engine.plan(query("{a: 3, c: 'c1'}"))).isEqualTo("FETCH < IXSCAN a_1");
+    engine.find("{a: 3, c: 'c1'}");
     Doc again = engine.explain(query("{a: 9, c: 'c2'}")).get("queryPlanner").doc();
     assertThat(again.get("winningPlan").doc().get("isCached").bool()).isTrue();
     assertThat(again.get("rejectedPlans").doc().size()).isEqualTo(1);

@@ -16,8 +16,13 @@ import io.tapdb.replica.port.Limits;
 public record QueryOptions(Limits limits, Parameters parameters, ReadConcern concern) {
   /** The options of a query that sees the newest data. */
   public FindRequest.Options newest(boolean allowDiskUse, boolean tailable) {
-    long memory = Math.min(limits.sortBytes(), parameters.sortMemoryBytes.get());
-    return new FindRequest.Options(allowDiskUse, tailable, !parameters.notablescan.get(), memory);
+    return new FindRequest.Options(
+        allowDiskUse, tailable, !parameters.notablescan.get(), sortBytes());
+  }
+
+  /** The memory of one sort. */
+  public long sortBytes() {
+    return Math.min(limits.sortBytes(), parameters.sortMemoryBytes.get());
   }
 
   /** The options of a query that has the read concern and the collation of its request. */

@@ -59,6 +59,7 @@ class AsClientsSendItTest {
         "{aggregate: 'c', cursor: {}, pipeline: [{$sample: {size: {$numberDecimal: '2.6'}}}]}",
         "{aggregate: 'c', cursor: {}, pipeline: [{$lookup: {from: 'c', localField: '',"
             + " pipeline: [], as: 'all'}}]}",
+        "{aggregate: 'c', pipeline: [], explain: false}",
         "{find: 'c', collation: {locale: 'simple', caseLevel: true}}",
         "{find: 'c', sort: {'shelf.$id': 1}, projection: {'shelf.$ref': 1}}"
       })
@@ -87,6 +88,9 @@ class AsClientsSendItTest {
           """
           {distinct: 'c', key: 'k\\u0000'} | 31032
           {getMore: null, collection: 'c'} | 40414
+          {aggregate: 'c', cursor: null, pipeline: []} | 14
+          {aggregate: 'c', cursor: {}, pipeline: [], writeConcern: {w: -3}} | 9
+          {aggregate: 'c', cursor: {}, pipeline: [{$skip: 1}, {$changeStream: {}}]} | 40602
           {find: 'c', sort: {$natural: -1}, hint: '_id_'} | 2
           {find: 'c', sort: {$natural: -1}, hint: {$natural: 1}} | 2
           {aggregate: 1, cursor: {}, pipeline: [{$documents: 7}]} | 5858203

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,34 @@ class ExplainTest {
     assertThat(show(account, "serverInfo.host")).isEqualTo("\"testhost\"");
     assertThat(show(account, "serverInfo.port")).isEqualTo("27017");
     assertThat(show(account, "ok")).isEqualTo("1.0");
+  }
+
+  @Test
+  void theOptionOfAggregateHasTheSameSections() {
+    Doc account = node.ok("{aggregate: 'c', pipeline: [], explain: true}");
+    assertThat(List.of("queryPlanner", "command", "serverInfo", "serverParameters"))
+        .allMatch(account::has);
+  }
+
+  @Test
+  void aHugeFilterIsCutAndThePlanIsKept() {
+    String values =
+        IntStream.range(0, 700)
+            .mapToObj(i -> "'" + i + "x".repeat(10_000) + "'")
+            .toList()
+            .toString();
+    Doc account =
+        explain("{find: 'c', filter: {a: 1, b: {$in: " + values + "}}}", "executionStats");
+    assertThat(account.length()).isLessThan(16 << 20);
+    assertThat(show(account, "queryPlanner.winningPlan.inputStage.indexName")).isEqualTo("\"a_1\"");
+    assertThat(show(account, "executionStats.totalKeysExamined")).isEqualTo("1");
+  }
+
+  @Test
+  void leavesThePlanCacheAlone() {
+    explain("{find: 'c', filter: {a: 1, _id: {$gt: 0}}}", "executionStats");
+    assertThat(node.find("{aggregate: 'c', pipeline: [{$planCacheStats: {}}], cursor: {}}"))
+        .isEmpty();
   }
 
   @Test
@@ -120,8 +150,9 @@ class ExplainTest {
 
   @Test
   void refusesWhatCannotBeExplained() {
-    assertThat(node.fails(59, "{explain: {ping: 1}}")).contains("ping");
-    node.fails(9, "{explain: {}}");
+    assertThat(node.fails(20, "{explain: {ping: 1}}")).contains("ping");
+    node.fails(59, "{explain: {}}");
+    node.fails(59, "{explain: {pong: 1}}");
     node.fails(14, "{explain: 1}");
     assertThat(node.fails(2, "{explain: {find: 'c'}, verbosity: 'loud'}")).contains("loud");
     node.fails(40415, "{explain: {find: 'c', foo: 1}}");

@@ -5,7 +5,6 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -70,6 +69,7 @@ public final class AggregateCommand extends Command {
   private final DocumentReads reads;
   private final QueryOptions options;
   private final CursorReplies replies;
+  private final ExplainReplies explanations;
   private final NodeStages nodeStages;
   private final WritingAggregation writing;
   private final ChangeStreamOpening streams;
@@ -78,6 +78,7 @@ public final class AggregateCommand extends Command {
       DocumentReads reads,
       QueryOptions options,
       CursorReplies replies,
+      ExplainReplies explanations,
       NodeStages nodeStages,
       WritingAggregation writing,
       ChangeStreamOpening streams) {
@@ -88,6 +89,7 @@ public final class AggregateCommand extends Command {
     this.reads = reads;
     this.options = options;
     this.replies = replies;
+    this.explanations = explanations;
   }
 
   @Override
@@ -103,25 +105,24 @@ public final class AggregateCommand extends Command {
       checkTransactional(request.pipeline());
     }
     if (arguments.flag("explain", false)) {
+      if (arguments.has("writeConcern") && !WritingAggregation.isAsked(invocation.command())) {
+        throw new TapdbException(
+            ErrorCode.FAILED_TO_PARSE, "an explained aggregation takes no writeConcern");
+      }
       VirtualCollections.refuse(request.namespace(), "explain");
       Doc plan = reads.explain(request, Verbosity.QUERY_PLANNER, invocation.operation());
-      invocation.reply(new DocWriter(plan.length() + 32).copyAll(plan));
+      explanations.send(invocation, invocation.command(), plan);
       return;
     }
-    if (!arguments.has("cursor")) {
-      throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
-          "The 'cursor' option is required, except for aggregate with the explain argument");
-    }
-    Arguments cursor =
-        Arguments.part(
-            "aggregate.cursor", arguments.requiredDocument("cursor"), Set.of("batchSize"));
+    long batchSize = batchSize(arguments);
     if (WritingAggregation.isAsked(invocation.command())) {
-      cursor.count("batchSize", 0);
+
       writing.run(invocation, nodeStages.replace(request, invocation));
       return;
     }
-    long batchSize = cursor.count("batchSize", CursorReplies.FIRST_BATCH);
+    if (arguments.has("writeConcern")) {
+      writing.checkConcern(invocation);
+    }
     if (ChangeStreamStage.begins(request)) {
       streams.open(invocation, request, (int) Math.min(batchSize, Integer.MAX_VALUE));
       return;
@@ -136,6 +137,21 @@ public final class AggregateCommand extends Command {
             false,
             new OpenCursor.Keeping(false, Signal.NONE, invocation.command()),
             request.options().at()));
+  }
+
+  private static long batchSize(Arguments arguments) {
+    Value cursor = arguments.value("cursor");
+    if (cursor.isMissing() && !arguments.has("explain")) {
+      throw new TapdbException(
+          ErrorCode.FAILED_TO_PARSE,
+          "The 'cursor' option is required, except for aggregate with the explain argument");
+    }
+    if (!cursor.isMissing() && !cursor.isDocument()) {
+      throw arguments.wrongType("cursor", cursor, "object");
+    }
+    return Arguments.part(
+            "aggregate.cursor", arguments.document("cursor", Doc.EMPTY), Set.of("batchSize"))
+        .count("batchSize", CursorReplies.FIRST_BATCH);
   }
 
   /** Refuses stages that write, or that read something else than the state of a transaction. */
@@ -163,6 +179,9 @@ public final class AggregateCommand extends Command {
             "Invalid command format: the 'aggregate' field must specify a collection name or 1");
       }
       return new Namespace(database, AggregateRequest.NO_COLLECTION);
+    }
+    if (!name.isString()) {
+      throw arguments.wrongType("aggregate", name, "string");
     }
     return Targets.collection(database, arguments);
   }

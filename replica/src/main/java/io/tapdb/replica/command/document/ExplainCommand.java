@@ -5,7 +5,6 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.FindAndModifyRequest;
 import io.tapdb.engine.request.FindRequest;
@@ -15,6 +14,7 @@ import io.tapdb.replica.command.AccessCheck;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.GenericFields;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.PipelinePrivileges;
@@ -22,39 +22,38 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.WritePrivileges;
-import io.tapdb.replica.command.admin.BuildInfoCommand;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.parameter.QueryShape;
-import io.tapdb.replica.port.ProcessFacts;
 import java.util.List;
 import java.util.Set;
 
 /** Shows how another command would be executed. Writes are only planned. */
 public final class ExplainCommand extends Command {
-  private static final CommandSpec SPEC =
-      CommandSpec.of("explain", "shows how another command would be executed")
-          .mayNeed(
-              ExplainCommand::check,
-              Action.FIND.onCollection(),
-              Action.INSERT.onCollection(),
-              Action.UPDATE.onCollection(),
-              Action.REMOVE.onCollection(),
-              Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
-          .build();
 
   private final DocumentReads reads;
   private final QueryOptions options;
-  private final ProcessFacts process;
+  private final ExplainReplies replies;
+  private final CommandTable commands;
 
-  public ExplainCommand(DocumentReads reads, QueryOptions options, ProcessFacts process) {
-    super(SPEC);
+  public ExplainCommand(
+      DocumentReads reads, QueryOptions options, ExplainReplies replies, CommandTable commands) {
+    super(
+        CommandSpec.of("explain", "shows how another command would be executed")
+            .mayNeed(
+                request -> check(request, commands),
+                Action.FIND.onCollection(),
+                Action.INSERT.onCollection(),
+                Action.UPDATE.onCollection(),
+                Action.REMOVE.onCollection(),
+                Action.BYPASS_DOCUMENT_VALIDATION.onCollection())
+            .build());
     this.reads = reads;
     this.options = options;
-    this.process = process;
+    this.replies = replies;
+    this.commands = commands;
   }
 
   /** Explaining a command needs what running it needs. */
-  private static void check(AccessCheck outer) {
+  private static void check(AccessCheck outer, CommandTable commands) {
     Value explained = outer.arguments().first();
     if (!explained.isDocument() || explained.doc().isEmpty()) {
       return;
@@ -75,13 +74,15 @@ public final class ExplainCommand extends Command {
         request.need(Action.FIND.onCollection());
         WritePrivileges.ofFindAndModify(request);
       }
-      default -> throw unknown(explained.doc().firstName());
+      default -> throw refusal(explained.doc().firstName(), commands);
     }
   }
 
-  private static TapdbException unknown(String name) {
-    return new TapdbException(
-        ErrorCode.COMMAND_NOT_FOUND, "explain does not know the command: " + name);
+  private static TapdbException refusal(String name, CommandTable commands) {
+    return commands.find(name) == null
+        ? new TapdbException(
+            ErrorCode.COMMAND_NOT_FOUND, "explain does not know the command: " + name)
+        : new TapdbException(ErrorCode.ILLEGAL_OPERATION, "cannot explain the command: " + name);
   }
 
   /** The explained command, its collection, and how much to show. */
@@ -91,22 +92,10 @@ public final class ExplainCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments own = Arguments.strict(invocation.command(), Set.of("verbosity"));
-    if (!own.first().isDocument()) {
-      throw own.wrongType("explain", own.first(), "object");
-    }
-    Doc explained = own.first().doc();
+    Doc explained = own.requiredDocument(name());
     GenericFields.checkDatabase(explained, "explain command", invocation.database());
     Verbosity verbosity = verbosity(own.string("verbosity", "allPlansExecution"));
-    Doc account = explain(explained, verbosity, invocation);
-    DocWriter reply = new DocWriter(account.length() + 512).copyAll(account);
-    if (QueryShape.existsFor(explained)) {
-      reply.put(
-          "queryShapeHash",
-          QueryShape.hash(invocation.database(), explained, invocation.operation()));
-    }
-    reply.put("command", withDatabase(explained, invocation.database()));
-    serverInfo(reply);
-    invocation.reply(reply);
+    replies.send(invocation, explained, explain(explained, verbosity, invocation));
   }
 
   private static Verbosity verbosity(String name) {
@@ -123,28 +112,11 @@ public final class ExplainCommand extends Command {
     };
   }
 
-  private static Doc withDatabase(Doc command, String database) {
-    DocWriter shown = new DocWriter(command.length() + 32).copyAll(command);
-    return command.has("$db") ? command : shown.put("$db", database).build();
-  }
-
-  private void serverInfo(DocWriter reply) {
-    String address = process.hostAndPort();
-    int colon = address.lastIndexOf(':');
-    reply
-        .open("serverInfo")
-        .put("host", address.substring(0, colon))
-        .put("port", Integer.parseInt(address.substring(colon + 1)))
-        .put("version", BuildInfoCommand.PROTOCOL_VERSION)
-        .put("tapdbVersion", process.version())
-        .close();
-  }
-
   private Doc explain(Doc explained, Verbosity verbosity, Invocation invocation) {
     String name = explained.firstName();
     if (name == null) {
       throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
+          ErrorCode.COMMAND_NOT_FOUND,
           "the command to explain is empty; its first field must be the command's name");
     }
     return switch (name) {
@@ -156,7 +128,7 @@ public final class ExplainCommand extends Command {
       case "delete" -> delete(asked(explained, DeleteCommand.FIELDS, verbosity, invocation));
       case "findAndModify", "findandmodify" ->
           findAndModify(asked(explained, FindAndModifyCommand.FIELDS, verbosity, invocation));
-      default -> throw unknown(name);
+      default -> throw refusal(name, commands);
     };
   }
 

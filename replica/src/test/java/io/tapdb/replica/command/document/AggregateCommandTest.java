@@ -76,7 +76,7 @@ class AggregateCommandTest {
     node.fails(73, "{aggregate: 1, pipeline: [{$match: {}}], cursor: {}}");
     node.fails(73, "{aggregate: 1, pipeline: [], cursor: {}}");
     node.fails(2, "{aggregate: 2, pipeline: [], cursor: {}}");
-    node.fails(73, "{aggregate: true, pipeline: [], cursor: {}}");
+    node.fails(14, "{aggregate: true, pipeline: [], cursor: {}}");
   }
 
   @Test
