@@ -42,7 +42,10 @@ final class GeoNearArguments {
     this.operation = context.operation();
     if (!specification.isDocument()) {
       throw new TapdbException(
-          QueryErrorCode.GEO_NEAR_NOT_OBJECT, "invalid parameter: expected an object ($geoNear)");
+          specification.isArray()
+              ? QueryErrorCode.GEO_NEAR_WITHOUT_POINT
+              : QueryErrorCode.GEO_NEAR_NOT_OBJECT,
+          "invalid parameter: expected an object ($geoNear)");
     }
     FieldCursor field = specification.doc().fields();
     while (field.next()) {
@@ -60,9 +63,9 @@ final class GeoNearArguments {
 
   private void argument(String name, Value value, ParseContext context) {
     switch (name) {
-      case "near" -> near = constant(name, value, context);
-      case "minDistance" -> minDistance = constant(name, value, context);
-      case "maxDistance" -> maxDistance = constant(name, value, context);
+      case "near" -> near = constant(name, value, 5860402, context);
+      case "minDistance" -> minDistance = constant(name, value, 7555701, context);
+      case "maxDistance" -> maxDistance = constant(name, value, 7555702, context);
       case "distanceField" -> distanceField = path(name, value, QueryErrorCode.GEO_NEAR_FIELD);
       case "includeLocs" -> locationField = path(name, value, QueryErrorCode.GEO_NEAR_LOCATIONS);
       case "key" -> key = key(value);
@@ -79,14 +82,13 @@ final class GeoNearArguments {
     }
   }
 
-  private static Expression constant(String name, Value value, ParseContext context) {
+  private static Expression constant(String name, Value value, int code, ParseContext context) {
     Expression expression = ExpressionParser.parse(value, context);
     Dependencies read = new Dependencies();
     expression.addDependencies(read);
     if (read.isWhole() || !read.paths().isEmpty()) {
       throw new TapdbException(
-          QueryErrorCode.GEO_NEAR_NOT_CONSTANT,
-          "$geoNear requires a constant " + name + " argument");
+          AnyErrorCode.of(code), "$geoNear requires a constant " + name + " argument");
     }
     return expression;
   }
@@ -134,7 +136,7 @@ final class GeoNearArguments {
     Value point = evaluate(near);
     if (!point.isDocument() && !point.isArray()) {
       throw new TapdbException(
-          QueryErrorCode.GEO_NEAR_NOT_CONSTANT,
+          QueryErrorCode.GEO_NEAR_POINT_TYPE,
           "$geoNear requires near argument to be a GeoJSON object or a legacy point(array)");
     }
     return around(

@@ -3,6 +3,7 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.SearchFilters;
 import java.util.List;
 
@@ -20,13 +21,19 @@ final class SearchStages {
               QueryErrorCode.TEXT_NOT_FIRST,
               "$match with $text is only allowed as the first pipeline stage");
         }
-        if (search.near() != null) {
+        if (search.near() != null
+            && !stages.subList(0, i).stream().allMatch(SearchStages::passesAll)) {
           throw new TapdbException(
               QueryErrorCode.GEO_NEAR_NOT_FIRST,
               "$geoNear is only valid as the first stage in a pipeline");
         }
       }
     }
+  }
+
+  /** Programs that assemble pipelines often begin with an empty {@code $match}. */
+  private static boolean passesAll(Stage stage) {
+    return stage instanceof Match match && match.filter() == Always.TRUE;
   }
 
   /** Refuses both in a pipeline of {@code $facet}, whose input is not a collection. */

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.AnyErrorCode;
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -12,6 +15,7 @@ import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.geo.Locations;
 import io.tapdb.document.geo.NearQuery;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /**
  * {@code $near} and {@code $nearSphere}: matches documents whose nearest shape is in a range of
@@ -50,7 +54,9 @@ public record NearFilter(FieldPath path, NearQuery query, Doc operators, WorkMet
     } else if (argument.isArray() && argument.doc().size() == 3) {
       // the oldest form has the greatest distance after the coordinates
       Doc numbers = argument.doc();
-      range.max = Range.distance("$maxDistance", numbers.get("2"));
+      range.max =
+          Range.distance(
+              "$maxDistance", numbers.get("2"), ErrorCode.BAD_VALUE, AnyErrorCode.of(18522));
       point = DocWriter.array().add(numbers.get("0")).add(numbers.get("1")).buildArray();
     }
     return NearQuery.around(point, operator.equals("$nearSphere"), range.min, range.max);
@@ -62,24 +68,28 @@ public record NearFilter(FieldPath path, NearQuery query, Doc operators, WorkMet
     private double max = Double.POSITIVE_INFINITY;
 
     void read(Doc options, String point) {
+      // only the older form, with the limits next to the operator, has codes of its own
+      IntFunction<AnyErrorCode> code =
+          NAMES.contains(point) ? AnyErrorCode::of : number -> ErrorCode.BAD_VALUE;
       FieldCursor field = options.fields();
       while (field.next()) {
         if (field.nameIs("$minDistance")) {
-          min = distance(field.name(), field.value());
+          min = distance(field.name(), field.value(), code.apply(16893), code.apply(16894));
         } else if (field.nameIs("$maxDistance")) {
-          max = distance(field.name(), field.value());
+          max = distance(field.name(), field.value(), code.apply(16895), code.apply(16896));
         } else if (!field.nameIs(point) && !field.nameIs("$uniqueDocs")) {
-          throw LeafOperators.bad("invalid argument in geo near query: " + field.name());
+          throw new TapdbException(
+              code.apply(34413), "invalid argument in geo near query: " + field.name());
         }
       }
     }
 
-    static double distance(String name, Value value) {
+    static double distance(String name, Value value, AnyErrorCode noNumber, AnyErrorCode negative) {
       if (!value.isNumber()) {
-        throw LeafOperators.bad(name + " must be a number");
+        throw new TapdbException(noNumber, name + " must be a number");
       }
       if (!(Numbers.toDouble(value) >= 0)) {
-        throw LeafOperators.bad(name + " must be non-negative");
+        throw new TapdbException(negative, name + " must be non-negative");
       }
       return Numbers.toDouble(value);
     }

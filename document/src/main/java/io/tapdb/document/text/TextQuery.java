@@ -72,8 +72,11 @@ public record TextQuery(
   }
 
   private static TextLanguage language(Value name) {
-    TextLanguage language = name.isMissing() ? null : TextLanguage.named(name.string());
-    if (language == null && !name.isMissing()) {
+    if (name.isMissing() || name.string().isEmpty()) {
+      return null;
+    }
+    TextLanguage language = TextLanguage.named(name.string());
+    if (language == null) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "unsupported language: " + name + " for text index version 3");
     }

@@ -51,6 +51,7 @@ class TextSearchTest {
             '"Con Leche"', $caseSensitive: true | {s: 'Con Léche'} | {s: 'Con leche'}
             'CAFÉ', $diacriticSensitive: true | {s: 'café'} | {s: 'cafe'}
             'niños', $language: 'es' | {s: 'niño', language: 'spanish'} | {s: 'niño'}
+            'baking', $language: '' | {s: 'baked'} | {s: 'tea'}
             'the', $language: 'none' | {s: 'the', language: 'none'} | {s: 'the'}
             """)) {
       assertThat(search(row[0]).matches(doc(row[1]))).as(row[0] + " " + row[1]).isTrue();

@@ -4,6 +4,7 @@ package io.tapdb.engine.search;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.And;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.NearFilter;
@@ -35,6 +36,11 @@ public final class GeoAccess implements SpecialAccess {
     NearFilter near = SearchFilters.of(scope.spec().filter()).near();
     if (near == null) {
       return List.of();
+    }
+    Value hint = scope.spec().hint();
+    if (hint.isDocument() && hint.doc().has("$natural")) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE, "a search by distance cannot have the $natural order");
     }
     FieldPath path = near.path() == null ? onlyPath(scope, near.query()) : near.path();
     NearScan best =

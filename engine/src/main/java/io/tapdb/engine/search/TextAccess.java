@@ -49,7 +49,8 @@ public final class TextAccess implements SpecialAccess {
       throw new TapdbException(
           ErrorCode.NO_QUERY_EXECUTION_PLANS,
           "error processing query: failed to use text index to satisfy $text query (a compound"
-              + " text index needs equalities on all its prefix fields, a partial one its filter)");
+              + " text index needs equalities on all its prefix fields, a partial one its filter,"
+              + " and a hidden one is not used)");
     }
     Filter residual = Residual.of(scope, text);
     PlanNode found =
@@ -67,7 +68,7 @@ public final class TextAccess implements SpecialAccess {
   private static IndexEntry textIndex(CollectionEntry collection) {
     return collection.indexes().stream()
         .filter(index -> index.definition().keys() instanceof TextKeys)
-        .filter(index -> !index.building() && !index.hidden())
+        .filter(index -> !index.building())
         .findFirst()
         .orElseThrow(TextFilter::noIndex);
   }

@@ -190,8 +190,10 @@ class GeoQueryTest {
             {a: {$elemMatch: {g: {$nearSphere: [0, 0]}}}} | 2
             {g: {$nearSphere: [0, 0]}, h: {$nearSphere: [0, 0]}} | 2
             {g: {$nearSphere: [0, 0]}, $text: {$search: 'a'}} | 2
-            {g: {$nearSphere: [0, 0], $gt: 1}} | 2
-            {g: {$nearSphere: [0, 0], $maxDistance: -1}} | 2
+            {g: {$nearSphere: [0, 0], $gt: 1}} | 34413
+            {g: {$nearSphere: [0, 0], $maxDistance: -1}} | 16896
+            {g: {$nearSphere: [0, 0], $minDistance: 'x'}} | 16893
+            {g: {$near: {$geometry: {type: 'Point', coordinates: [0, 0]}, $minDistance: 'x'}}} | 2
             {g: {$nearSphere: [0, 100]}} | 2
             {g: {$near: {$geometry: {type: 'LineString', coordinates: [[0, 0], [1, 1]]}}}} | 2
             {g: {$maxDistance: 1}} | 2
@@ -205,10 +207,11 @@ class GeoQueryTest {
             [{$match: {g: {$nearSphere: [0, 0]}}}] | 5626500
             [STAGE] | 27
             [{$limit: 1}, STAGE] | 40603
-            [{$match: {}}, STAGE] | 40603
+            [{$match: {a: 1}}, STAGE] | 40603
+            [{$facet: {a: [{$match: {}}, STAGE]}}] | 40600
             [{$facet: {a: [STAGE]}}] | 40600
             [{$geoNear: {distanceField: 'd'}}] | 5860400
-            [{$geoNear: {near: '$g', distanceField: 'd'}}] | 5860401
+            [{$geoNear: {near: '$g', distanceField: 'd'}}] | 5860402
             [{$geoNear: {near: [0, 0]}}] | 25278
             [{$geoNear: {near: [0, 0], distanceField: 'd', limit: 1}}] | 50858
             [{$geoNear: {near: [0, 0], distanceField: 'd', maxDistance: 'far'}}] | 14
@@ -218,7 +221,8 @@ class GeoQueryTest {
       failsWith(Integer.parseInt(row[1]), pipeline, () -> db.aggregate(pipeline));
     }
     assertThat(db.aggregate("[" + stage.formatted(", key: 'g'") + "]")).hasSize(1);
-    failsWith(291, "a scan", () -> db.find(TestEngine.query(NEAR).withSort(doc("{$natural: 1}"))));
+    assertThat(db.aggregate("[{$match: {}}, " + stage.formatted(", key: 'g'") + "]")).hasSize(1);
+    failsWith(2, "a scan", () -> db.find(TestEngine.query(NEAR).withSort(doc("{$natural: 1}"))));
   }
 
   @Test
@@ -257,10 +261,12 @@ class GeoQueryTest {
     db.index("{a: 1, g: '2dsphere'}").index("{a: 1, s: 'text'}").insert("{_id: 1, a: 1}");
     assertThat(db.ids("{a: 1}")).containsExactly(1);
     assertThat(db.find("{}", "{}", "{a: 1}")).hasSize(1);
-    failsWith(
-        291,
-        "a hint",
-        () -> db.find(TestEngine.query("{a: 1}").withHint(Value.of("a_1_g_2dsphere"))));
+    db.insert("{_id: 2, a: 1, g: [[1, 1], [2, 2]], s: 'two words'}", "{_id: 3, g: [1, 1], s: 'x'}");
+    for (String index : List.of("a_1_g_2dsphere", "a_1_s_text")) {
+      assertThat(Searches.ids(db.find(TestEngine.query("{a: 1}").withHint(Value.of(index)))))
+          .as("unless it is hinted")
+          .containsExactly(2);
+    }
   }
 
   @Test
