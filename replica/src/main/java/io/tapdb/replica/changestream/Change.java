@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.data.ShownEntries;
 import java.lang.ref.WeakReference;
+import java.util.Base64;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -23,6 +24,10 @@ final class Change {
 
   /** Room for the fields that events have and operations do not. */
   private static final int FRAME_BYTES = 1024;
+
+  /** The user of a session without a login: the SHA-256 of an empty name. */
+  private static final Value NO_USER =
+      Value.binary(0, Base64.getDecoder().decode("47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU="));
 
   private final StableEntry entry;
   private final int number;
@@ -192,14 +197,16 @@ final class Change {
 
   /** Makes the event; null if it describes an update in more than that many bytes. */
   private Doc make(boolean expanded, int maxBytes) {
-    DocWriter event = begin(token(), type);
+    DocWriter event = new DocWriter(256);
+    if (operation != entry.entry()) {
+      writeTransaction(event);
+    }
+    begin(token(), type, event);
     if (expanded) {
       event.put("collectionUUID", operation.get("ui"));
     }
     event.put("wallTime", entry.entry().get("wall"));
-    if (operation != entry.entry()) {
-      event.put("lsid", entry.entry().get("lsid")).put("txnNumber", entry.entry().get("txnNumber"));
-    }
+
     if (type.equals("insert") || type.equals("replace")) {
       event.put("fullDocument", operation.get("o"));
     }
@@ -223,8 +230,17 @@ final class Change {
     return event.build();
   }
 
-  private DocWriter begin(ResumeToken token, String name) {
-    return new DocWriter(256)
+  /** The task of a link is one entry too, but has no session. */
+  private void writeTransaction(DocWriter event) {
+    Value session = entry.entry().get("lsid");
+    if (session.isDocument()) {
+      event.put("txnNumber", entry.entry().get("txnNumber")).open("lsid").copyAll(session.doc());
+      event.put("uid", session.doc().has("uid") ? Value.MISSING : NO_USER).close();
+    }
+  }
+
+  private DocWriter begin(ResumeToken token, String name, DocWriter event) {
+    return event
         .put("_id", TokenForm.TYPED.write(token))
         .put("operationType", name)
         .putTimestamp("clusterTime", timestamp());
@@ -232,7 +248,9 @@ final class Change {
 
   /** The event that ends a stream after this change. */
   Doc invalidate() {
-    return begin(invalidation(), "invalidate").put("wallTime", entry.entry().get("wall")).build();
+    return begin(invalidation(), "invalidate", new DocWriter())
+        .put("wallTime", entry.entry().get("wall"))
+        .build();
   }
 
   private static void writeNamespace(String field, Namespace namespace, DocWriter event) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.changestream;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -76,30 +77,39 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
    * @param field the option that it was given for
    */
   public static ResumeToken parse(String field, Value given) {
-    Value data = given.isDocument() ? given.doc().get("_data") : Value.MISSING;
-    if (!data.isString()) {
-      throw invalid(field, "has no _data: " + given);
-    }
-    String text = plain(data.string());
-    if (!text.chars().allMatch(HexFormat::isHexDigit)) {
-      throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
-          "the resume token of " + field + " is not a valid hex string: " + text);
-    }
+    String text = plain(digits(field, given));
     Kind kind = text.length() < DIGITS ? null : Kind.of(HexFormat.fromHexDigits(text, 24, DIGITS));
     int rest = kind == Kind.FRAGMENT ? FRAGMENT_DIGITS : 0;
     if (kind == null || text.length() != DIGITS + rest) {
-      throw invalid(field, "is not one of this server's: " + text);
+      throw refused(ErrorCode.INVALID_RESUME_TOKEN, field, "is not one of this server's: " + text);
     }
     int fragment = HexFormat.fromHexDigits(text, DIGITS, DIGITS + rest);
     if (fragment < 0) {
-      throw invalid(field, "names no fragment: " + text);
+      throw refused(ErrorCode.INVALID_RESUME_TOKEN, field, "names no fragment: " + text);
     }
     return new ResumeToken(
         HexFormat.fromHexDigitsToLong(text, 0, 16),
         HexFormat.fromHexDigits(text, 16, 24),
         kind,
         fragment);
+  }
+
+  private static String digits(String field, Value given) {
+    if (!given.isDocument()) {
+      throw refused(ErrorCode.TYPE_MISMATCH, field, "is not an object: " + given);
+    }
+    Value data = given.doc().get("_data");
+    if (!data.isString()) {
+      throw refused(AnyErrorCode.of(40647), field, "has no _data: " + given);
+    }
+    String text = data.string();
+    if (text.isEmpty()) {
+      throw refused(AnyErrorCode.of(40649), field, "is empty");
+    }
+    if (text.length() % 2 != 0 || !text.chars().allMatch(HexFormat::isHexDigit)) {
+      throw refused(ErrorCode.FAILED_TO_PARSE, field, "is not a valid hex string: " + text);
+    }
+    return text;
   }
 
   /** The length tells the forms apart: in 2039 a plain text begins like a typed one. */
@@ -110,9 +120,8 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
     return isTyped ? text.substring(type.length()) : text;
   }
 
-  private static TapdbException invalid(String field, String problem) {
-    return new TapdbException(
-        ErrorCode.INVALID_RESUME_TOKEN, "the resume token of " + field + " " + problem);
+  private static TapdbException refused(AnyErrorCode code, String field, String problem) {
+    return new TapdbException(code, "the resume token of " + field + " " + problem);
   }
 
   /** The last operation of its entry that has been seen whole; the largest number for all. */

@@ -92,4 +92,26 @@ class UnusualEventsTest {
     assertThat(ids(shared.next(9))).containsExactly("2");
     assertThat(node.cursorBytes()).isLessThan(10_000);
   }
+
+  @Test
+  void malformedRequestsHaveTheCodesOfMongoDb() {
+    member.refuses(14, "startAfter: 'x'");
+    member.refuses(40649, "startAfter: {_data: ''}");
+    member.refuses(9, "startAfter: {_data: '123'}");
+    member.refuses(50865, "startAfter: {}, resumeAfter: {}");
+    member.refuses(40674, "startAfter: {}, startAtOperationTime: {$timestamp: {t: 1, i: 1}}");
+    node.fails(6188500, "{aggregate: 'c', pipeline: [{$changeStream: 1}], cursor: {}}");
+    node.fails(7182802, WatchedNode.command("", SPLIT + ", {$match: {}}", ""));
+    node.fails(20, WatchedNode.command("", ", {$fill: {output: {x: {method: 'locf'}}}}", ""));
+  }
+
+  @Test
+  void anEventOfATransactionBeginsWithItsSessionAndCanBeFilled() {
+    Pending waiting = member.watch("", ", {$fill: {output: {x: {value: 7}}}}").ask(1);
+    member.insertTogether("{_id: 1}");
+    Doc event = events(waiting.reply()).getFirst();
+    assertThat(event.firstName()).isEqualTo("txnNumber");
+    assertThat(TestNode.at(event, "lsid.uid").binaryData()).hasSize(32);
+    assertThat(show(event, "x")).isEqualTo("7");
+  }
 }

@@ -253,7 +253,7 @@ class ChangeStreamTest {
       TestMember primary = set.primary();
       assertThat(code(primary, "test", stream("resumeAfter: {_data: 'xyz'}"))).isEqualTo("9");
       assertThat(code(primary, "test", stream("resumeAfter: {_data: '12'}"))).isEqualTo("260");
-      assertThat(code(primary, "test", stream("resumeAfter: {}"))).isEqualTo("260");
+      assertThat(code(primary, "test", stream("resumeAfter: {}"))).isEqualTo("40647");
       assertThat(code(primary, "test", stream("fullDocument: 'no'"))).isEqualTo("2");
       assertThat(code(primary, "test", stream("allChangesForCluster: true"))).isEqualTo("72");
       assertThat(code(primary, "config", stream(""))).isEqualTo("73");

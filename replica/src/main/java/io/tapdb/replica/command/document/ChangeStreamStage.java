@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.document;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.QueryErrorCode;
@@ -97,6 +98,9 @@ final class ChangeStreamStage {
           QueryErrorCode.PIPELINE_STAGE_SPEC,
           "A pipeline stage specification object must contain exactly one field.");
     }
+    if (!stage.get(NAME).isDocument()) {
+      throw new TapdbException(AnyErrorCode.of(6188500), NAME + " takes a document");
+    }
     checkConcern(invocation.command().get("readConcern"));
     ChangeStreamStage parsed =
         new ChangeStreamStage(request, options(NAME, stage.get(NAME), FIELDS));
@@ -186,7 +190,7 @@ final class ChangeStreamStage {
     }
     if (given.size() > 1) {
       throw new TapdbException(
-          ErrorCode.INVALID_OPTIONS,
+          AnyErrorCode.of(given.contains(START_AT) ? 40674 : 50865),
           "Only one type of resume option is allowed, but several were found: " + given);
     }
     String field = given.getFirst();
@@ -232,6 +236,16 @@ final class ChangeStreamStage {
     return true;
   }
 
+  /** Whether a stage is a {@code $fill} that looks at no other event. */
+  private static boolean fillsWithValues(Doc stage) {
+    Value fill = stage.get("$fill");
+    Value output =
+        fill.isDocument() && fill.doc().size() == 1 ? fill.doc().get("output") : Value.MISSING;
+    return output.isDocument()
+        && output.doc().values().stream()
+            .allMatch(field -> field.isDocument() && !field.doc().has("method"));
+  }
+
   private Value stages() {
     DocWriter rest = DocWriter.array();
     FieldCursor stage = request.pipeline().doc().fields();
@@ -241,11 +255,12 @@ final class ChangeStreamStage {
       String name = stage.value().isDocument() ? stage.value().doc().firstName() : null;
       if (SPLIT.equals(name)) {
         throw new TapdbException(
-            ErrorCode.ILLEGAL_OPERATION, SPLIT + " must be the last stage in the pipeline");
+            AnyErrorCode.of(7182802), SPLIT + " must be the last stage in the pipeline");
       }
-      if (name != null && !ALLOWED.contains(name)) {
+      if (name != null && !ALLOWED.contains(name) && !fillsWithValues(stage.value().doc())) {
         throw new TapdbException(
-            ErrorCode.ILLEGAL_OPERATION, name + " is not permitted in a $changeStream pipeline");
+            NAME.equals(name) ? QueryErrorCode.STAGE_NOT_FIRST : ErrorCode.ILLEGAL_OPERATION,
+            name + " is not permitted in a $changeStream pipeline");
       }
       rest.add(stage.value());
     }
