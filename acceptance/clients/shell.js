@@ -50,7 +50,7 @@ check('createCollection', () => shop.createCollection('capped', {capped: true, s
 check('getCollectionNames', () => shop.getCollectionNames().sort().join() === 'books,capped');
 check('getCollectionInfos', () => shop.getCollectionInfos({name: 'capped'})[0].options.capped === true);
 check('collection stats', () => shop.books.stats().count === 4);
-check('db.stats', () => shop.stats().collections === 2);
+check('db.stats', () => Number(shop.stats().collections) === 2);
 check('renameCollection', () => shop.capped.renameCollection('ring').ok === 1);
 check('drop', () => shop.ring.drop());
 check('validate', () => shop.books.validate().valid);

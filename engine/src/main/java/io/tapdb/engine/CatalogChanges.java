@@ -236,9 +236,10 @@ public final class CatalogChanges {
       Namespace from,
       Namespace to,
       boolean dropTarget,
+      RenameCollection.Expected expected,
       Operation operation,
       WriteListener<Boolean> listener) {
-    submit(from, new RenameCollection(from, to, dropTarget), operation, listener);
+    submit(from, new RenameCollection(from, to, dropTarget, expected), operation, listener);
   }
 
   /** Changes options of a collection or index; the result has the old and new values. */

@@ -2,8 +2,16 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
+import io.tapdb.document.Rows;
 import io.tapdb.document.aggregate.Merge;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.define.ConvertToCapped;
 import io.tapdb.engine.modify.WriteContext;
+import io.tapdb.engine.output.CappedCopyRun;
 import io.tapdb.engine.output.MergeRun;
 import io.tapdb.engine.output.OutRun;
 import io.tapdb.engine.output.OutputRun;
@@ -12,6 +20,7 @@ import io.tapdb.engine.query.Aggregations;
 import io.tapdb.engine.query.OutputRows;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.OutputMonitor;
+import io.tapdb.engine.request.ValidationRequest;
 import io.tapdb.engine.write.WriteListener;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -82,9 +91,7 @@ public final class Outputs {
       Writes.Call call,
       OutputMonitor monitor,
       WriteListener<Boolean> listener) {
-    OutputRun.Environment environment =
-        new OutputRun.Environment(
-            replicated.lane(), call.operation().workers(workers), call.operation(), monitor);
+    OutputRun.Environment environment = environment(call.operation(), monitor);
     WriteContext context = contexts.apply(call);
     Namespace target = output.stage().target(request.namespace().database());
     replicated.catalogs().newest().refuseView(target);
@@ -93,6 +100,48 @@ public final class Outputs {
     }
 
     return new OutRun(environment, target, output.rows(), context, unfinished, listener);
+  }
+
+  private OutputRun.Environment environment(Operation operation, OutputMonitor monitor) {
+    return new OutputRun.Environment(
+        replicated.lane(), operation.workers(workers), operation, monitor);
+  }
+
+  /**
+   * Copies the newest documents of a collection into a new capped one. Must be called on a worker.
+   *
+   * @param all a pipeline without stages on the source
+   * @param size the maximum size in bytes, validated here
+   */
+  public void copyAsCapped(
+      AggregateRequest all,
+      Namespace target,
+      Value size,
+      Operation operation,
+      OutputMonitor monitor,
+      WriteListener<Boolean> listener) {
+    Doc limit = ConvertToCapped.limit(size);
+    WriteContext context =
+        contexts.apply(new Writes.Call(operation, false, null, null, new ValidationRequest(true)));
+    CappedCopyRun.Source source = open(all, limit, operation);
+    new CappedCopyRun(
+            environment(operation, monitor), target, source, context, unfinished, listener)
+        .start();
+  }
+
+  private CappedCopyRun.Source open(AggregateRequest all, Doc limit, Operation operation) {
+    ReadView view = replicated.readView(all.options().at());
+    Rows rows = aggregations.output(all, view, operation).rows();
+    try {
+      CollectionEntry source = ConvertToCapped.source(all.namespace(), view);
+      return new CappedCopyRun.Source(
+          rows,
+          view.snapshot().totals(source.recordTable()),
+          ConvertToCapped.ofCopy(source, limit));
+    } catch (RuntimeException refused) {
+      rows.close();
+      throw refused;
+    }
   }
 
   /** Drops the unfinished results of requests that have ended; to be called from time to time. */

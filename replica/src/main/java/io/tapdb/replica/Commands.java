@@ -59,11 +59,14 @@ import io.tapdb.replica.command.definition.ListIndexesCommand;
 import io.tapdb.replica.command.definition.ReIndexCommand;
 import io.tapdb.replica.command.definition.RenameCollectionCommand;
 import io.tapdb.replica.command.definition.SearchIndexCommand;
+import io.tapdb.replica.command.definition.SetIndexCommitQuorumCommand;
 import io.tapdb.replica.command.definition.ValidateAllCommand;
 import io.tapdb.replica.command.definition.ValidateCommand;
+import io.tapdb.replica.command.definition.ValidateDbMetadataCommand;
 import io.tapdb.replica.command.document.AggregateCommand;
 import io.tapdb.replica.command.document.BulkWriteCommand;
 import io.tapdb.replica.command.document.ChangeStreamOpening;
+import io.tapdb.replica.command.document.CloneCollectionAsCappedCommand;
 import io.tapdb.replica.command.document.CountCommand;
 import io.tapdb.replica.command.document.DataSizeCommand;
 import io.tapdb.replica.command.document.DeleteCommand;
@@ -279,7 +282,9 @@ public final class Commands {
         new RenameCollectionCommand(data, slow, acknowledgement),
         new CollModCommand(data, node.levels(), collectionLinks, acknowledgement),
         new ConvertToCappedCommand(data, acknowledgement),
+        new CloneCollectionAsCappedCommand(writeServices(), node.requestHooks().flow()),
         new CreateIndexesCommand(data, node.levels(), node.log(), node.clock(), acknowledgement),
+        new SetIndexCommitQuorumCommand(data),
         new DropIndexesCommand(data, acknowledgement),
         new ListCollectionsCommand(data, member, replies),
         new ListIndexesCommand(data, replies),
@@ -290,6 +295,7 @@ public final class Commands {
     return List.of(
         new ValidateCommand(data),
         new ValidateAllCommand(data),
+        new ValidateDbMetadataCommand(data),
         new CompactCommand(data, member, node.workers()),
         collStats,
         new DbStatsCommand(data, node.process()),

@@ -68,9 +68,9 @@ public final class DocumentRules {
     switch (id.type()) {
       case BsonTypes.REGEX, BsonTypes.UNDEFINED ->
           throw new TapdbException(
-              ErrorCode.BAD_VALUE, "can't use a " + BsonTypes.name(id.type()) + " for _id");
+              ErrorCode.INVALID_ID_FIELD, "can't use a " + BsonTypes.name(id.type()) + " for _id");
       case BsonTypes.ARRAY ->
-          throw new TapdbException(ErrorCode.BAD_VALUE, "can't use an array for _id");
+          throw new TapdbException(ErrorCode.INVALID_ID_FIELD, "can't use an array for _id");
       default -> checkNamesInId(id);
     }
   }

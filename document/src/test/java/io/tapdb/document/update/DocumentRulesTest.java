@@ -75,12 +75,12 @@ class DocumentRulesTest {
 
   @Test
   void invalidIdsAreRejected() {
-    fails("{_id: [1]}", 2, "can't use an array for _id");
+    fails("{_id: [1]}", 53, "can't use an array for _id");
     fails(
         "{a: 1, _id: {$regularExpression: {pattern: 'a', options: ''}}}",
-        2,
+        53,
         "can't use a regex for _id");
-    fails("{_id: {$undefined: true}}", 2, "can't use a undefined for _id");
+    fails("{_id: {$undefined: true}}", 53, "can't use a undefined for _id");
     fails("{_id: 1, a: 2, _id: 1}", 2, "can't have multiple _id fields in one document");
     fails(
         "{_id: {$a: 1}}",

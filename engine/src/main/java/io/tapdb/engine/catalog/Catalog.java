@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * All collections and views at one timestamp; immutable. The rows it is read from are versioned
@@ -200,6 +201,47 @@ public final class Catalog {
           ErrorCode.COMMAND_NOT_SUPPORTED_ON_VIEW,
           "Namespace " + namespace + " is a view, not a collection");
     }
+  }
+
+  /**
+   * For operations that give something this name.
+   *
+   * @throws TapdbException if its database is new, and another one differs from it only in case
+   */
+  public void refuseOtherCase(Namespace namespace) {
+    String database = namespace.database();
+    if (namespace.isLocal() || NODE_DATABASES.contains(database) || hasNameFrom(database + ".")) {
+      return;
+    }
+    String other = spelling("", database);
+    if (other != null) {
+      throw new TapdbException(
+          ErrorCode.DATABASE_DIFFER_CASE,
+          "db already exists with different case already have: ["
+              + other
+              + "] trying to create ["
+              + database
+              + "]");
+    }
+  }
+
+  /** A database that has this name but for the case of ASCII letters after the start; or null. */
+  private String spelling(String start, String database) {
+    if (start.length() == database.length()) {
+      return hasNameFrom(start + ".") ? start : null;
+    }
+    if (!hasNameFrom(start)) {
+      return null;
+    }
+    char next = database.charAt(start.length());
+    String found = spelling(start + next, database);
+    boolean hasCase = next <= 'z' && Character.isLetter(next);
+    return found == null && hasCase ? spelling(start + (char) (next ^ 'a' ^ 'A'), database) : found;
+  }
+
+  private boolean hasNameFrom(String prefix) {
+    return Stream.of(collections.byName().ceilingKey(prefix), views.byName().ceilingKey(prefix))
+        .anyMatch(name -> name != null && name.startsWith(prefix));
   }
 
   /** The roles of databases in the replication between clusters. */

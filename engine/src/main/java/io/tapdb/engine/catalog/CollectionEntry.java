@@ -88,6 +88,11 @@ public record CollectionEntry(
     return options.has(CLUSTERED_INDEX);
   }
 
+  /** The number of its indexes in replies to changes of them, where a clustered one is none. */
+  public int shownIndexCount() {
+    return indexes.size() - (isClustered() ? 1 : 0);
+  }
+
   /** The specification of an index as {@code listIndexes} shows it. */
   public Doc shownSpec(IndexEntry index) {
     if (!index.isId() || !isClustered()) {

@@ -6,12 +6,11 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.KeyPatterns;
-import java.util.List;
 import java.util.Set;
 
 /** Validates the option {@code clusteredIndex} of a collection. */
@@ -22,16 +21,23 @@ final class ClusteredOptions {
 
   private ClusteredOptions() {}
 
-  /** Adds it to the options to store, if it is given. */
-  static void check(Doc given, boolean capped, DocWriter kept) {
+  /** The option to store for a collection with these options; missing if it is not given. */
+  static Value stored(Doc given, boolean capped) {
     Value index = given.get(CollectionEntry.CLUSTERED_INDEX);
     if (index.isMissing()) {
-      return;
+      return index;
     }
-    if (capped || given.has("idIndex")) {
-      throw invalid("a clustered collection can neither be capped nor have an 'idIndex'");
+    refuseBeside(given.has("size"), ErrorCode.CLUSTERED_WITH_SIZE, "be capped to a 'size'");
+    refuseBeside(given.has("max"), ErrorCode.CLUSTERED_WITH_MAX, "be capped to a 'max'");
+    refuseBeside(capped, ErrorCode.CLUSTERED_CAPPED, "be capped");
+    refuseBeside(given.has("idIndex"), ErrorCode.INVALID_OPTIONS, "have an 'idIndex'");
+    return Value.of(index(index));
+  }
+
+  private static void refuseBeside(boolean isAsked, ErrorCode code, String what) {
+    if (isAsked) {
+      throw new TapdbException(code, "a clustered collection cannot " + what);
     }
-    kept.put(CollectionEntry.CLUSTERED_INDEX, index(index));
   }
 
   /**
@@ -47,65 +53,44 @@ final class ClusteredOptions {
   }
 
   private static Doc index(Value given) {
-    if (!given.isDocument()) {
-      throw CollectionOptions.wrongType(CollectionEntry.CLUSTERED_INDEX, given, "object");
+    if (OptionType.FLAG.includes(given)) {
+      throw new TapdbException(
+          ErrorCode.CLUSTERED_WITHOUT_SPECIFICATION,
+          "'clusteredIndex' must be {key: {_id: 1}, unique: true}, not " + given);
     }
-    Doc index = given.doc();
-    checkFields(index);
-    if (!BsonOrder.equal(index.get("key"), Value.of(KEY))) {
+    OptionFields index = OptionFields.of("create.clusteredIndex", given, FIELDS);
+    Value key = index.required("key", OptionType.OBJECT);
+    Value unique = index.required("unique", OptionType.FLAG);
+    Value version = index.optional("v", OptionType.NUMBER);
+    if (!BsonOrder.equal(key, Value.of(KEY))) {
       throw new TapdbException(
           ErrorCode.INVALID_INDEX_SPECIFICATION_OPTION,
           "The clusteredIndex option is only supported for key: {_id: 1}");
     }
-    if (!KeyPatterns.isSet(index, "unique")) {
+    if (!KeyPatterns.isSet(unique)) {
       throw new TapdbException(
           ErrorCode.CLUSTERED_NOT_UNIQUE,
           "The clusteredIndex option requires unique: true to be specified");
     }
-    if (index.has("v") && !BsonOrder.equal(index.get("v"), Value.of(VERSION))) {
+    if (!version.isMissing() && Numbers.toOption(version) != VERSION) {
       throw new TapdbException(
           ErrorCode.CLUSTERED_VERSION, "the version 'v' of a clusteredIndex is " + VERSION);
     }
     return new DocWriter()
         .put("v", VERSION)
         .put("key", KEY)
-        .put("name", name(index.get("name")))
+        .put("name", name(index.optional("name", OptionType.STRING)))
         .put("unique", true)
         .build();
-  }
-
-  private static void checkFields(Doc index) {
-    FieldCursor field = index.fields();
-    while (field.next()) {
-      if (!FIELDS.contains(field.name())) {
-        throw new TapdbException(
-            ErrorCode.IDL_UNKNOWN_FIELD,
-            "BSON field 'create.clusteredIndex." + field.name() + "' is an unknown field.");
-      }
-    }
-    for (String required : List.of("key", "unique")) {
-      if (!index.has(required)) {
-        throw new TapdbException(
-            ErrorCode.IDL_FAILED_TO_PARSE,
-            "BSON field 'create.clusteredIndex." + required + "' is missing but a required field");
-      }
-    }
   }
 
   private static String name(Value name) {
     if (name.isMissing()) {
       return IndexEntry.ID_NAME;
     }
-    if (!name.isString()) {
-      throw CollectionOptions.wrongType("clusteredIndex.name", name, "string");
-    }
     if (name.string().isEmpty() || name.string().equals("*")) {
       throw new TapdbException(ErrorCode.BAD_VALUE, "The index name " + name + " is not valid.");
     }
     return name.string();
-  }
-
-  private static TapdbException invalid(String message) {
-    return new TapdbException(ErrorCode.INVALID_OPTIONS, message);
   }
 }

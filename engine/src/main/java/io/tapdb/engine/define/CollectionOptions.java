@@ -3,7 +3,6 @@ package io.tapdb.engine.define;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -15,6 +14,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.link.LinkOptions;
+import java.util.Set;
 
 /** Validates the options of {@code create} and normalizes them for storage. */
 final class CollectionOptions {
@@ -31,7 +31,8 @@ final class CollectionOptions {
    */
   static Doc check(Doc given) {
     DocWriter kept = new DocWriter();
-    boolean capped = flag(given.get("capped"), "capped");
+    boolean capped = OptionType.isSet("create.capped", given.get("capped"));
+    Value clustered = ClusteredOptions.stored(given, capped);
     if (capped) {
       kept.put("capped", true).put("size", cappedSize(given.get("size")));
       Value max = given.get("max");
@@ -51,12 +52,12 @@ final class CollectionOptions {
         case Validator.OPTION, Validator.LEVEL, Validator.ACTION -> {}
         case CollectionEntry.CLUSTERED_INDEX, CollectionEntry.EXPIRY -> {}
         case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> {}
-        case CollectionEntry.STORAGE -> {}
+        case CollectionEntry.STORAGE, EngineOptions.OWN, EngineOptions.OF_INDEXES -> {}
         case Retention.DISCARD, Retention.MAX_DOCUMENT_BYTES, Retention.EXPIRY_SWITCH -> {}
         case Retention.ALLOW_DELETE, Retention.ALLOW_PURGE -> {}
         case "timeseries" -> throw noTimeSeries();
         case PreImages.OPTION -> {
-          if (PreImages.enables(field.value())) {
+          if (enablesImages(field.value())) {
             kept.put(PreImages.OPTION, field.value());
           }
         }
@@ -73,9 +74,16 @@ final class CollectionOptions {
     ValidationOptions.check(given, kept);
     LinkChecks.keep(given, kept);
     StorageOption.check(given, kept);
-    ClusteredOptions.check(given, capped, kept);
+    kept.put(CollectionEntry.CLUSTERED_INDEX, clustered);
+    EngineOptions.check(given, kept);
     RetentionOptions.check(given, capped, kept);
     return kept.put(Collation.FIELD, Collation.in(given).stored()).build();
+  }
+
+  private static boolean enablesImages(Value option) {
+    return OptionFields.of(PreImages.OPTION, option, Set.of("enabled"))
+        .required("enabled", OptionType.BOOLEAN)
+        .bool();
   }
 
   private static TapdbException noTimeSeries() {
@@ -101,19 +109,6 @@ final class CollectionOptions {
     return merged.build();
   }
 
-  static boolean flag(Value value, String name) {
-    if (value.isMissing()) {
-      return false;
-    }
-    if (value.type() == BsonTypes.BOOLEAN) {
-      return value.bool();
-    }
-    if (value.isNumber()) {
-      return Numbers.toDouble(value) != 0;
-    }
-    throw wrongType(name, value, "bool");
-  }
-
   private static long cappedSize(Value size) {
     if (size.isMissing()) {
       throw new TapdbException(
@@ -131,9 +126,10 @@ final class CollectionOptions {
     return (bytes + CAPPED_ALIGNMENT - 1) / CAPPED_ALIGNMENT * CAPPED_ALIGNMENT;
   }
 
+  /** Zero or less means no limit. */
   private static long cappedDocuments(Value max) {
     long documents = number(max, "max");
-    if (documents < 0 || documents > Integer.MAX_VALUE) {
+    if (documents > Integer.MAX_VALUE) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
           "the 'max' of a capped collection must be from 0 to "
@@ -141,25 +137,14 @@ final class CollectionOptions {
               + " documents, not "
               + documents);
     }
-    return documents;
+    return documents < 0 ? Integer.MAX_VALUE : documents;
   }
 
   private static long number(Value value, String name) {
-    if (!value.isNumber()) {
-      throw wrongType(name, value, "long");
-    }
-    return Numbers.toLong(value);
+    return Numbers.toOption(OptionType.NUMBER.check("create." + name, value));
   }
 
   static TapdbException wrongType(String name, Value value, String expected) {
-    return new TapdbException(
-        ErrorCode.TYPE_MISMATCH,
-        "BSON field 'create."
-            + name
-            + "' is the wrong type '"
-            + BsonTypes.name(value.type())
-            + "', expected type '"
-            + expected
-            + "'");
+    return OptionType.mismatch("create." + name, value, expected);
   }
 }

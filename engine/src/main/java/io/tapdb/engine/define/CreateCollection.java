@@ -84,6 +84,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
           "cannot create '" + namespace + "': names that begin with system. are reserved");
     }
     plan.catalog().refuseView(namespace);
+    plan.catalog().refuseOtherCase(namespace);
     return createInternal(plan, namespace, options, uuid);
   }
 

@@ -66,20 +66,20 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     this.newCollection = newCollection;
   }
 
-  /** The specifications as they would be stored, without unknown options. */
-  public static List<Doc> withoutUnknownOptions(List<Doc> specs) {
+  /** The specifications as they would be stored; unknown options are left out or refused. */
+  public static List<Doc> normalized(List<Doc> specs, boolean dropsUnknown) {
     return specs.stream()
-        .map(spec -> isClustered(spec) ? spec : IndexSpecs.check(spec, true))
+        .map(spec -> isClustered(spec) ? spec : IndexSpecs.check(spec, dropsUnknown))
         .toList();
   }
 
   /**
    * What creates a stored index again in a collection with those options. It names the simple
    * collation, which is not stored, where the index would otherwise inherit another, and lacks
-   * {@code prepareUnique}, which only {@code collMod} sets.
+   * {@code prepareUnique}, which is a passing step of a conversion.
    */
   public static Doc repeating(Doc stored, Doc ofCollection) {
-    DocWriter spec = new DocWriter().copyAll(StoredDefinitions.withoutPreparation(stored));
+    DocWriter spec = new DocWriter().copyAll(stored.without(UniqueConversion.PREPARE));
     if (ofCollection.has(Collation.FIELD) && !stored.has(Collation.FIELD)) {
       spec.open(Collation.FIELD).put("locale", "simple").close();
     }
@@ -101,7 +101,7 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     for (Doc spec : clustered) {
       ClusteredOptions.checkPresent(collection, spec);
     }
-    int before = collection.indexes().size();
+    int before = collection.shownIndexCount();
     List<Doc> missing = missing(collection);
     List<String> joined = creates ? List.of() : joined(collection);
     List<String> building = List.of();

@@ -25,7 +25,7 @@ public final class CreateView implements WriteTask<Boolean> {
    */
   public CreateView(Namespace namespace, Doc options, DefinitionParser parser) {
     this.namespace = namespace;
-    this.options = ViewOptions.check(namespace, options);
+    this.options = ViewOptions.check(namespace, ViewOptions.effective(options));
     if (namespace.isSystem()) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE, "View name cannot start with 'system.': " + namespace);
@@ -46,6 +46,7 @@ public final class CreateView implements WriteTask<Boolean> {
     }
     ViewEntry present = readView.catalog().view(namespace);
     if (present == null) {
+      readView.catalog().refuseOtherCase(namespace);
       return new Planned<>(define(readView, "create", namespace, options), true);
     }
     if (BsonOrder.compare(present.options(), options) != 0) {

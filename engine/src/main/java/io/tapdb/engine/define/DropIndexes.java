@@ -37,12 +37,18 @@ public record DropIndexes(Namespace namespace, Value which) implements WriteTask
       plan.define(
           namespace.database(), collection.uuid(), command.build(), collection.specs(names));
     }
-    return new Planned<>(plan.build(), collection.indexes().size());
+    return new Planned<>(plan.build(), collection.shownIndexCount());
+  }
+
+  /** Whether that is {@code "*"}, or a list of only that. */
+  public static boolean meansAll(Value which) {
+    return (which.isArray() && which.doc().size() == 1 ? which.doc().get("0") : which)
+        .sameBytes(Value.of("*"));
   }
 
   private Set<String> names(CollectionEntry collection) {
     Set<String> names = new LinkedHashSet<>();
-    if (which.isString() && which.string().equals("*")) {
+    if (meansAll(which)) {
       collection.indexes().stream().skip(1).forEach(index -> names.add(index.name()));
     } else if (which.isString()) {
       names.add(checked(collection, which.string()));

@@ -45,28 +45,43 @@ final class IndexSpecs {
    * @param dropsUnknown whether unknown options are ignored. Known but unsupported ones are refused
    *     in any case, since the index would be different without them.
    */
-  static Doc check(Doc given, boolean dropsUnknown) {
-    Value key = given.get("key");
-    if (!key.isDocument()) {
-      throw new TapdbException(
-          ErrorCode.FAILED_TO_PARSE,
-          "The 'key' field is a required property of an index specification");
-    }
+  static Doc check(Doc asked, boolean dropsUnknown) {
+    Value key = key(asked);
     checkSize(key.doc());
     IndexKind kind = IndexKinds.of(key.doc());
     Doc stored = kind.storedKey(key.doc());
+    Doc given = IndexOptions.effective(asked, kind, dropsUnknown);
     checkIdIndexOptions(given);
     DocWriter spec =
         new DocWriter().put("v", VERSION).put("key", stored).put("name", name(given, key));
     FieldCursor field = given.fields();
     while (field.next()) {
-      if (!kind.options().contains(field.name()) && !option(field, stored, spec)) {
-        refuseOption(field.name(), dropsUnknown);
-      }
+      option(field, stored, spec);
     }
     checkPartial(given);
+    checkPreparation(given);
     kind.complete(given, spec);
     return spec.build();
+  }
+
+  private static Value key(Doc spec) {
+    if (!spec.has("key")) {
+      throw new TapdbException(
+          ErrorCode.FAILED_TO_PARSE,
+          "The 'key' field is a required property of an index specification");
+    }
+    return OptionType.OBJECT.check("key", spec.get("key"));
+  }
+
+  /** Only an index that could be unique, and is not, can be prepared for that. */
+  private static void checkPreparation(Doc given) {
+    if (KeyPatterns.isSet(given, UniqueConversion.PREPARE)) {
+      if (KeyPatterns.isSet(given, "unique")) {
+        throw KeyPatterns.refused("an index cannot have both 'unique' and 'prepareUnique'");
+      }
+      Doc plain = given.without(UniqueConversion.PREPARE);
+      var unused = check(new DocWriter().put("unique", true).copyAll(plain).build());
+    }
   }
 
   private static void checkPartial(Doc given) {
@@ -78,42 +93,21 @@ final class IndexSpecs {
     }
   }
 
-  private static void refuseOption(String name, boolean dropsUnknown) {
-    IndexKind owner = IndexKinds.withOption(name);
-    if (owner != null) {
-      throw new TapdbException(
-          ErrorCode.BAD_VALUE,
-          "The field '" + name + "' is only allowed in a '" + owner.name() + "' index");
-    }
-    if (!dropsUnknown) {
-      throw new TapdbException(
-          ErrorCode.INVALID_INDEX_SPECIFICATION_OPTION,
-          "The field '" + name + "' is not valid for an index specification");
-    }
-  }
-
-  /** Copies an option that all kinds have; false if it is none of them. */
-  private static boolean option(FieldCursor field, Doc key, DocWriter spec) {
+  /** Copies an option that all kinds have. */
+  private static void option(FieldCursor field, Doc key, DocWriter spec) {
     Value value = field.value();
     switch (field.name()) {
-      case "key", "name", "background", "ns" -> {}
       case "v" -> checkVersion(value);
-      case "unique", "sparse", "hidden" -> flag(field.name(), value, spec);
+      case "unique", "sparse", "hidden", UniqueConversion.PREPARE ->
+          flag(field.name(), value, spec);
       case "expireAfterSeconds" -> spec.put("expireAfterSeconds", expiry(value, key));
       case "collation" -> IndexCollations.copy(value, spec);
       case PartialFilter.OPTION -> spec.put(PartialFilter.OPTION, value);
-      // only checked: dropDups is obsolete, and storageEngine tunes the engines of MongoDB
-      case "dropDups" -> isSet(field.name(), value);
-      case "storageEngine" -> checkEngineOptions(value);
-      case "prepareUnique", "clustered" ->
-          throw new TapdbException(
-              ErrorCode.CANNOT_CREATE_INDEX,
-              "the index option '" + field.name() + "' is not supported");
-      default -> {
-        return false;
-      }
+      case EngineOptions.OWN -> spec.put(EngineOptions.OWN, EngineOptions.stored(value));
+      case "clustered" ->
+          throw KeyPatterns.refused("the index option 'clustered' can only be true");
+      default -> {}
     }
-    return true;
   }
 
   /** Version 1 differs only in how MongoDB stores keys, so dumps with it can be restored. */
@@ -125,30 +119,10 @@ final class IndexSpecs {
     }
   }
 
-  private static void checkEngineOptions(Value options) {
-    if (!options.isDocument()) {
-      throw new TapdbException(
-          ErrorCode.TYPE_MISMATCH, "The field 'storageEngine' must be an object, not " + options);
-    }
-  }
-
   private static void flag(String name, Value value, DocWriter spec) {
-    if (isSet(name, value)) {
+    if (OptionType.isSet(name, value)) {
       spec.put(name, true);
     }
-  }
-
-  /** The value of a flag, which must be a boolean or a number. */
-  static boolean isSet(String name, Value value) {
-    return switch (value.type()) {
-      case BsonTypes.BOOLEAN -> value.bool();
-      case BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128 ->
-          Numbers.toDouble(value) != 0;
-      default ->
-          throw new TapdbException(
-              ErrorCode.TYPE_MISMATCH,
-              "The field '" + name + "' has value " + value + ", which is not convertible to bool");
-    };
   }
 
   private static Value expiry(Value seconds, Doc key) {
@@ -180,7 +154,7 @@ final class IndexSpecs {
     int fields = key.size();
     if (fields == 0 || fields > MAX_FIELDS) {
       throw new TapdbException(
-          ErrorCode.CANNOT_CREATE_INDEX,
+          fields == 0 ? ErrorCode.CANNOT_CREATE_INDEX : ErrorCode.INDEX_KEY_TOO_WIDE,
           "an index key has 1 to " + MAX_FIELDS + " fields, not " + fields);
     }
   }
@@ -205,16 +179,21 @@ final class IndexSpecs {
     if (!isIdKey(given.get("key"))) {
       return;
     }
-    for (String option : List.of("unique", "sparse", "hidden", PartialFilter.OPTION)) {
+    for (String option :
+        List.of("unique", "sparse", "hidden", "expireAfterSeconds", PartialFilter.OPTION)) {
       if (given.has(option)) {
-        throw new TapdbException(
-            ErrorCode.INVALID_INDEX_SPECIFICATION_OPTION,
-            "The field '"
-                + option
-                + "' is not valid for an _id index specification. Specification: "
-                + given);
+        throw notForIdIndex(option, given);
       }
     }
+  }
+
+  private static TapdbException notForIdIndex(String option, Doc spec) {
+    return new TapdbException(
+        ErrorCode.INVALID_INDEX_SPECIFICATION_OPTION,
+        "The field '"
+            + option
+            + "' is not valid for an _id index specification. Specification: "
+            + spec);
   }
 
   private static String name(Doc given) {
@@ -246,11 +225,17 @@ final class IndexSpecs {
     return joined.toString();
   }
 
-  static void checkIdIndex(Value spec) {
-    boolean fits = spec.isDocument() && isIdKey(spec.doc().get("key"));
-    if (!fits) {
+  /** Refuses an {@code idIndex} of {@code create} that would work unlike the one that is made. */
+  static void checkIdIndex(Value option) {
+    Doc spec = OptionType.OBJECT.check("create.idIndex", option).doc();
+    if (!isIdKey(key(spec))) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "the 'idIndex' must be on {_id: 1}, but is " + spec);
+    }
+    for (String name : List.of("expireAfterSeconds", PartialFilter.OPTION)) {
+      if (spec.has(name)) {
+        throw notForIdIndex(name, spec);
+      }
     }
   }
 
@@ -325,9 +310,11 @@ final class IndexSpecs {
         && BsonOrder.equal(index.get(WildcardKind.PROJECTION), spec.get(WildcardKind.PROJECTION));
   }
 
-  /** Whether they agree in the other options; being hidden does not count. */
+  /** Whether they agree in the other options; being hidden or prepared since does not count. */
   private static boolean hasSameOptions(Doc index, Doc spec) {
     return BsonOrder.equal(index.get("expireAfterSeconds"), spec.get("expireAfterSeconds"))
+        && BsonOrder.equal(index.get(EngineOptions.OWN), spec.get(EngineOptions.OWN))
+        && (index.has(UniqueConversion.PREPARE) || !spec.has(UniqueConversion.PREPARE))
         && IndexKinds.of(spec.get("key").doc()).options().stream()
             .allMatch(option -> BsonOrder.equal(index.get(option), spec.get(option)));
   }

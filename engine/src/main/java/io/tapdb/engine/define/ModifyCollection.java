@@ -5,7 +5,6 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -21,7 +20,6 @@ import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WritePlan;
 import io.tapdb.engine.write.WriteTask;
-import java.util.List;
 
 /**
  * Changes a view, or options of a collection or of one of its indexes; returns the old and new
@@ -65,11 +63,11 @@ public final class ModifyCollection implements WriteTask<Doc> {
     while (field.next()) {
       switch (field.name()) {
         case "index" -> {
-          IndexEntry index = index(collection, field.value());
+          IndexChange asked = IndexChange.parse(field.value());
+          IndexEntry index = asked.find(collection);
           before.put("index", index.spec());
-          Doc asked = field.value().doc();
           UniqueConversion unique = new UniqueConversion(collection, index, readView, scan);
-          command.put("index", unique.apply(changed(index, asked, answer), asked, answer));
+          command.put("index", unique.apply(asked.apply(index, answer), asked, answer));
         }
         case "dryRun" -> {}
         case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> options.copy(field);
@@ -108,9 +106,9 @@ public final class ModifyCollection implements WriteTask<Doc> {
   }
 
   private boolean isDryRun() {
-    boolean asked = changes.has("dryRun") && IndexSpecs.isSet("dryRun", changes.get("dryRun"));
+    boolean asked = OptionType.isSet("collMod.dryRun", changes.get("dryRun"));
     Value index = changes.get("index");
-    if (asked && !(index.isDocument() && index.doc().has(UniqueConversion.UNIQUE))) {
+    if (asked && !(index.isDocument() && !index.doc().get(UniqueConversion.UNIQUE).isNullish())) {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "'dryRun' is only for making an index unique");
     }
@@ -138,101 +136,5 @@ public final class ModifyCollection implements WriteTask<Doc> {
           ErrorCode.INVALID_OPTIONS, "Collection must be capped to change its size");
     }
     return limit;
-  }
-
-  private static IndexEntry index(CollectionEntry collection, Value asked) {
-    if (!asked.isDocument()) {
-      throw new TapdbException(
-          ErrorCode.TYPE_MISMATCH,
-          "BSON field 'collMod.index' is the wrong type '"
-              + BsonTypes.name(asked.type())
-              + "', expected type 'object'");
-    }
-    checkFields(asked.doc());
-    return find(collection, asked.doc());
-  }
-
-  /** The new specification of an index. */
-  private static Doc changed(IndexEntry index, Doc asked, DocWriter answer) {
-    Value hidden = asked.get("hidden");
-    if (index.isId()) {
-      throw new TapdbException(
-          hidden.isMissing() ? ErrorCode.INVALID_OPTIONS : ErrorCode.BAD_VALUE,
-          "the index on _id can be neither hidden nor make documents expire, and is always unique");
-    }
-    DocWriter spec = new DocWriter();
-    FieldCursor field = index.spec().fields();
-    while (field.next()) {
-      boolean replaced =
-          asked.has(field.name()) && (field.nameIs("hidden") || field.nameIs("expireAfterSeconds"));
-      if (!replaced && !field.nameIs(UniqueConversion.PREPARE)) {
-        spec.copy(field);
-      }
-    }
-    Value expiry = asked.get("expireAfterSeconds");
-    spec.put("expireAfterSeconds", expiry).put("hidden", hidden);
-    Doc changed = IndexSpecs.check(spec.build());
-    if (!expiry.isMissing()) {
-      answer
-          .put("expireAfterSeconds_old", index.spec().get("expireAfterSeconds"))
-          .put("expireAfterSeconds_new", changed.get("expireAfterSeconds"));
-    }
-    if (!hidden.isMissing()) {
-      answer.put("hidden_old", index.hidden()).put("hidden_new", changed.has("hidden"));
-    }
-    return changed;
-  }
-
-  private static void checkFields(Doc asked) {
-    boolean changes = false;
-    FieldCursor field = asked.fields();
-    while (field.next()) {
-      switch (field.name()) {
-        case "name", "keyPattern" -> {}
-        case "expireAfterSeconds", "hidden", "unique", "prepareUnique" -> changes = true;
-        default ->
-            throw new TapdbException(
-                ErrorCode.IDL_UNKNOWN_FIELD,
-                "BSON field 'collMod.index." + field.name() + "' is an unknown field.");
-      }
-    }
-    if (asked.has("name") == asked.has("keyPattern")) {
-      throw new TapdbException(
-          ErrorCode.INVALID_OPTIONS,
-          "collMod.index must name the index either by 'name' or by 'keyPattern'");
-    }
-    if (!changes) {
-      throw new TapdbException(
-          ErrorCode.INVALID_OPTIONS,
-          "collMod.index has no expireAfterSeconds or hidden field, nor unique or prepareUnique");
-    }
-  }
-
-  private static IndexEntry find(CollectionEntry collection, Doc asked) {
-    Value name = asked.get("name");
-    Value key = asked.get("keyPattern");
-    IndexEntry found = name.isString() ? collection.index(name.string()) : null;
-    if (key.isDocument()) {
-      List<IndexEntry> indexes = collection.indexesOn(key.doc());
-      if (indexes.size() > 1) {
-        throw new TapdbException(
-            ErrorCode.AMBIGUOUS_INDEX_KEY_PATTERN,
-            "index keyPattern "
-                + key
-                + " matches "
-                + indexes.size()
-                + " indexes, must use index name. Conflicting indexes: "
-                + indexes.get(0).name()
-                + ", "
-                + indexes.get(1).name());
-      }
-      found = indexes.isEmpty() ? null : indexes.getFirst();
-    }
-    if (found == null) {
-      throw new TapdbException(
-          ErrorCode.INDEX_NOT_FOUND,
-          "cannot find index " + asked + " for ns " + collection.namespace());
-    }
-    return found;
   }
 }

@@ -36,7 +36,7 @@ final class RetentionOptions {
     }
     for (String name :
         List.of(Retention.ALLOW_DELETE, Retention.ALLOW_PURGE, Retention.EXPIRY_SWITCH)) {
-      if (given.has(name) && !CollectionOptions.flag(given.get(name), name)) {
+      if (given.has(name) && !OptionType.isSet("create." + name, given.get(name))) {
         kept.put(name, false);
       }
     }

@@ -7,11 +7,12 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Checks definitions that another set has stored, before this one stores them unchanged. Readers of
@@ -36,14 +37,24 @@ public record StoredDefinitions(DefinitionParser parser) {
 
   /** Checks the specification of an index other than the one on {@code _id}. */
   public void checkIndex(Doc spec) {
-    Doc stored =
-        IndexCollations.inherit(IndexSpecs.check(withoutPreparation(spec)), Collation.SIMPLE);
+    Doc stored = IndexCollations.inherit(IndexSpecs.check(spec), Collation.SIMPLE);
     if (stored.get("name").string().equals(IndexEntry.ID_NAME)) {
       throw new TapdbException(ErrorCode.BAD_VALUE, "the index on _id cannot be defined: " + spec);
     }
-    Value prepared = spec.has(UniqueConversion.PREPARE) ? Value.TRUE : Value.MISSING;
-    requireStored(
-        spec, new DocWriter().copyAll(stored).put(UniqueConversion.PREPARE, prepared).build());
+    requireStored(withoutRepeats(spec, stored), stored);
+  }
+
+  /** Versions up to 0.6.0 have stored an option twice if it was given twice. */
+  private static Doc withoutRepeats(Doc spec, Doc stored) {
+    DocWriter once = new DocWriter();
+    Set<String> seen = new HashSet<>();
+    FieldCursor field = spec.fields();
+    while (field.next()) {
+      if (!field.value().sameBytes(stored.get(field.name())) || seen.add(field.name())) {
+        once.copy(field);
+      }
+    }
+    return once.build();
   }
 
   /** Checks that all views of a database can be read after one of them has been defined. */
@@ -73,9 +84,5 @@ public record StoredDefinitions(DefinitionParser parser) {
           ErrorCode.INVALID_OPTIONS,
           "this version would store the definition " + given + " as " + stored);
     }
-  }
-
-  static Doc withoutPreparation(Doc spec) {
-    return spec.without(UniqueConversion.PREPARE);
   }
 }

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
@@ -50,17 +51,18 @@ record UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView v
    * @param asked the field {@code index} of the command
    * @param answer receives the old and new values
    */
-  Doc apply(Doc spec, Doc asked, DocWriter answer) {
+  Doc apply(Doc spec, IndexChange asked, DocWriter answer) {
     boolean wasPrepared = index.spec().has(PREPARE);
     boolean prepared =
-        asked.has(PREPARE) ? IndexSpecs.isSet(PREPARE, asked.get(PREPARE)) : wasPrepared;
-    if (asked.has(UNIQUE) && !IndexSpecs.isSet(UNIQUE, asked.get(UNIQUE))) {
+        asked.prepareUnique().isMissing() ? wasPrepared : KeyPatterns.isSet(asked.prepareUnique());
+    boolean converts = !asked.unique().isMissing();
+    if (converts && !KeyPatterns.isSet(asked.unique())) {
       throw new TapdbException(ErrorCode.BAD_VALUE, "Cannot make index non-unique");
     }
     if (index.unique()) {
       return spec;
     }
-    if (asked.has(UNIQUE)) {
+    if (converts) {
       if (!wasPrepared) {
         throw new TapdbException(
             ErrorCode.INVALID_OPTIONS,

@@ -4,7 +4,6 @@ package io.tapdb.engine.image;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -52,18 +51,10 @@ public final class PreImages {
   /**
    * Like {@link #enables}, for what a client has given.
    *
-   * @throws TapdbException if the option is malformed, or the collection cannot have images
+   * @throws TapdbException if the collection cannot have images
    */
   public static boolean areAsked(Namespace namespace, Value option) {
-    boolean wellFormed =
-        option.isDocument()
-            && option.doc().size() == 1
-            && option.doc().get("enabled").type() == BsonTypes.BOOLEAN;
-    if (!option.isMissing() && !wellFormed) {
-      throw new TapdbException(
-          ErrorCode.INVALID_OPTIONS,
-          OPTION + " must be {enabled: true} or {enabled: false}, not " + option);
-    }
+
     if (enables(option) && namespace.isLocal()) {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS,

@@ -2,6 +2,7 @@
 package io.tapdb.engine.index;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -32,7 +33,8 @@ public final class KeyPatterns {
     return isSet(spec.get(flag));
   }
 
-  static boolean isSet(Value value) {
+  /** The same for the value of the flag. */
+  public static boolean isSet(Value value) {
     return value.type() == BsonTypes.BOOLEAN
         ? value.bool()
         : value.isNumber() && Numbers.toDouble(value) != 0;
@@ -59,6 +61,11 @@ public final class KeyPatterns {
 
   /** Refuses anything but a positive or a negative number. */
   public static void checkDirection(String path, Value direction) {
+    if (direction.sameBytes(Value.of("wildcard"))) {
+      throw new TapdbException(
+          QueryErrorCode.WILDCARD_WITHOUT_FIELD,
+          "A wildcard index is written as {'" + path + ".$**': 1}");
+    }
     if (direction.isString()) {
       throw refused("Unknown index plugin '" + direction.string() + "' in field '" + path + "'");
     }

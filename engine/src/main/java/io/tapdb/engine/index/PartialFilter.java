@@ -93,8 +93,10 @@ public final class PartialFilter {
     if (filter instanceof And || filter instanceof Or) {
       filter.children().forEach(child -> check(child, depth + 1));
     } else if (filter != Always.TRUE && !isAllowed(filter)) {
-      throw KeyPatterns.refused(
-          "Expression not supported in partial index: " + Filters.describe(filter));
+      Doc shown = Filters.describe(filter);
+      throw new TapdbException(
+          shown.has("$expr") ? ErrorCode.QUERY_FEATURE_NOT_ALLOWED : ErrorCode.CANNOT_CREATE_INDEX,
+          "Expression not supported in partial index: " + shown);
     }
   }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.index;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -67,7 +67,7 @@ final class WildcardPaths {
       // also the fields of a DBRef, with which members of earlier versions could not build it
       if (("." + field.name()).contains(".$") || !(flag || value.isDocument())) {
         throw new TapdbException(
-            ErrorCode.FAILED_TO_PARSE,
+            QueryErrorCode.WILDCARD_COMPUTES,
             "A wildcardProjection can only include or exclude fields, but '"
                 + path
                 + "' is "

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.modify;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -50,14 +49,6 @@ final class Capped {
    * @throws TapdbException when it cannot be added; nothing is deleted then
    */
   void insert(Doc document) {
-    if (document.length() > collection.cappedBytes()) {
-      throw new TapdbException(
-          ErrorCode.BAD_VALUE,
-          "object to insert exceeds cappedMaxSize: "
-              + document.length()
-              + " bytes, at most "
-              + collection.cappedBytes());
-    }
     Retention.checkRoom(collection, records, bytes, document);
     plan.insert(collection, document);
     added.add(new Added(nextRecordId++, document));
@@ -81,9 +72,10 @@ final class Capped {
     return isOver();
   }
 
+  /** The newest document stays, however large it is. */
   boolean isOver() {
     long most = collection.cappedDocuments();
-    return bytes > collection.cappedBytes() || (most > 0 && records > most);
+    return (records > 1 && bytes > collection.cappedBytes()) || (most > 0 && records > most);
   }
 
   /** A large document can displace a million small ones; later plans remove the rest of them. */

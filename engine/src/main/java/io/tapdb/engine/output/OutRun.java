@@ -24,7 +24,7 @@ import java.util.UUID;
  * of the target, and then lets it take the target's place. That is one entry of the log, so readers
  * see either the old content or all of the new one, whatever happens.
  */
-public final class OutRun extends OutputRun<Doc> {
+public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
   private final Namespace target;
   private final Namespace collected;
   private final UUID uuid;
@@ -65,8 +65,14 @@ public final class OutRun extends OutputRun<Doc> {
         });
   }
 
+  /** What the new collection is like; throws if it may not take that name. */
+  TargetDefinition definitionOf(Namespace name, ReadView view) {
+    return TargetDefinition.of(name, view);
+  }
+
   private WriteTask.Planned<TargetDefinition> create(ReadView view) {
-    TargetDefinition wanted = TargetDefinition.of(target, view);
+    TargetDefinition wanted = definitionOf(target, view);
+    view.catalog().refuseOtherCase(target);
     PlanBuilder plan = new PlanBuilder(view);
     CreateCollection.createInternal(plan, collected, wanted.options(), uuid);
     for (Doc index : wanted.indexes()) {
@@ -134,7 +140,7 @@ public final class OutRun extends OutputRun<Doc> {
 
   private WriteTask.Planned<Boolean> replace(ReadView view) {
     collection(view);
-    definition.check(target, view);
+    definition.check(target, definitionOf(target, view));
     return new RenameCollection(collected, target, true).plan(view);
   }
 

@@ -46,8 +46,7 @@ record TargetDefinition(Doc options, List<Doc> indexes) {
   }
 
   /** Refuses to replace a collection whose definition has changed meanwhile. */
-  void check(Namespace target, ReadView view) {
-    TargetDefinition now = of(target, view);
+  void check(Namespace target, TargetDefinition now) {
     boolean same = options.sameBytes(now.options) && indexes.size() == now.indexes.size();
     for (int i = 0; same && i < indexes.size(); i++) {
       same = indexes.get(i).sameBytes(now.indexes.get(i));

@@ -57,7 +57,10 @@ final class Definer {
 
   boolean rename(Namespace from, Namespace to, boolean dropTarget) {
     return Definer.<Boolean>done(
-        l -> definitions().rename(from, to, dropTarget, Operation.UNSTOPPABLE, l));
+        l ->
+            definitions()
+                .rename(
+                    from, to, dropTarget, RenameCollection.Expected.ANY, Operation.UNSTOPPABLE, l));
   }
 
   boolean dropDatabase(String database) {

@@ -43,6 +43,7 @@ class DefinitionsTest {
             {} | {}
             {capped: false} | {}
             {capped: true, size: 1} | {"capped": true, "size": 256}
+            {capped: true, size: 1, max: -1} | {"capped": true, "size": 256, "max": 2147483647}
             {capped: true, size: 256} | {"capped": true, "size": 256}
             {capped: 1, size: 257.9} | {"capped": true, "size": 512}
             {capped: true, size: 4096, max: 5} | {"capped": true, "size": 4096, "max": 5}
@@ -64,7 +65,6 @@ class DefinitionsTest {
             {capped: true, size: 1, max: "1"} | 14 | BSON field 'create.max' is the wrong type 'string', expected type 'long'
             {capped: true, size: 0} | 2 | must be from 1 to 1125899906842624 bytes, not 0
             {capped: true, size: -5} | 2 | not -5
-            {capped: true, size: 1, max: -1} | 2 | not -1
             {capped: true, size: 1, max: NumberLong(2147483648)} | 2 | not 2147483648
             {encryptedFields: {}} | 72 | the option 'encryptedFields' of create is not supported
             {idIndex: {key: {a: 1}}} | 2 | the 'idIndex' must be on {_id: 1}
@@ -209,7 +209,7 @@ class DefinitionsTest {
             {index: {name: "ab"}} | 72 | no expireAfterSeconds or hidden field
             {index: {name: "nope", hidden: true}} | 27 | cannot find index
             {index: {keyPattern: {b: 1, a: 1}, hidden: true}} | 27 | cannot find index
-            {index: {name: "ab", expireAfterSeconds: 1}} | 67 | TTL indexes are single-field indexes
+            {index: {name: "ab", expireAfterSeconds: 1}} | 72 | TTL indexes are single-field indexes
             {index: {name: "_id_", hidden: true}} | 2 | can be neither hidden nor make documents expire
             {index: {name: "_id_", expireAfterSeconds: 1}} | 72 | can be neither hidden nor make documents expire
             {index: {name: "ab", unique: true}} | 72 | Cannot make index unique with 'prepareUnique=false'. Run collMod to set it first.

@@ -61,25 +61,26 @@ class IndexKindsTest {
             {key: {"$**": 1}, unique: true} | 67 | does not support the unique option
             {key: {"$**": 1}, sparse: true} | 67 | does not support the sparse option
             {key: {"$**": 1}, expireAfterSeconds: 1} | 67 | cannot be a TTL index
+            {key: {a: "wildcard"}} | 7246202 | is written as
             {key: {"a.$**": 1, "b.$**": 1}} | 7246201 | only one wildcard field
             {key: {"a.$**": 1, "a.b": 1}} | 7246204 | covers 'a.b'
             {key: {"$**": 1, a: 1}} | 67 | requires a 'wildcardProjection'
             {key: {"$**": 1, a: 1}, wildcardProjection: {a: 1}} | 7246208 | covers 'a'
-            {key: {"$**": 1, a: 1}, wildcardProjection: {b: 0}} | 7246210 | covers 'a'
+            {key: {"$**": 1, a: 1}, wildcardProjection: {b: 0}} | 7246209 | covers 'a'
             {key: {a: 1}, wildcardProjection: {a: 1}} | 2 | only allowed in a 'wildcard' index
             {key: {"a.$**": 1}, wildcardProjection: {a: 1}} | 9 | only allowed when
             {key: {"$**": 1}, wildcardProjection: {}} | 9 | can't be an empty object
             {key: {"$**": 1}, wildcardProjection: 1} | 14 | must be an object
-            {key: {"$**": 1}, wildcardProjection: {a: "$b"}} | 9 | only include or exclude
-            {key: {"$**": 1}, wildcardProjection: {a: {$slice: 1}}} | 9 | only include or exclude
-            {key: {"$**": 1}, wildcardProjection: {"a.$id": 1}} | 9 | only include or exclude
+            {key: {"$**": 1}, wildcardProjection: {a: "$b"}} | 51271 | only include or exclude
+            {key: {"$**": 1}, wildcardProjection: {a: {$slice: 1}}} | 51271 | only include or exclude
+            {key: {"$**": 1}, wildcardProjection: {"a.$id": 1}} | 51271 | only include or exclude
             {key: {"$**": 1}, wildcardProjection: {a: 1, b: 0}} | 31254 | exclusion
             {key: {a: 1}, partialFilterExpression: 1} | 14 | must be an object
             {key: {a: 1}, partialFilterExpression: {a: {$ne: 1}}} | 67 | not supported in partial index
             {key: {a: 1}, partialFilterExpression: {a: {$exists: false}}} | 67 | not supported in partial index
             {key: {a: 1}, partialFilterExpression: {a: {$regex: "x"}}} | 67 | not supported in partial index
             {key: {a: 1}, partialFilterExpression: {$nor: [{a: 1}]}} | 67 | not supported in partial index
-            {key: {a: 1}, partialFilterExpression: {$expr: "$a"}} | 67 | not supported in partial index
+            {key: {a: 1}, partialFilterExpression: {$expr: "$a"}} | 224 | not supported in partial index
             {key: {a: 1}, partialFilterExpression: {a: {$foo: 1}}} | 2 | unknown operator
             {key: {a: 1}, partialFilterExpression: {a: 1, $or: [{b: 1}, {c: 1, $or: [{d: 1}, {e: 1}]}]}} | 67 | depth may not exceed 4
             {key: {a: 1}, partialFilterExpression: {a: 1}, sparse: true} | 67 | cannot mix

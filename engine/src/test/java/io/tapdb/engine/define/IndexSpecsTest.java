@@ -46,8 +46,8 @@ class IndexSpecsTest {
         table(
             """
             {} | 9 | The 'key' field is a required property of an index specification
-            {key: 1} | 9 | The 'key' field is a required property of an index specification
-            {key: [1]} | 9 | The 'key' field is a required property of an index specification
+            {key: 1} | 14 | 'key' is the wrong type
+            {key: [1]} | 14 | 'key' is the wrong type
             {key: {}} | 67 | an index key has 1 to 32 fields, not 0
             {key: {a: 0}} | 67 | must be numbers other than 0, but 'a' is 0
             {key: {a: NaN}} | 67 | must be numbers other than 0, but 'a' is {
@@ -67,14 +67,14 @@ class IndexSpecsTest {
             {key: {a: 1}, name: "*"} | 2 | The index name '*' is not valid.
             {key: {a: 1}, v: 3} | 67 | the version 'v' of an index is 1 or 2, not 3
             {key: {a: 1}, v: "2"} | 14 | the version 'v' of an index is 1 or 2
-            {key: {a: 1}, unique: "yes"} | 14 | The field 'unique' has value
-            {key: {a: 1}, sparse: {}} | 14 | which is not convertible to bool
-            {key: {a: 1}, hidden: "no"} | 14 | The field 'hidden' has value
+            {key: {a: 1}, unique: "yes"} | 14 | 'unique' is the wrong type
+            {key: {a: 1}, sparse: {}} | 14 | expected type 'bool'
+            {key: {a: 1}, hidden: "no"} | 14 | 'hidden' is the wrong type
             {key: {a: 1}, expireAfterSeconds: "60"} | 67 | TTL index 'expireAfterSeconds' option must be numeric
             {key: {a: 1}, expireAfterSeconds: -1} | 67 | must be within 0 and 2147483647
             {key: {a: 1}, expireAfterSeconds: NumberLong(2147483648)} | 67 | must be within 0 and 2147483647
             {key: {a: 1, b: 1}, expireAfterSeconds: 1} | 67 | TTL indexes are single-field indexes
-            {key: {_id: 1}, expireAfterSeconds: 1} | 67 | TTL indexes are single-field indexes
+            {key: {_id: 1}, expireAfterSeconds: 1} | 197 | not valid for an _id index
             {key: {a: 1}, collation: {locale: "xx"}} | 2 | collation
             {key: {a: 1}, foo: 1} | 197 | The field 'foo' is not valid for an index specification
             {key: {a: 1}, Unique: true} | 197 | The field 'Unique' is not valid for an index specification
@@ -100,7 +100,7 @@ class IndexSpecsTest {
   void anIndexHasAtMost32Fields() {
     engine.createIndex(keyOf(32));
     assertThat(definer.names()).containsExactly("_id_", "many");
-    assertThat(failsWith(67, "33", () -> engine.createIndex(keyOf(33))))
+    assertThat(failsWith(13103, "33", () -> engine.createIndex(keyOf(33))))
         .isEqualTo("an index key has 1 to 32 fields, not 33");
   }
 

@@ -129,6 +129,7 @@ class LinkOptionsTest {
                                 TestEngine.COLL,
                                 Namespace.parse("config.jobs"),
                                 true,
+                                RenameCollection.Expected.ANY,
                                 Operation.UNSTOPPABLE,
                                 l)))
         .hasMessageContaining("belongs to the server");

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.modify;
 
-import static io.tapdb.document.QueryFixture.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
@@ -42,21 +41,14 @@ class CappedTest {
   }
 
   @Test
-  void aDocumentLargerThanTheCollectionIsRefused() {
+  void aDocumentLargerThanTheCollectionStaysAloneUntilTheNext() {
     engine.create("{capped: true, size: 256}");
     engine.insert("{_id: 1}");
     String large = "{_id: 2, s: '" + "x".repeat(300) + "'}";
-    assertThat(engine.insert(large).errors())
-        .singleElement()
-        .satisfies(
-            error ->
-                assertThat(error.error())
-                    .hasMessageStartingWith("object to insert exceeds cappedMaxSize: "));
-    assertThat(natural(1)).hasSize(1);
-    failsWith(
-        2,
-        "upsert",
-        () -> engine.update("{_id: 2}", "{$set: {s: '" + "x".repeat(300) + "'}}", false, true));
+    assertThat(engine.insert(large).errors()).isEmpty();
+    assertThat(natural(1)).singleElement().asString().contains("2");
+    engine.insert("{_id: 3}");
+    assertThat(natural(1)).singleElement().asString().contains("3");
   }
 
   @Test

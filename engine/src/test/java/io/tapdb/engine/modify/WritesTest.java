@@ -114,7 +114,7 @@ class WritesTest {
             "{_id: 13, u: [8, 7]}",
             "{_id: 14}");
     assertThat(result.inserted()).isEqualTo(3);
-    assertThat(errors(result)).containsExactly("1:2", "2:11000", "3:11000", "4:11000", "6:11000");
+    assertThat(errors(result)).containsExactly("1:53", "2:11000", "3:11000", "4:11000", "6:11000");
     assertThat(all()).hasSize(7);
     assertThat(engine.problems()).isEmpty();
   }

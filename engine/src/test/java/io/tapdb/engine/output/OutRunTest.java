@@ -112,7 +112,7 @@ class OutRunTest {
     engine.insertInto(OutputFixture.TARGET, "{_id: 7, n: 7}");
     assertThatThrownBy(() -> fixture.run("[{$out: 't'}]"))
         .hasMessage("E11000 duplicate key error collection: test.t index: n_1 dup key: { n: 1 }");
-    failsWith(ErrorCode.BAD_VALUE, "[{$set: {_id: [1]}}, {$out: 't'}]");
+    failsWith(ErrorCode.INVALID_ID_FIELD, "[{$set: {_id: [1]}}, {$out: 't'}]");
     assertThat(fixture.target()).containsExactly("{\"_id\": 7, \"n\": 7}");
     assertThat(fixture.unfinished()).isEmpty();
   }

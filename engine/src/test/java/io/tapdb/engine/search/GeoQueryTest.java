@@ -311,7 +311,7 @@ class GeoQueryTest {
             {key: {q: '2d'}, bits: 33} | 72
             {key: {q: '2d'}, min: 5, max: 5} | 72
             {key: {q: '2d'}, min: '0'} | 14
-            {key: {q: '2dsphere'}, '2dsphereIndexVersion': 1} | 67
+            {key: {q: '2dsphere'}, '2dsphereIndexVersion': 4} | 67
             {key: {p: '2d', a: -1}, bits: 21} | 85
             """)) {
       failsWith(Integer.parseInt(row[1]), row[0], () -> db.engine.createIndex(row[0]));

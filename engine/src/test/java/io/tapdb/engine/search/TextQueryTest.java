@@ -68,7 +68,7 @@ class TextQueryTest {
             "{key: {a: 'text', g: '2dsphere'}}",
             "{key: {'a.$**': 'text'}}",
             "{key: {a: 'text'}, weights: {a: 0}}",
-            "{key: {a: 'text'}, weights: 1}",
+            "{key: {a: 'text'}, weights: 'a'}",
             "{key: {a: 'text'}, expireAfterSeconds: 1}",
             "{key: {a: 'text'}, default_language: 'klingon'}",
             "{key: {a: 'text'}, language_override: 'a.b'}",

@@ -15,6 +15,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.CatalogChanges;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.Writes;
+import io.tapdb.engine.define.RenameCollection;
 import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.index.io.DeepStack;
 import io.tapdb.engine.request.FindRequest;
@@ -181,7 +182,13 @@ class ManyKeysTest {
     engine
         .engine()
         .catalogChanges()
-        .rename(TestEngine.COLL, renamed, false, Operation.UNSTOPPABLE, rename);
+        .rename(
+            TestEngine.COLL,
+            renamed,
+            false,
+            RenameCollection.Expected.ANY,
+            Operation.UNSTOPPABLE,
+            rename);
     runWorkers();
     assertThat(end.answer.inserted()).isEqualTo(50);
     assertThat(engine.insertInto(renamed, "{_id: 0}").errors()).as("duplicates").hasSize(1);

@@ -91,7 +91,7 @@ public final class WritePrivileges {
   /** The error for an operation of {@code bulkWrite} that is of no known kind. */
   public static TapdbException unknownOperation(Doc operation) {
     return new TapdbException(
-        ErrorCode.FAILED_TO_PARSE,
+        ErrorCode.IDL_UNKNOWN_FIELD,
         "an operation of bulkWrite begins with insert, update or delete, not with "
             + operation.firstName());
   }

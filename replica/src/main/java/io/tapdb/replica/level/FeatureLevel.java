@@ -30,6 +30,11 @@ public final class FeatureLevel {
   /** Links that act with the privileges of their author. */
   public static final int AUTHORS = 5;
 
+  /**
+   * Options that MongoDB's dumps carry: for its storage engine, and a new index's prepareUnique.
+   */
+  public static final int CARRIED_OPTIONS = 5;
+
   /** Sources that go on with a copy of their origin, and readers that begin with documents. */
   public static final int RESTORED_ORIGINS = 5;
 

@@ -139,9 +139,7 @@ class AsClientsSendItTest {
 
   @Test
   void optionsOfOldDumpsAreIgnoredAndRaiseNoLevel() {
-    String engine = "storageEngine: {wiredTiger: {configString: 'prefix_compression=false'}}";
-    node.ok("{create: 'd', " + engine + ", indexOptionDefaults: {" + engine + "}}");
-    node.ok("{createIndexes: 'd', indexes: [{key: {k: 1}, v: 1, dropDups: 1, " + engine + "}]}");
+    node.ok("{createIndexes: 'd', indexes: [{key: {k: 1}, v: 1, dropDups: 1, bucketSize: 1}]}");
     assertThat(node.find("{listIndexes: 'd'}").getLast())
         .hasToString("{\"v\": 2, \"key\": {\"k\": 1}, \"name\": \"k_1\"}");
     assertThat(show(node.ok("{serverStatus: 1}"), "featureLevel")).isEqualTo("0");

@@ -76,7 +76,7 @@ class CollectionCommandsTest {
     node.fails(14, "{create: 'c', capped: 'yes', size: 4096}");
     node.fails(14, "{create: 'c', capped: true, size: '4096'}");
     node.fails(2, "{create: 'c', capped: true, size: -1}");
-    node.fails(2, "{create: 'c', capped: true, size: 4096, max: -1}");
+    node.fails(2, "{create: 'c', capped: true, size: 4096, max: 3e9}");
     node.fails(72, "{create: 'c', autoIndexId: false}");
     node.fails(2, "{create: 'c', idIndex: {key: {a: 1}, name: 'a_1'}}");
     assertThat(node.fails(72, "{create: 'v', pipeline: []}")).contains("viewOn");
@@ -130,8 +130,7 @@ class CollectionCommandsTest {
     node.ok("{insert: 'a', documents: [{_id: 1}]}");
     node.ok("{insert: 'b.c', documents: [{_id: 1}]}");
     node.ok("test2", "{insert: 'a', documents: [{_id: 1}]}");
-    assertThat(node.ok("{dropDatabase: 1}").toString())
-        .isEqualTo("{\"dropped\": \"test\", \"ok\": 1.0}");
+    assertThat(node.ok("{dropDatabase: 1}").toString()).isEqualTo("{\"ok\": 1.0}");
     assertThat(collections()).isEmpty();
     assertThat(show(node.ok("test2", "{count: 'a'}"), "n")).isEqualTo("1");
     assertThat(node.ok("{dropDatabase: 1}").toString()).isEqualTo("{\"ok\": 1.0}");
@@ -157,7 +156,7 @@ class CollectionCommandsTest {
     node.ok("{profile: 2}");
     node.ok("{count: 'a'}");
     assertThat(collections()).contains("a", "system.profile");
-    assertThat(node.ok("{dropDatabase: 1}").has("dropped")).isTrue();
+    node.ok("{dropDatabase: 1}");
     assertThat(databases()).doesNotContain("test");
     assertThat(show(node.ok("{profile: -1}"), "was")).as("recording ends, too").isEqualTo("0");
     node.ok("{count: 'a'}");
@@ -166,9 +165,9 @@ class CollectionCommandsTest {
     node.ok("{profile: 1}");
     node.ok("{profile: 0}");
     assertThat(databases()).as("one that has only records").contains("test");
-    assertThat(node.ok("{dropDatabase: 1}").has("dropped")).isTrue();
+    node.ok("{dropDatabase: 1}");
     assertThat(databases()).doesNotContain("test");
-    assertThat(node.ok("{dropDatabase: 1}").has("dropped")).isFalse();
+    node.ok("{dropDatabase: 1}");
   }
 
   @Test
@@ -273,9 +272,9 @@ class CollectionCommandsTest {
     node.checkValid("c");
     assertThat(show(node.ok("{count: 'c'}"), "n")).isEqualTo(Integer.toString(kept));
     node.fails(26, "{convertToCapped: 'x', size: 4096}");
-    node.fails(40414, "{convertToCapped: 'c'}");
-    node.fails(2, "{convertToCapped: 'c', size: 0}");
-    node.fails(14, "{convertToCapped: 'c', size: 'x'}");
+    node.fails(72, "{convertToCapped: 'c'}");
+    node.fails(72, "{convertToCapped: 'c', size: 0}");
+    node.fails(72, "{convertToCapped: 'c', size: 'x'}");
   }
 
   @Test

@@ -30,7 +30,7 @@ class CompactTest {
     node.fill("c", 1, 50, "a: #");
     assertThat(show(finish(node.begin("test", "{compact: 'c'}")), "bytesFreed")).isEqualTo("0");
     node.ok("{delete: 'c', deletes: [{q: {}, limit: 0}]}");
-    assertThat(finish(node.begin("test", "{compact: 'c'}")).get("bytesFreed").int64()).isPositive();
+    assertThat(finish(node.begin("test", "{compact: 'c'}")).get("bytesFreed").int32()).isPositive();
   }
 
   @Test

@@ -49,7 +49,7 @@ class IndexCommandsTest {
     assertThat(show(again, "note")).isEqualTo("\"all indexes already exist\"");
     assertThat(show(again, "numIndexesBefore")).isEqualTo("2");
     assertThat(show(again, "numIndexesAfter")).isEqualTo("2");
-    assertThat(show(again, "createdCollectionAutomatically")).isEqualTo("false");
+    assertThat(again.has("createdCollectionAutomatically")).isFalse();
   }
 
   @Test
@@ -87,7 +87,7 @@ class IndexCommandsTest {
       {"14", "[5]"},
       {"14", "5"},
       {"9", "[{name: 'x'}]"},
-      {"9", "[{key: 5, name: 'x'}]"},
+      {"14", "[{key: 5, name: 'x'}]"},
       {"67", "[{key: {}, name: 'x'}]"},
       {"67", "[{key: {a: 0}, name: 'x'}]"},
       {"67", "[{key: {a: true}, name: 'x'}]"},
@@ -124,12 +124,12 @@ class IndexCommandsTest {
   }
 
   @Test
-  void overlooksUnknownOptionsWhenAskedToButNotThoseItLacks() {
+  void overlooksUnknownOptionsWhenAskedToButNotMisplacedOnes() {
     String start = "{createIndexes: 'c', v: 2, ignoreUnknownIndexOptions: ";
     node.ok(start + "true, indexes: [{key: {a: 1}, name: 'a_1', unique: true, foo: 1, w: {}}]}");
     assertThat(node.drain("test", node.ok("{listIndexes: 'c'}")).getLast().toString())
         .isEqualTo("{\"v\": 2, \"key\": {\"a\": 1}, \"name\": \"a_1\", \"unique\": true}");
-    node.fails(67, start + "true, indexes: [{key: {b: 1}, name: 'b', prepareUnique: true}]}");
+    node.fails(67, start + "true, indexes: [{key: {b: 1}, name: 'b', weights: {b: 2}}]}");
     node.fails(197, start + "false, indexes: [{key: {b: 1}, name: 'b', foo: 1}]}");
     assertThat(indexes("c")).containsExactly("_id_", "a_1");
   }
@@ -154,7 +154,7 @@ class IndexCommandsTest {
     for (int i = 1; i < 33; i++) {
       wide.append(", a").append(i).append(": 1");
     }
-    node.fails(67, "{createIndexes: 'd', indexes: [{key: {" + wide + "}, name: 'w'}]}");
+    node.fails(13103, "{createIndexes: 'd', indexes: [{key: {" + wide + "}, name: 'w'}]}");
   }
 
   @Test

@@ -11,15 +11,13 @@ import io.tapdb.engine.index.IndexKind;
 import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.index.KeySource;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The {@code 2dsphere} index: any number of its fields hold GeoJSON or legacy pairs. */
 public final class SphereKind implements IndexKind {
   private static final String NAME = "2dsphere";
   private static final String VERSION_FIELD = "2dsphereIndexVersion";
   private static final int VERSION = 3;
-
-  /** Differs from the newest only in how MongoDB stores keys, so dumps with it can be restored. */
-  private static final int OLDER_VERSION = 2;
 
   @Override
   public String name() {
@@ -46,9 +44,10 @@ public final class SphereKind implements IndexKind {
   @Override
   public void complete(Doc given, DocWriter spec) {
     Value version = given.get(VERSION_FIELD);
+    // an index of an old dump is built like a new one
     if (!version.isMissing()
-        && !BsonOrder.equal(version, Value.of(VERSION))
-        && !BsonOrder.equal(version, Value.of(OLDER_VERSION))) {
+        && IntStream.rangeClosed(1, VERSION)
+            .noneMatch(v -> BsonOrder.equal(version, Value.of(v)))) {
       throw KeyPatterns.refused(
           "unsupported geo index version " + version + "; leave 2dsphereIndexVersion out");
     }

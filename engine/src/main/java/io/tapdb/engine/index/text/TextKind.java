@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.index.text;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -119,7 +121,11 @@ public final class TextKind implements IndexKind {
     } else if (option.sameBytes(Value.of(TextFields.WILDCARD))) {
       weights.put(TextFields.WILDCARD, 1);
     } else if (!option.isMissing()) {
-      throw KeyPatterns.refused("text index option 'weights' must be an object");
+      throw new TapdbException(
+          option.isString() || option.isArray()
+              ? ErrorCode.CANNOT_CREATE_INDEX
+              : ErrorCode.TYPE_MISMATCH,
+          "text index option 'weights' must be an object");
     }
     if (weights.isEmpty()) {
       throw KeyPatterns.refused("text index option 'weights' must specify fields or the wildcard");

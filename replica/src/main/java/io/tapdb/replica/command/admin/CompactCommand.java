@@ -86,7 +86,8 @@ public final class CompactCommand extends Command {
   }
 
   private static void reply(Invocation invocation, boolean dryRun, long bytes) {
-    invocation.reply(new DocWriter().put(dryRun ? "estimatedBytesFreed" : "bytesFreed", bytes));
+    invocation.reply(
+        new DocWriter().putCount(dryRun ? "estimatedBytesFreed" : "bytesFreed", bytes));
   }
 
   /** One request, which polls so that it holds no thread. */

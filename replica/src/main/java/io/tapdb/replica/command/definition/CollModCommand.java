@@ -74,6 +74,7 @@ public final class CollModCommand extends Command {
           "changeStreamPreAndPostImages",
           "cappedSize",
           "cappedMax",
+          "timeseries",
           "dryRun");
 
   private final NodeData data;
@@ -96,7 +97,7 @@ public final class CollModCommand extends Command {
     Namespace namespace = Targets.collection(invocation, arguments);
     if (Targets.isReserved(namespace)) {
       throw new TapdbException(
-          ErrorCode.INVALID_NAMESPACE, "cannot change system collection " + namespace);
+          ErrorCode.INVALID_OPTIONS, "cannot change system collection " + namespace);
     }
     Doc changes = changes(invocation.command());
     VirtualCollections.refuseAsSource(namespace, changes);

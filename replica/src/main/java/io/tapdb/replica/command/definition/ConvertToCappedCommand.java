@@ -14,7 +14,6 @@ import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
-import java.util.Set;
 
 /** Makes a collection capped. */
 public final class ConvertToCappedCommand extends Command {
@@ -25,8 +24,6 @@ public final class ConvertToCappedCommand extends Command {
           .needs(Action.CONVERT_TO_CAPPED.onCollection())
           .writes()
           .build();
-
-  private static final Set<String> FIELDS = Set.of("size");
 
   private final NodeData data;
   private final Acknowledgement acknowledgement;
@@ -39,7 +36,7 @@ public final class ConvertToCappedCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    Arguments arguments = Arguments.lenient(invocation.command());
     Namespace namespace = Targets.collection(invocation, arguments);
     if (Targets.isReserved(namespace)) {
       throw new TapdbException(
@@ -50,7 +47,7 @@ public final class ConvertToCappedCommand extends Command {
         .catalogChanges()
         .convertToCapped(
             namespace,
-            arguments.require("size").value("size"),
+            arguments.value("size"),
             invocation.operation(),
             acknowledgement.listener(invocation, concern, done -> new DocWriter(16)));
   }

@@ -7,9 +7,11 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.define.CreateView;
+import io.tapdb.engine.define.EngineOptions;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.command.Acknowledgement;
@@ -74,6 +76,7 @@ public final class CreateCommand extends Command {
           "sources",
           "writable",
           "storage",
+          "flags",
           "temp");
 
   private final NodeData data;
@@ -103,6 +106,8 @@ public final class CreateCommand extends Command {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "a collection cannot be created without its index on _id");
     }
+    // only checked for its type: it tuned a storage engine that MongoDB has retired
+    arguments.number("flags", 0);
     Doc options = options(invocation.command());
     VirtualCollections.refuseAsSource(namespace, options);
     if (invocation.transaction() != null && CreateView.isAsked(options)) {
@@ -184,16 +189,17 @@ public final class CreateCommand extends Command {
       return true;
     }
     return switch (name) {
-      case "autoIndexId" -> true;
+      case "autoIndexId", "flags" -> true;
       case "storage" -> value.sameBytes(Value.of("file"));
       case "collation" -> Collation.of(value).isSimple();
-      // they tune the storage engines of MongoDB
-      case "storageEngine", "indexOptionDefaults" -> value.isDocument();
+      case EngineOptions.OWN, EngineOptions.OF_INDEXES ->
+          value.isDocument() && value.doc().isEmpty();
       case "changeStreamPreAndPostImages" ->
           value.isDocument()
               && value.doc().size() == 1
               && value.doc().get("enabled").sameBytes(Value.FALSE);
-      case "temp", "clusteredIndex" -> value.sameBytes(Value.FALSE);
+      case "temp", "clusteredIndex" ->
+          value.sameBytes(Value.FALSE) || (value.isNumber() && Numbers.toDouble(value) == 0);
       default -> false;
     };
   }

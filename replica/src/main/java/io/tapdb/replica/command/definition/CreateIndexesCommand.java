@@ -69,13 +69,11 @@ public final class CreateIndexesCommand extends Command {
     // only checked for its type: each specification names its own version
     arguments.number("v", 0);
     List<Doc> known =
-        arguments.flag("ignoreUnknownIndexOptions", false)
-            ? CreateIndexes.withoutUnknownOptions(specs)
-            : specs;
+        CreateIndexes.normalized(specs, arguments.flag("ignoreUnknownIndexOptions", false));
     DefinitionGate.pass(
         levels,
         invocation,
-        DefinitionNeeds.ofIndexes(known),
+        known,
         () -> data.engine().catalogChanges().tryCreateIndexes(namespace, known),
         () -> create(invocation, namespace, known));
   }
@@ -94,7 +92,7 @@ public final class CreateIndexesCommand extends Command {
   }
 
   /** The quorum has no effect, so only its type is checked. */
-  private static void checkQuorum(Arguments arguments) {
+  static void checkQuorum(Arguments arguments) {
     Value quorum = arguments.value("commitQuorum");
     if (!quorum.isNullish() && !quorum.isNumber() && !quorum.isString()) {
       throw arguments.wrongType("commitQuorum", quorum, "string or number");
@@ -105,8 +103,10 @@ public final class CreateIndexesCommand extends Command {
     DocWriter reply =
         new DocWriter(128)
             .put("numIndexesBefore", created.before())
-            .put("numIndexesAfter", created.after())
-            .put("createdCollectionAutomatically", created.createdCollection());
+            .put("numIndexesAfter", created.after());
+    if (created.createdCollection() || created.after() > created.before()) {
+      reply.put("createdCollectionAutomatically", created.createdCollection());
+    }
     return created.before() == created.after()
         ? reply.put("note", "all indexes already exist")
         : reply;

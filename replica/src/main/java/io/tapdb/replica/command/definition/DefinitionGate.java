@@ -3,34 +3,41 @@ package io.tapdb.replica.command.definition;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.define.CreateView;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.node.FeatureLevels;
+import java.util.List;
 
 /**
  * Lets a command define what earlier versions would misread only once the data have {@link
- * FeatureLevel#DEFINITIONS}, or {@link FeatureLevel#LINKS}. Every option of a collection or index
- * is first stored by {@code create}, {@code collMod} or {@code createIndexes}; other commands only
- * copy what those stored.
+ * FeatureLevel#DEFINITIONS}, or a later level. Every option of a collection or index is first
+ * stored by {@code create}, {@code collMod} or {@code createIndexes}; other commands only copy what
+ * those stored.
  */
 final class DefinitionGate {
   private DefinitionGate() {}
 
   /**
-   * Runs a command, after raising the level if it needs that.
+   * Runs {@code createIndexes}, after raising the level if it needs that.
    *
-   * @param feature what needs the level, from {@link DefinitionNeeds}; null for nothing
    * @param trial throws what the command would fail with. A level is never lowered, so a mistyped
    *     request must not raise it.
    */
   static void pass(
       FeatureLevels levels,
       Invocation invocation,
-      String feature,
+      List<Doc> specs,
       Runnable trial,
       Runnable command) {
-    pass(levels, FeatureLevel.DEFINITIONS, invocation, feature, trial, command);
+    String carried = DefinitionNeeds.ofCarriedOptions(specs);
+    if (carried != null) {
+      pass(levels, FeatureLevel.CARRIED_OPTIONS, invocation, carried, trial, command);
+    } else {
+      String feature = DefinitionNeeds.ofIndexes(specs);
+      pass(levels, FeatureLevel.DEFINITIONS, invocation, feature, trial, command);
+    }
   }
 
   private static void pass(
@@ -57,6 +64,11 @@ final class DefinitionGate {
       Runnable trial,
       Runnable command) {
     boolean images = PreImages.areAsked(namespace, options.get(PreImages.OPTION));
+    String carried = DefinitionNeeds.ofCarriedOptions(List.of(options));
+    if (carried != null && !CreateView.isAsked(options)) {
+      pass(levels, FeatureLevel.CARRIED_OPTIONS, invocation, carried, trial, command);
+      return;
+    }
     String newer = DefinitionNeeds.ofLinksLevel(options);
     if (newer != null) {
       pass(levels, FeatureLevel.LINKS, invocation, newer, trial, command);
@@ -64,14 +76,15 @@ final class DefinitionGate {
     }
     String feature = DefinitionNeeds.ofCollection(options);
     if (feature == null && images) {
-      levels.run(
+      pass(
+          levels,
           FeatureLevel.CHANGE_STREAMS,
+          invocation,
           "images of documents before changes",
-          invocation.operation(),
-          command,
-          invocation::fail);
+          trial,
+          command);
     } else {
-      pass(levels, invocation, feature, trial, command);
+      pass(levels, FeatureLevel.DEFINITIONS, invocation, feature, trial, command);
     }
   }
 }

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.define.EngineOptions;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.replica.level.FeatureLevel;
 import java.util.List;
@@ -27,10 +28,10 @@ final class DefinitionNeeds {
           PreImages.OPTION);
 
   private static final Set<String> EARLIER_INDEX_OPTIONS =
-      Set.of("v", "name", "ns", "background", "unique", "sparse", "hidden", "expireAfterSeconds");
+      Set.of("v", "name", "unique", "sparse", "hidden", "expireAfterSeconds");
 
-  /** No version stores these. */
-  private static final Set<String> IGNORED_INDEX_OPTIONS = Set.of("dropDups", "storageEngine");
+  private static final List<String> CARRIED_OPTIONS =
+      List.of(EngineOptions.OWN, EngineOptions.OF_INDEXES, "prepareUnique");
 
   private static final Set<String> EARLIER_INDEX_CHANGES =
       Set.of("name", "keyPattern", "hidden", "expireAfterSeconds");
@@ -48,6 +49,17 @@ final class DefinitionNeeds {
           "index");
 
   private DefinitionNeeds() {}
+
+  /**
+   * The first option of these definitions that needs {@link FeatureLevel#CARRIED_OPTIONS}, or null.
+   */
+  static String ofCarriedOptions(List<Doc> definitions) {
+    return CARRIED_OPTIONS.stream()
+        .filter(option -> definitions.stream().anyMatch(each -> each.has(option)))
+        .map(option -> "definitions with the option '" + option + "'")
+        .findFirst()
+        .orElse(null);
+  }
 
   /** The first option of a collection that needs {@link FeatureLevel#LINKS}, or null. */
   static String ofLinksLevel(Doc options) {
@@ -124,9 +136,7 @@ final class DefinitionNeeds {
       case "collation" -> ofCollation(value);
       case "partialFilterExpression" -> "partial indexes";
       default ->
-          EARLIER_INDEX_OPTIONS.contains(name) || IGNORED_INDEX_OPTIONS.contains(name)
-              ? null
-              : "indexes with the option '" + name + "'";
+          EARLIER_INDEX_OPTIONS.contains(name) ? null : "indexes with the option '" + name + "'";
     };
   }
 

@@ -59,7 +59,7 @@ final class DefinitionPrivileges {
   static void ofRename(AccessCheck request) {
     Resource from = named(request, "source", "renameCollection");
     Resource to = named(request, "target", "to");
-    if (request.arguments().flag("dropTarget", false)) {
+    if (RenameCollectionCommand.dropsTarget(request.arguments())) {
       request.need(Action.DROP_COLLECTION, to);
     }
     if (!from.database().equals(to.database())) {

@@ -4,8 +4,6 @@ package io.tapdb.replica.command.definition;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Numbers;
-import io.tapdb.document.bson.Value;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -40,8 +38,8 @@ public final class DropDatabaseCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), Set.of());
-    Value one = arguments.first();
-    if (!one.isNumber() || Numbers.toDouble(one) != 1) {
+    arguments.required(name());
+    if (arguments.number(name(), 0) != 1) {
       throw new TapdbException(
           ErrorCode.DROP_DATABASE_PARAMETER, "Have to pass 1 as 'dropDatabase' parameter");
     }
@@ -57,14 +55,13 @@ public final class DropDatabaseCommand extends Command {
         .dropDatabase(
             database,
             invocation.operation(),
-            acknowledgement.listener(invocation, concern, existed -> reply(database, existed)));
+            acknowledgement.listener(invocation, concern, existed -> reply(database)));
   }
 
   /** Profiling ends with the database. */
-  private DocWriter reply(String database, boolean existed) {
+  private DocWriter reply(String database) {
     slow.profiles().level(database, Profiles.OFF);
     slow.uses().forget(each -> each.database().equals(database));
-    DocWriter reply = new DocWriter(64);
-    return existed ? reply.put("dropped", database) : reply;
+    return new DocWriter(16);
   }
 }

@@ -4,6 +4,7 @@ package io.tapdb.replica.command.definition;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.define.DropIndexes;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -41,7 +42,7 @@ public final class DropIndexesCommand extends Command {
     Namespace namespace = Targets.writable(invocation, arguments);
     Value which = arguments.require("index").value("index");
     WriteConcern concern = acknowledgement.concern(invocation);
-    boolean all = which.isString() && which.string().equals("*");
+    boolean all = DropIndexes.meansAll(which);
     data.engine()
         .catalogChanges()
         .dropIndexes(

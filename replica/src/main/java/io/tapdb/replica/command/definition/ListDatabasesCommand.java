@@ -10,10 +10,12 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Lists the databases that are not empty. */
@@ -49,7 +51,9 @@ public final class ListDatabasesCommand extends Command {
     DocWriter reply = new DocWriter().openArray("databases");
     MemoryClaim claim = new MemoryClaim(operation);
     long total = 0;
-    for (String name : data.engine().listings().databases()) {
+    Set<String> names = new TreeSet<>(data.engine().listings().databases());
+    names.add(VirtualCollections.LOG.database());
+    for (String name : names) {
       operation.checkForInterrupt();
       if ((ownOnly && !invocation.identity().hasAnyRightIn(name))
           || (nameDecides && !filter.test(show(name, null)))) {
@@ -61,7 +65,7 @@ public final class ListDatabasesCommand extends Command {
       if (filter.test(shown)) {
         claim.resizeForBuffer((long) reply.size() + shown.length());
         reply.add(shown);
-        total += size == null ? 0 : size.storageBytes() + size.indexBytes();
+        total += size == null ? 0 : shown.get("sizeOnDisk").int64();
       }
     }
     reply.close();
@@ -72,9 +76,13 @@ public final class ListDatabasesCommand extends Command {
   private Doc show(String name, Listings.DatabaseSize size) {
     DocWriter shown = new DocWriter(64).put("name", name);
     if (size != null) {
+      boolean hasLog = name.equals(VirtualCollections.LOG.database());
+      long logBytes = hasLog ? data.oplog().space().bytes() : 0;
       shown
-          .put("sizeOnDisk", size.storageBytes() + size.indexBytes())
-          .put("empty", size.collections() == 0 && data.engine().listings().viewCount(name) == 0);
+          .put("sizeOnDisk", size.storageBytes() + size.indexBytes() + logBytes)
+          .put(
+              "empty",
+              !hasLog && size.collections() == 0 && data.engine().listings().viewCount(name) == 0);
     }
     return shown.build();
   }

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -22,6 +23,8 @@ public final class ListIndexesCommand extends Command {
       CommandSpec.of("listIndexes", "lists the indexes of a collection")
           .needs(Action.LIST_INDEXES.onCollection())
           .build();
+  private static final Set<String> FIELDS =
+      Set.of("cursor", "includeBuildUUIDs", "includeIndexBuildInfo");
 
   private final NodeData data;
   private final CursorReplies replies;
@@ -34,7 +37,14 @@ public final class ListIndexesCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), Set.of("cursor"));
+    Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    boolean wraps = arguments.flag("includeIndexBuildInfo", false);
+    // only finished indexes are listed, and those have no build to name
+    if (arguments.flag("includeBuildUUIDs", false) && wraps) {
+      throw new TapdbException(
+          ErrorCode.INVALID_OPTIONS,
+          "ask for either 'includeBuildUUIDs' or 'includeIndexBuildInfo'");
+    }
     Namespace namespace = Targets.collection(invocation, arguments);
     List<Doc> indexes = data.engine().listings().indexesOf(namespace);
     if (namespace.isViewList()) {
@@ -44,6 +54,9 @@ public final class ListIndexesCommand extends Command {
     if (indexes == null) {
       data.engine().listings().refuseView(namespace);
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns does not exist: " + namespace);
+    }
+    if (wraps) {
+      indexes = indexes.stream().map(spec -> new DocWriter().put("spec", spec).build()).toList();
     }
     replies.list(invocation, namespace, indexes, arguments.document("cursor", Doc.EMPTY));
   }

@@ -4,8 +4,11 @@ package io.tapdb.replica.command.definition;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.Uuids;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.define.RenameCollection;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -17,6 +20,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.slow.SlowOperations;
 import java.util.Set;
+import java.util.UUID;
 
 /** Renames a collection, also to another database. */
 public final class RenameCollectionCommand extends Command {
@@ -32,7 +36,10 @@ public final class RenameCollectionCommand extends Command {
           .adminOnly()
           .writes()
           .build();
-  private static final Set<String> FIELDS = Set.of("to", "dropTarget", "stayTemp");
+  private static final Set<String> FIELDS =
+      Set.of("to", "dropTarget", "stayTemp", "collectionUUID");
+  private static final int UUID_SUBTYPE = 4;
+  private static final int UUID_BYTES = 16;
 
   private final NodeData data;
   private final SlowOperations slow;
@@ -51,11 +58,7 @@ public final class RenameCollectionCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     // only checked for its type: no collection is temporary
     arguments.flag("stayTemp", false);
-    Value source = arguments.first();
-    if (!source.isString()) {
-      throw arguments.wrongType("renameCollection", source, "string");
-    }
-    Namespace from = namespace("source", source.string());
+    Namespace from = namespace("source", arguments.requiredString(name()));
     Namespace to = namespace("target", arguments.requiredString("to"));
     if (Targets.isReserved(from) || Targets.isReserved(to)) {
       throw new TapdbException(
@@ -68,9 +71,39 @@ public final class RenameCollectionCommand extends Command {
         .rename(
             from,
             to,
-            arguments.flag("dropTarget", false),
+            dropsTarget(arguments),
+            new RenameCollection.Expected(expectedSource(arguments), expectedTarget(arguments)),
             invocation.operation(),
             acknowledgement.listener(invocation, concern, renamed -> reply(from, to)));
+  }
+
+  /** Instead of true, {@code dropTarget} may be the UUID of the collection to drop. */
+  static boolean dropsTarget(Arguments arguments) {
+    return expectedTarget(arguments) != null || arguments.flag("dropTarget", false);
+  }
+
+  private static UUID expectedTarget(Arguments arguments) {
+    Value target = arguments.value("dropTarget");
+    return target.type() == BsonTypes.BINARY ? uuid(target) : null;
+  }
+
+  private static UUID expectedSource(Arguments arguments) {
+    Value source = arguments.value("collectionUUID");
+    if (source.isNullish()) {
+      return null;
+    }
+    if (source.type() != BsonTypes.BINARY || source.binarySubtype() != UUID_SUBTYPE) {
+      throw arguments.wrongType("collectionUUID", source, "UUID");
+    }
+    return uuid(source);
+  }
+
+  private static UUID uuid(Value binary) {
+    if (binary.binarySubtype() != UUID_SUBTYPE || binary.binaryData().length != UUID_BYTES) {
+      throw new TapdbException(
+          ErrorCode.INVALID_UUID, "a UUID is 16 bytes of the binary subtype 4");
+    }
+    return Uuids.of(binary);
   }
 
   private DocWriter reply(Namespace from, Namespace to) {

@@ -106,6 +106,11 @@ public final class WritingAggregation {
     }
   }
 
+  /** The monitor for another request that writes as {@code $out} does. */
+  OutputMonitor monitor(Invocation invocation) {
+    return new Monitor(invocation);
+  }
+
   /** Takes tickets for the writes of a request, as the writes of clients need them, and counts. */
   private final class Monitor implements OutputMonitor {
     private final Invocation invocation;

@@ -133,12 +133,12 @@ class ClusteredCollectionsTest {
         5979800 {dropIndexes: 'c', index: 'byId'}
         5979800 {dropIndexes: 'c', index: {_id: 1}}
         86 {createIndexes: 'c', indexes: [{key: {n: 1}, name: 'byId'}]}
-        2 {collMod: 'c', index: {name: 'byId', hidden: true}}
+        6011800 {collMod: 'c', index: {name: 'byId', hidden: true}}
         67 {createIndexes: 'plain', indexes: [{key: {_id: 1}, unique: true, clustered: true}]}
-        72 {convertToCapped: 'c', size: 1000}
+        6049200 {convertToCapped: 'c', size: 1000}
         72 {collMod: 'c', expireAfterSeconds: -1}
         14 {collMod: 'c', expireAfterSeconds: 'never'}
-        14 {create: 'd', clusteredIndex: true}
+        5979703 {create: 'd', clusteredIndex: true}
         197 {create: 'd', clusteredIndex: {key: {n: 1}, unique: true}}
         5979700 {create: 'd', clusteredIndex: {key: {_id: 1}, unique: false}}
         40414 {create: 'd', clusteredIndex: {key: {_id: 1}}}

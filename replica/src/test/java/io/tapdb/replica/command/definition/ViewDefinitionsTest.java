@@ -40,7 +40,7 @@ class ViewDefinitionsTest {
         .map(each -> each.get("name").string())
         .containsExactly("c", "system.views", "v");
     assertThat(node.find("{listIndexes: 'system.views'}")).isEmpty();
-    assertThat(node.ok("{dbStats: 1}").get("views").int32()).isEqualTo(1);
+    assertThat(node.ok("{dbStats: 1}").get("views").int64()).isEqualTo(1);
     node.ok("{aggregate: 'v', pipeline: [{$collStats: {latencyStats: {}}}], cursor: {}}");
   }
 
@@ -48,7 +48,7 @@ class ViewDefinitionsTest {
   void aDatabaseOfViewsExistsUntilItIsDropped() {
     node.ok("other", "{create: 'v', viewOn: 'nothing'}");
     assertThat(node.ok("admin", "{listDatabases: 1}").toString()).contains("other");
-    assertThat(node.ok("other", "{dropDatabase: 1}").has("dropped")).isTrue();
+    node.ok("other", "{dropDatabase: 1}");
     assertThat(node.ok("admin", "{listDatabases: 1}").toString()).doesNotContain("other");
     assertThat(count("v")).isEqualTo(2);
   }
@@ -146,7 +146,7 @@ class ViewDefinitionsTest {
         40324 {create: 'w', viewOn: 'c', pipeline: [{$nothing: 1}]}
         167 {create: 'w', viewOn: 'c', pipeline: [{$out: 'o'}]}
         167 {collMod: 'v', pipeline: [{$changeStream: {}}]}
-        72 {create: 'w', viewOn: 'c', capped: true, size: 1000}
+        72 {create: 'w', viewOn: 'c', expireAfterSeconds: 5}
         72 {collMod: 'v', validator: {}}
         72 {collMod: 'c', viewOn: 'v'}
         """);

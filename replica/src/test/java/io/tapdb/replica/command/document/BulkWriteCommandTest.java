@@ -165,8 +165,8 @@ class BulkWriteCommandTest {
   void refusesWhatIsNoBulkWriteAndWritesNothing() {
     String good = "{insert: 0, document: {_id: 1}}, ";
     String[][] wrong = {
-      {"9", "{}"},
-      {"9", "{find: 0}"},
+      {"40415", "{}"},
+      {"40415", "{find: 0}"},
       {"2", "{insert: 2, document: {}}"},
       {"2", "{insert: -1, document: {}}"},
       {"14", "{insert: 'c', document: {}}"},

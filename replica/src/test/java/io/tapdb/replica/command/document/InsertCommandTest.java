@@ -99,7 +99,7 @@ class InsertCommandTest {
     assertThat(show(reply, "n")).isEqualTo("1");
     assertThat(at(reply, "writeErrors").doc().size()).isEqualTo(1);
     assertThat(show(reply, "writeErrors.0.index")).isEqualTo("1");
-    assertThat(show(reply, "writeErrors.0.code")).isEqualTo("2");
+    assertThat(show(reply, "writeErrors.0.code")).isEqualTo("53");
     assertThat(ids()).isEqualTo("[1, 5]");
   }
 
@@ -112,7 +112,7 @@ class InsertCommandTest {
                 + " 1}}, {_id: 2}]}");
     assertThat(show(reply, "n")).isEqualTo("2");
     assertThat(show(reply, "writeErrors.0.index")).isEqualTo("0");
-    assertThat(show(reply, "writeErrors.0.code")).isEqualTo("2");
+    assertThat(show(reply, "writeErrors.0.code")).isEqualTo("53");
     assertThat(at(reply, "writeErrors.0.errmsg").string()).isEqualTo("can't use an array for _id");
     assertThat(show(reply, "writeErrors.1.index")).isEqualTo("2");
     assertThat(show(reply, "writeErrors.1.code")).isEqualTo("11000");
