@@ -88,6 +88,11 @@ final class AddToSet extends Modifier {
   }
 
   @Override
+  boolean hasAppended(Doc before, Doc after) {
+    return true;
+  }
+
+  @Override
   int nesting(Value now) {
     return nesting;
   }

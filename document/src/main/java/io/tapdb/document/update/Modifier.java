@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.update;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
 /** An update operator with its argument, for one path. Immutable. */
@@ -25,8 +26,8 @@ abstract class Modifier {
     return true;
   }
 
-  /** Whether it changes an array only by adding elements at its end. */
-  boolean onlyAppends() {
+  /** Whether its change of an array is recorded as the elements added at the end. */
+  boolean hasAppended(Doc before, Doc after) {
     return false;
   }
 

@@ -31,7 +31,7 @@ final class OperatorDiff {
   private static Doc at(PathNode node, Value was, Value is) {
     boolean arrays = was.isArray() && is.isArray();
     if (node instanceof LeafNode leaf) {
-      return arrays && leaf.modifier().onlyAppends()
+      return arrays && leaf.modifier().hasAppended(was.doc(), is.doc())
           ? ArrayDiff.along(null, was.doc(), is.doc())
           : null;
     }

@@ -2,6 +2,7 @@
 package io.tapdb.document.update;
 
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -55,7 +56,7 @@ final class Push extends Modifier {
     if (old.isMissing()) {
       return rebuilt(new ArrayList<>(), 64);
     }
-    if (onlyAppends()) {
+    if (clauses.equals(Clauses.NONE)) {
       return appended(old);
     }
     run.borrow((long) ELEMENT_BYTES * old.doc().size() + old.length());
@@ -63,8 +64,11 @@ final class Push extends Modifier {
   }
 
   @Override
-  boolean onlyAppends() {
-    return clauses.equals(Clauses.NONE);
+  boolean hasAppended(Doc before, Doc after) {
+    return !before.isEmpty()
+        && clauses.sort() == null
+        && (clauses.position() == null || clauses.position() > before.size())
+        && (clauses.slice() == null || after.size() == before.size() + added.size());
   }
 
   private Value appended(Value old) {

@@ -27,6 +27,10 @@ class RecordedDiffTest {
         "{_id: 1, a: {'1': 1}}     | {$set: {'a.1': 2}}                | {sa: {u: {'1': 2}}}",
         "{_id: 1, a: [1]}          | {$push: {a: 2}}                   | {sa: {a: true, u1: 2}}",
         "{_id: 1, a: [1]}          | {$push: {a: {$each: [2], $position: 0}}} | {u: {a: [2, 1]}}",
+        "{_id: 1, a: []}           | {$push: {a: 2}}                   | {u: {a: [2]}}",
+        "{_id: 1, a: [1]}          | {$addToSet: {a: 2}}               | {sa: {a: true, u1: 2}}",
+        "{_id: 1, a: [1]} | {$push: {a: {$each: [2], $slice: -5}}}     | {sa: {a: true, u1: 2}}",
+        "{_id: 1, a: [1]} | {$push: {a: {$each: [2], $slice: -1}}}     | {u: {a: [2]}}",
         "{_id: 1, a: [1, 2]}       | {$pop: {a: 1}}                    | {u: {a: [1]}}",
         "{_id: 1, a: [{b: 1}]}     | {$set: {'a.0.b': 2}}              | {sa: {a: true, s0: {u: {b:"
             + " 2}}}}",
