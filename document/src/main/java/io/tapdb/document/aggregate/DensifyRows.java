@@ -115,7 +115,7 @@ final class DensifyRows extends TransformedRows {
         return generate(current, currentPartition);
       }
       if (order == 0) {
-        current.next = range.after(current.next);
+        current.next = range.after(value);
       }
     }
     waiting = null;

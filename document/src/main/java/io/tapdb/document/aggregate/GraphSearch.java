@@ -67,7 +67,7 @@ final class GraphSearch {
   }
 
   private Value search(Value start) {
-    LocalValues.leaf(start, this::follow);
+    PathValues.elements(start, this::follow);
     for (long depth = 0; !frontier.isEmpty(); depth++) {
       Pipeline query = Pipeline.of(List.of(new Match(filter())));
       frontier.clear();
@@ -110,7 +110,7 @@ final class GraphSearch {
     hold(result.length());
     found.add(result);
     if (depth < graph.maxDepth()) {
-      LocalValues.collect(result, graph.connectFrom(), this::follow);
+      PathValues.each(result, graph.connectFrom(), this::follow);
     }
   }
 

@@ -139,7 +139,7 @@ final class Lookup implements Stage {
       memory.add(expressions.cost().bytes());
     }
     if (arguments.hasFields()) {
-      LocalValues.collect(
+      PathValues.each(
           row,
           arguments.localField(),
           value -> memory.add(LOCAL_VALUE_BYTES + 3L * value.length()));

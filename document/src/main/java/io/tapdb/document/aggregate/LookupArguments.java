@@ -174,7 +174,7 @@ final class LookupArguments {
   /** The pipeline preceded by a match of the foreign field with the local values. */
   Pipeline equality(Doc row, Pipeline rest, PipelineContext context) {
     List<Value> values = new ArrayList<>();
-    LocalValues.collect(row, localField, values::add);
+    PathValues.each(row, localField, values::add);
     if (values.isEmpty()) {
       values.add(Value.NULL);
     }

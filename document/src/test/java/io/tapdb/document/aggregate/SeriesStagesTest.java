@@ -43,6 +43,7 @@ class SeriesStagesTest {
         {$densify: {field: 'n', range: {step: 2, bounds: 'full'}}} | {n: 6}, {x: 1}, {n: 1} | {x: 1}, {n: 1}, {n: 3}, {n: 5}, {n: 6}
         {$densify: {field: 'a.n', range: {step: 0.5, bounds: [0.0, 1.0]}}} | {a: {n: 7}} | {a: {n: 0.0}}, {a: {n: 0.5}}, {a: {n: 7}}
         {$densify: {field: 'n', range: {step: 1, bounds: [1, 1]}}} | {} | {}
+        {$densify: {field: 'n', range: {step: 1, bounds: [0, 3]}}} | {n: 1.0} | {n: 0}, {n: 1.0}, {n: 2.0}
         {$skip: 1}, {$densify: {field: 'n', range: {step: 1, bounds: [0, 2]}}} | {} | {n: 0}, {n: 1}
         {$densify: {field: 'n', partitionByFields: ['p.q'], range: {step: 1, bounds: [0, 2]}}} | {n: 0, p: {q: 1, r: 2}} | {n: 0, p: {q: 1, r: 2}}, {p: {q: 1}, n: 1}
         {$densify: {field: 'd', range: {step: 1, unit: 'quarter', bounds: 'full'}}}, {$project: {m: {$month: '$d'}}} | {d: ISODate('2024-01-05T00:00:00Z')}, {d: ISODate('2024-08-01T00:00:00Z')} | {m: 1}, {m: 4}, {m: 7}, {m: 8}

@@ -2,6 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.aggregate.PathValues;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;

@@ -148,6 +148,15 @@ class AsClientsSendItTest {
   }
 
   @Test
+  void afterAnArrayANumberInTheKeyOfAJoinOrOfDistinctIsOnlyAPosition() {
+    node.ok("{insert: 'd', documents: [{l: [1, {'0': 2}]}]}");
+    assertThat(show(node.ok("{distinct: 'd', key: 'l.0'}"), "values")).isEqualTo("[1]");
+    String join = "{$lookup: {from: 'c', localField: 'l.0', foreignField: '_id', as: 'j'}}";
+    assertThat(node.find("{aggregate: 'd', cursor: {}, pipeline: [" + join + ", {$unwind: '$j'}]}"))
+        .hasSize(1);
+  }
+
+  @Test
   void distinctValuesAreSorted() {
     node.ok("{insert: 'c', documents: [{k: ['Y', 30.0, null]}]}");
     assertThat(show(node.ok("{distinct: 'c', key: 'k'}"), "values"))
