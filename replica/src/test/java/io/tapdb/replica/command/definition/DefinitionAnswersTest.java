@@ -134,6 +134,23 @@ class DefinitionAnswersTest {
   }
 
   @Test
+  void theNodeGetsItsOwnDatabasesAndTwinsThatExistStayUsable() {
+    node.ok("Config", "{create: 'c'}");
+    node.ok("config", "{create: 'c'}");
+
+    node.ok("Config", "{create: 'd'}");
+    node.ok("admin", "{renameCollection: 'test.c', to: 'Config.e'}");
+  }
+
+  @Test
+  void anOptionThatAnEarlierVersionStoredTwiceIsReplicated() {
+    node.engine()
+        .catalogChanges()
+        .stored()
+        .checkIndex(Json.parse("{v: 2, key: {k: 1}, name: 'i', unique: true, unique: true}"));
+  }
+
+  @Test
   void aRenameChecksTheUuidsThatItIsGiven() {
     node.ok("{create: 'd'}");
     String source = show(listed("c"), "info.uuid");
@@ -149,6 +166,11 @@ class DefinitionAnswersTest {
 
   @Test
   void listsShowWhatIsAskedFor() {
+    assertThat(
+            show(
+                node.ok("admin", "{listDatabases: 1, filter: {name: 'local'}}"),
+                "databases.0.empty"))
+        .isEqualTo("false");
     assertThat(node.find("{listCollections: 1, nameOnly: true, filter: {'idIndex.v': 2}}"))
         .isEmpty();
     assertThat(node.find("{listIndexes: 'c', includeIndexBuildInfo: true}"))
@@ -175,7 +197,7 @@ class DefinitionAnswersTest {
   }
 
   private int level() {
-    return StoredLevel.read(node.node().data().engine());
+    return StoredLevel.read(node.engine());
   }
 
   private Doc listed(String name) {
