@@ -103,7 +103,7 @@ public final class WritePrivileges {
    * @param namespaces the length of {@code nsInfo}
    */
   public static int target(int place, Doc operation, int namespaces) {
-    Value index = Arguments.lenient(operation).first();
+    Value index = Arguments.lenient(operation).required(operation.firstName());
     if (!index.isNumber()) {
       throw Arguments.part("bulkWrite.ops", Doc.EMPTY, Set.of())
           .wrongType(operation.firstName(), index, "int");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,10 +97,12 @@ class KeptImagesTest {
 
   @Test
   void aWrongOptionDoesNotTurnThemOff() {
-    for (String wrong : List.of("true", "{}", "{enabled: 1}", "{enabled: true, more: 1}")) {
-      node.fails(72, "{collMod: 'c', " + OPTION + wrong + "}");
-      node.fails(72, "{create: 'd', " + OPTION + wrong + "}");
-    }
+    Map.of("true", 14, "{}", 40414, "{enabled: 1}", 14, "{enabled: true, more: 1}", 40415)
+        .forEach(
+            (wrong, code) -> {
+              node.fails(code, "{collMod: 'c', " + OPTION + wrong + "}");
+              node.fails(code, "{create: 'd', " + OPTION + wrong + "}");
+            });
   }
 
   @Test

@@ -171,6 +171,7 @@ class BulkWriteCommandTest {
       {"2", "{insert: -1, document: {}}"},
       {"14", "{insert: 'c', document: {}}"},
       {"40414", "{insert: 0}"},
+      {"40414", "{insert: null, document: {}}"},
       {"40415", "{insert: 0, document: {}, multi: true}"},
       {"40414", "{update: 0, filter: {}}"},
       {"40414", "{update: 0, updateMods: {}}"},
