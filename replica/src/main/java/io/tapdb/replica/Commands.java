@@ -9,6 +9,7 @@ import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.WriteServices;
+import io.tapdb.replica.command.admin.AutoCompactCommand;
 import io.tapdb.replica.command.admin.BackupCommand;
 import io.tapdb.replica.command.admin.BuildInfoCommand;
 import io.tapdb.replica.command.admin.CompactCommand;
@@ -25,6 +26,7 @@ import io.tapdb.replica.command.admin.HostInfoCommand;
 import io.tapdb.replica.command.admin.KillAllSessionsCommand;
 import io.tapdb.replica.command.admin.KillOpCommand;
 import io.tapdb.replica.command.admin.ListCommandsCommand;
+import io.tapdb.replica.command.admin.LockInfoCommand;
 import io.tapdb.replica.command.admin.LogApplicationMessageCommand;
 import io.tapdb.replica.command.admin.LogRotateCommand;
 import io.tapdb.replica.command.admin.OperationRows;
@@ -35,6 +37,7 @@ import io.tapdb.replica.command.admin.ServerStatusCommand;
 import io.tapdb.replica.command.admin.SessionKiller;
 import io.tapdb.replica.command.admin.SessionListCommand;
 import io.tapdb.replica.command.admin.SetParameterCommand;
+import io.tapdb.replica.command.admin.ShardingStateCommand;
 import io.tapdb.replica.command.admin.ShutdownCommand;
 import io.tapdb.replica.command.admin.StartSessionCommand;
 import io.tapdb.replica.command.admin.StoreStatus;
@@ -350,6 +353,9 @@ public final class Commands {
         new KillOpCommand(data, node.operations()),
         new FsyncCommand(data, member, node.workers(), writeLock),
         new FsyncUnlockCommand(data, writeLock),
+        new LockInfoCommand(writeLock),
+        new ShardingStateCommand(),
+        new AutoCompactCommand(),
         new ShutdownCommand(new ShutdownSequence(node), node.process(), node.log()),
         new ConfigureFailPointCommand(node.parameters(), node.failPoints()),
         new ProfileCommand(data, node.parameters(), slow),

@@ -3,6 +3,7 @@ package io.tapdb.replica;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.command.CommandTable;
+import io.tapdb.replica.command.admin.CatalogStatus;
 import io.tapdb.replica.command.admin.MemoryStatus;
 import io.tapdb.replica.command.admin.MetricsStatus;
 import io.tapdb.replica.command.admin.QueueStatus;
@@ -16,6 +17,7 @@ import io.tapdb.replica.command.replset.SetFacts;
 import io.tapdb.replica.concern.ConcernWaiters;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.node.RequestHooks;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,39 +33,35 @@ final class StatusSections {
       CollectionLinks links,
       StoreStatus store) {
     Membership member = node.member();
+    RequestHooks hooks = node.requestHooks();
     ConcernWaiters waiters = node.concerns().waiters();
     RequestStatus requests =
         new RequestStatus(
             node.operations(), node.counters(), commands, node.process(), node.clock());
     MetricsStatus metrics =
-        new MetricsStatus(commands, node.counters(), node.cursors(), waiters, member);
-    QueueStatus queues = new QueueStatus(node.operations(), node.requestHooks().flow(), waiters);
+        new MetricsStatus(
+            commands, node.counters(), node.cursors(), waiters, member, node.data(), hooks.slow());
+    QueueStatus queues = new QueueStatus(node.operations(), hooks.flow(), waiters);
     MemoryStatus memory = new MemoryStatus(node.operations(), node.counters(), node.process());
     SetStatus set = new SetStatus(member, facts, node.data());
     List<Section> sections = new ArrayList<>();
     sections.add(new Section("accessControl", true, into -> accessControl(node, into)));
     sections.add(new Section("asserts", true, requests::asserts));
+    sections.add(new Section("catalogStats", true, new CatalogStatus(node.data())::write));
     sections.add(new Section("connections", true, requests::connections));
-    sections.add(
-        new Section("flowControl", true, into -> node.requestHooks().flow().status().write(into)));
+    sections.add(new Section("flowControl", true, into -> hooks.flow().status().write(into)));
     sections.add(new Section("globalLock", true, requests::clients));
     sections.add(new Section("links", true, links::status));
-    sections.add(
-        new Section(
-            "logicalSessionRecordCache",
-            true,
-            into -> into.put("activeSessionsCount", (long) node.sessions().size())));
+    sections.add(new Section("logicalSessionRecordCache", true, into -> sessions(node, into)));
     sections.add(new Section("mem", true, into -> into.copyAll(node.process().memory())));
     sections.add(new Section("memory", true, memory::write));
     sections.add(new Section("metrics", true, metrics::write));
     sections.add(new Section("network", true, requests::network));
     sections.add(new Section("opcounters", true, requests::opcounters));
-    sections.add(
-        new Section(
-            "opLatencies", true, into -> node.requestHooks().slow().latencies().write(into)));
+    sections.add(new Section("opLatencies", true, into -> hooks.slow().latencies().write(into)));
     sections.add(new Section("opcountersRepl", true, set::opcountersRepl));
     sections.add(new Section("oplogTruncation", true, store::oplogTruncation));
-    sections.add(new Section("querySettings", true, node.requestHooks().querySettings()::status));
+    sections.add(new Section("querySettings", true, hooks.querySettings()::status));
     sections.add(new Section("queues", true, queues::write));
     sections.add(new Section("security", true, node.process().transport()::status));
     sections.add(new Section("storageEngine", true, store::storageEngine));
@@ -75,9 +73,12 @@ final class StatusSections {
       sections.add(new Section("repl", true, set::repl));
     }
     sections.add(new Section("oplog", false, store::oplog));
-    sections.add(
-        new Section("mirroredReads", false, into -> node.requestHooks().mirror().write(into)));
+    sections.add(new Section("mirroredReads", false, into -> hooks.mirror().write(into)));
     return sections;
+  }
+
+  private static void sessions(NodeContext node, DocWriter into) {
+    into.put("activeSessionsCount", (long) node.sessions().size());
   }
 
   private static void accessControl(NodeContext node, DocWriter into) {

@@ -51,6 +51,8 @@ class DocsTest {
           "TransientTransactionError",
           "MongoNetworkError",
           "NaN",
+          "ClusterToClusterMigrationInProgress",
+          "DiskUseThresholdExceeded",
           "SystemOverloadedError",
           "RetryableError",
           "UnknownTransactionCommitResult",

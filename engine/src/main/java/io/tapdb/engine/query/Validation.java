@@ -26,7 +26,7 @@ import java.util.List;
  * that its validator would refuse are counted, but are no damage.
  *
  * <p>Checksums over documents and indexes show whether the keys match. Only if they differ is each
- * key looked up, to report what is missing.
+ * key looked up, to report what is missing or too much.
  */
 public final class Validation {
   private static final int MAX_FINDINGS = 100;
@@ -39,6 +39,9 @@ public final class Validation {
   private final Operation operation;
   private final KeyChecksum[] expected;
   private final List<String> findings = new ArrayList<>();
+  private final List<Doc> extra = new ArrayList<>();
+  private final List<Doc> missing = new ArrayList<>();
+  private final List<Value> corrupt = new ArrayList<>();
 
   /** Null if the collection has none. */
   private final Validator validator;
@@ -121,6 +124,7 @@ public final class Validation {
     String problem = BsonCheck.problem(record, 0, record.length, MAX_DEPTH);
     if (problem != null) {
       invalid++;
+      note(corrupt, Value.of(recordId));
       find("record " + recordId + " is damaged: " + problem);
       return;
     }
@@ -176,34 +180,61 @@ public final class Validation {
     byte[] entry = view.snapshot().get(index.table(), whole);
     boolean there = entry != null && (!point || Tables.recordId(entry, 0) == recordId);
     if (!there) {
+      note(missing, entry(index, recordId));
       find("index '" + index.name() + "' lacks a key of record " + recordId);
     }
   }
 
-  private void find(String what) {
-    if (findings.size() < MAX_FINDINGS) {
-      findings.add(what);
+  /** Looks up the record of a key. */
+  private void checkEntry(IndexEntry index, byte[] key, long recordId) {
+    operation.checkForInterrupt();
+    byte[] record = view.snapshot().get(collection.recordTable(), Tables.recordKey(recordId));
+    boolean isDue =
+        record != null
+            && BsonCheck.problem(record, 0, record.length, MAX_DEPTH) == null
+            && index.keysOf(new Doc(record)).keys().stream()
+                .anyMatch(each -> Arrays.equals(each.bytes(), key));
+    if (!isDue) {
+      note(extra, entry(index, recordId));
     }
   }
 
-  private KeyChecksum keysOf(IndexEntry index) {
+  private static Doc entry(IndexEntry index, long recordId) {
+    return new DocWriter().put("indexName", index.name()).put("recordId", recordId).build();
+  }
+
+  private void find(String what) {
+    note(findings, what);
+  }
+
+  private static <T> void note(List<T> list, T finding) {
+    if (list.size() < MAX_FINDINGS) {
+      list.add(finding);
+    }
+  }
+
+  /** Called with each key, which is the first bytes of the array. */
+  private interface KeyVisitor {
+    void key(byte[] bytes, int length, long recordId);
+  }
+
+  private void walkKeys(IndexEntry index, KeyVisitor visitor) {
     boolean point = Tables.kind(index.table()) == Tables.POINT;
-    KeyChecksum sum = new KeyChecksum();
+    long seen = 0;
     try (EntryCursor keys = view.snapshot().scan(index.table(), KeyRange.ALL, false)) {
       keys.whileSkipping(operation::checkForInterrupt);
       while (keys.next()) {
         byte[] key = keys.key();
         if (point) {
-          sum.add(key, key.length, Tables.recordId(keys.value(), 0));
+          visitor.key(key, key.length, Tables.recordId(keys.value(), 0));
         } else {
-          sum.add(key, key.length - Long.BYTES, Tables.recordId(key));
+          visitor.key(key, key.length - Long.BYTES, Tables.recordId(key));
         }
-        if (sum.count() % 1024 == 0) {
+        if (++seen % 1024 == 0) {
           operation.checkForInterrupt();
         }
       }
     }
-    return sum;
   }
 
   private Doc report() {
@@ -214,11 +245,15 @@ public final class Validation {
       if (index.building()) {
         continue;
       }
-      KeyChecksum found = keysOf(index);
+      KeyChecksum found = new KeyChecksum();
+      walkKeys(index, found::add);
       long keys = found.count();
       boolean equal = found.isSame(expected[i]);
       if (!equal) {
         checkKeys(index);
+        walkKeys(
+            index,
+            (key, length, recordId) -> checkEntry(index, Arrays.copyOf(key, length), recordId));
       }
       if (keys != expected[i].count()) {
         find(
@@ -229,16 +264,16 @@ public final class Validation {
                 + " keys, but the documents have "
                 + expected[i].count());
       }
-      keysPerIndex.put(index.name(), keys);
+      keysPerIndex.putCount(index.name(), keys);
       details.open(index.name()).put("valid", equal).close();
     }
     DocWriter report =
         new DocWriter()
             .put("ns", collection.namespace().toString())
             .put("uuid", collection.uuidValue())
-            .put("nInvalidDocuments", invalid)
-            .put("nNonCompliantDocuments", nonCompliant)
-            .put("nrecords", records)
+            .putCount("nInvalidDocuments", invalid)
+            .putCount("nNonCompliantDocuments", nonCompliant)
+            .putCount("nrecords", records)
             .put("dataSize", bytes)
             .put("nIndexes", collection.indexes().size())
             .put("keysPerIndex", keysPerIndex.build())
@@ -246,6 +281,9 @@ public final class Validation {
             .put("valid", findings.isEmpty())
             .put("repaired", false)
             .put("warnings", warnings())
+            .putDocs("extraIndexEntries", extra)
+            .putDocs("missingIndexEntries", missing)
+            .put("corruptRecords", Value.arrayOf(corrupt))
             .openArray("errors");
     findings.forEach(report::add);
     return report.close().build();

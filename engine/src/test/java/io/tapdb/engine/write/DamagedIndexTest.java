@@ -49,7 +49,7 @@ class DamagedIndexTest {
     scene.insert("{_id: 2, a: [4, 3]}");
     Doc report = validate();
     assertThat(report.get("valid").bool()).as("%s", report).isTrue();
-    assertThat(report.get("keysPerIndex").doc().get("a_1").int64()).isEqualTo(5);
+    assertThat(report.get("keysPerIndex").doc().get("a_1").int32()).isEqualTo(5);
   }
 
   @Test
@@ -62,6 +62,9 @@ class DamagedIndexTest {
     assertThat(report.get("valid").bool()).isFalse();
     assertThat(report.get("errors").doc().get("0").string())
         .isEqualTo("index 'a_1' lacks a key of record 1");
+    assertThat(report.get("missingIndexEntries").toString()).contains("\"recordId\": 1");
+    assertThat(report.get("extraIndexEntries").toString())
+        .isEqualTo("[{\"indexName\": \"a_1\", \"recordId\": 2}]");
     assertThat(report.get("indexDetails").toString())
         .isEqualTo("{\"_id_\": {\"valid\": true}, \"a_1\": {\"valid\": false}}");
   }

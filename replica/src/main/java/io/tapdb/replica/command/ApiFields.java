@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks requests against the Stable API. */
-final class ApiFields {
+public final class ApiFields {
   private static final String VERSION = "1";
 
   private static final Set<String> COMMANDS =
@@ -78,6 +78,11 @@ final class ApiFields {
           "$search");
 
   private ApiFields() {}
+
+  /** The versions of the API that have a command. */
+  public static List<String> versionsOf(String command) {
+    return COMMANDS.contains(command) ? List.of(VERSION) : List.of();
+  }
 
   /**
    * Checks a request that has API fields.

@@ -302,6 +302,13 @@ public final class Arguments {
         "BSON field '" + name + "." + field + "' is missing but a required field");
   }
 
+  /** How MongoDB's older commands read a flag of any type: all but false, zero and null is true. */
+  public static boolean isTrue(Value flag) {
+    return flag.isNumber()
+        ? Numbers.toDouble(flag) != 0
+        : !flag.isNullish() && !flag.sameBytes(Value.FALSE);
+  }
+
   /** A flag for which neither a number nor null will do. */
   public boolean bool(String field, boolean otherwise) {
     Value value = command.get(field);

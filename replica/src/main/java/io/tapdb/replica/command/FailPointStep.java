@@ -25,7 +25,9 @@ public record FailPointStep(FailPoints failPoints, OperationRegistry operations,
         failPoints.fireCommand(
             invocation.spec().names(), appName(invocation), namespace(invocation));
     if (data == null) {
-      return !invocation.isRetryable() || !failWrite(invocation);
+      return !invocation.isRetryable()
+          || !failPoints.watchesRetryableWrites()
+          || !failWrite(invocation);
     }
     if (isOn(data.get("blockConnection"))) {
       block(invocation, data, rest);
@@ -79,7 +81,11 @@ public record FailPointStep(FailPoints failPoints, OperationRegistry operations,
     if (concernError.isDocument()) {
       DocWriter error = new DocWriter(256).put("writeConcernError", concernError);
       Value code = concernError.doc().get("code");
-      writeLabels(invocation, labels, code.isNumber() ? (int) Numbers.toLong(code) : 0, error);
+      // such an error does not end a transaction
+      boolean isStatement =
+          invocation.transactionUse() != null && invocation.transactionUse().fields().isStatement();
+      int labelled = code.isNumber() && !isStatement ? (int) Numbers.toLong(code) : 0;
+      writeLabels(invocation, labels, labelled, error);
       invocation.addConcernError(error.build());
     }
     Value code = data.get("errorCode");
@@ -92,25 +98,27 @@ public record FailPointStep(FailPoints failPoints, OperationRegistry operations,
 
   /** Fails a retryable write before it is made, or has its reply lost. */
   private boolean failWrite(Invocation invocation) {
+    if (!failPoints.failsBeforeCommit()) {
+      invocation.sink(new LostReply(invocation.sink(), failPoints));
+      return false;
+    }
     Doc data = failPoints.fireRetryableWrite();
     if (data == null) {
       return false;
     }
-    Value closes = data.get("closeConnection");
-    boolean close = closes.isMissing() || isOn(closes);
-    Value code = data.get("failBeforeCommitExceptionCode");
-    if (!code.isNumber()) {
-      if (close) {
-        invocation.sink(new LostReply(invocation.sink()));
-      }
-      return false;
-    }
-    if (close) {
+    if (closes(data)) {
       close(invocation);
     } else {
-      end(invocation, (int) Numbers.toLong(code), Value.MISSING);
+      end(
+          invocation,
+          (int) Numbers.toLong(data.get("failBeforeCommitExceptionCode")),
+          Value.MISSING);
     }
     return true;
+  }
+
+  private static boolean closes(Doc data) {
+    return !data.has("closeConnection") || isOn(data.get("closeConnection"));
   }
 
   private void close(Invocation invocation) {
@@ -139,11 +147,19 @@ public record FailPointStep(FailPoints failPoints, OperationRegistry operations,
     }
   }
 
-  /** Closes the connection instead of replying. */
-  private record LostReply(ReplySink sink) implements ReplySink {
+  /**
+   * Closes the connection instead of replying if the fail point fires, which a retry does not make
+   * it.
+   */
+  private record LostReply(ReplySink sink, FailPoints failPoints) implements ReplySink {
     @Override
     public void reply(Doc reply) {
-      sink.closeConnection();
+      Doc data = RetriedStatements.in(reply) > 0 ? null : failPoints.fireRetryableWrite();
+      if (data != null && closes(data)) {
+        sink.closeConnection();
+      } else {
+        sink.reply(reply);
+      }
     }
 
     @Override

@@ -25,10 +25,15 @@ public final class RetriedStatements {
     reply.close();
   }
 
+  /** How many of them a reply lists. */
+  static int in(Doc reply) {
+    Value several = reply.get("retriedStmtIds");
+    return several.isArray() ? several.doc().size() : reply.has("retriedStmtId") ? 1 : 0;
+  }
+
   /** Counts a retried write, if its reply lists such statements. */
   static void count(Doc reply, OpCounters counters) {
-    Value several = reply.get("retriedStmtIds");
-    int statements = several.isArray() ? several.doc().size() : reply.has("retriedStmtId") ? 1 : 0;
+    int statements = in(reply);
     if (statements > 0) {
       counters.retriedCommands.increment();
       counters.retriedStatements.add(statements);

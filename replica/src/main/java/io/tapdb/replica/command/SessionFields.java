@@ -24,6 +24,7 @@ public record SessionFields(
     SessionId session, RetryableWrite retryable, TransactionFields transaction) {
   static final SessionFields NONE = new SessionFields(null, null, null);
 
+  private static final int UUID_SUBTYPE = 4;
   private static final Set<String> FIELDS = Set.of("id", "uid", "txnNumber", "txnUUID");
 
   /**
@@ -37,9 +38,10 @@ public record SessionFields(
         command.has("lsid")
             ? id("lsid", command.requiredDocument("lsid"), invocation, Action.IMPERSONATE)
             : null;
-    if (!command.has("txnNumber")) {
+    if (!command.isGiven("txnNumber")) {
       for (String each : new String[] {"autocommit", "startTransaction"}) {
-        if (command.has(each)) {
+        if (command.isGiven(each)) {
+          command.bool(each, false);
           throw new TapdbException(
               ErrorCode.INVALID_OPTIONS,
               "'" + each + "' field requires a transaction number to also be specified");
@@ -76,10 +78,12 @@ public record SessionFields(
   }
 
   private static void check(String where, Doc document) {
-    Arguments session = Arguments.part(where, document, FIELDS).require("id");
-    Value id = session.value("id");
+    Arguments session = Arguments.part(where, document, FIELDS);
+    Value id = session.required("id");
     if (!SessionId.isId(id)) {
-      throw session.wrongType("id", id, "uuid");
+      throw id.type() == BsonTypes.BINARY && id.binarySubtype() == UUID_SUBTYPE
+          ? new TapdbException(ErrorCode.INVALID_UUID, "a UUID has 16 bytes")
+          : session.wrongType("id", id, "uuid");
     }
     Value user = session.value("uid");
     if (!user.isMissing() && (user.type() != BsonTypes.BINARY || user.length() != 5 + 32)) {

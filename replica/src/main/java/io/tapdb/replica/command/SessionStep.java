@@ -25,7 +25,12 @@ public record SessionStep(Sessions sessions, OpenTransactions transactions, bool
         sessions.use(write, user);
         transactions.supersede(write.session(), write.txnNumber());
       } else if (transaction != null) {
-        sessions.use(new RetryableWrite(fields.session(), transaction.number(), 0), user);
+        RetryableWrite number = new RetryableWrite(fields.session(), transaction.number(), 0);
+        if (transaction.role() == TransactionFields.Role.STATEMENT) {
+          sessions.continueWith(number, user);
+        } else {
+          sessions.use(number, user);
+        }
         invocation.transactionUse(transactions.use(transaction));
       } else {
         sessions.use(fields.session(), user);

@@ -24,7 +24,7 @@ public final class TransactionParser {
    * @throws TapdbException for fields that do not go together
    */
   static boolean isIn(Arguments command) {
-    if (!command.has("autocommit")) {
+    if (!command.isGiven("autocommit")) {
       if (command.flag("startTransaction", false)) {
         throw invalid(
             "Specifying startTransaction=true requires autocommit=false to also be specified");

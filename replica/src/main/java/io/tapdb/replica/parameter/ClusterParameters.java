@@ -32,6 +32,15 @@ public final class ClusterParameters {
     this.data = data;
   }
 
+  /** Throws unless there is a parameter of that name. */
+  public static void requireKnown(String name) {
+    if (!CHANGE_STREAM_OPTIONS.equals(name)) {
+      throw new TapdbException(
+          ErrorCode.NO_SUCH_KEY,
+          "Unknown server parameter: " + name + "; the only one is " + CHANGE_STREAM_OPTIONS);
+    }
+  }
+
   /**
    * The setting to store for a new value.
    *

@@ -46,7 +46,8 @@ public final class FailPoints {
               "writeConcernError",
               "failInternalCommands"),
           FAIL_GET_MORE,
-          Set.of("errorCode"),
+          // MongoDB ignores closeConnection here too
+          Set.of("errorCode", "closeConnection"),
           ON_RETRYABLE_WRITE,
           Set.of("closeConnection", "failBeforeCommitExceptionCode"),
           DROP_CONNECTIONS,
@@ -318,6 +319,16 @@ public final class FailPoints {
   private static boolean isFor(Doc data, String field, String given) {
     Value only = data.get(field);
     return !only.isString() || only.string().equals(given);
+  }
+
+  /** Whether the fail point for retryable writes acts before their commit, not after it. */
+  public boolean failsBeforeCommit() {
+    Armed point = armed.get(ON_RETRYABLE_WRITE);
+    return point != null && point.data.get("failBeforeCommitExceptionCode").isNumber();
+  }
+
+  public boolean watchesRetryableWrites() {
+    return armed.containsKey(ON_RETRYABLE_WRITE);
   }
 
   /** The data of the fail point for retryable writes if it fires, or null. */

@@ -19,6 +19,8 @@ import java.util.function.Predicate;
 
 /** The logical sessions that clients use on this node; their number is limited. Thread-safe. */
 public final class Sessions {
+  private static final long NO_NUMBER = -1;
+
   private final Map<SessionId, Used> used = new ConcurrentHashMap<>();
   private final NodeClock clock;
   private final int limit;
@@ -27,7 +29,7 @@ public final class Sessions {
   private static final class Used {
     private volatile long lastMillis;
     private volatile Identity user = Identity.NOBODY;
-    private long newest = -1;
+    private long newest = NO_NUMBER;
 
     /** Records a transaction number; returns the newest one. */
     synchronized long note(long number) {
@@ -61,7 +63,15 @@ public final class Sessions {
    * @throws TapdbException {@link ErrorCode#TRANSACTION_TOO_OLD} if it has begun a later one
    */
   public void use(RetryableWrite write, Identity user) {
-    long newest = touch(write.session(), user).note(write.txnNumber());
+    requireNewest(write, touch(write.session(), user).note(write.txnNumber()));
+  }
+
+  /** The same for a later statement of a transaction, whose number cannot begin anything. */
+  public void continueWith(RetryableWrite statement, Identity user) {
+    requireNewest(statement, touch(statement.session(), user).note(NO_NUMBER));
+  }
+
+  private static void requireNewest(RetryableWrite write, long newest) {
     if (newest > write.txnNumber()) {
       throw SessionState.tooOld(write, newest);
     }

@@ -11,6 +11,7 @@ import io.tapdb.replica.port.OperationTimes;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.Workers;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.random.RandomGenerator;
 
 /**
@@ -35,6 +36,8 @@ public final class SlowOperations {
   private final Profiles profiles = new Profiles();
   private final Latencies latencies = new Latencies();
   private final CollectionUsages uses = new CollectionUsages();
+  private final LongAdder keysExamined = new LongAdder();
+  private final LongAdder documentsExamined = new LongAdder();
   private final ProfileWriter writer;
 
   /**
@@ -66,6 +69,16 @@ public final class SlowOperations {
     return latencies;
   }
 
+  /** The sum over all finished operations. */
+  public long keysExamined() {
+    return keysExamined.sum();
+  }
+
+  /** The same for documents. */
+  public long documentsExamined() {
+    return documentsExamined.sum();
+  }
+
   /** Usage statistics by collection. */
   public CollectionUsages uses() {
     return uses;
@@ -85,6 +98,10 @@ public final class SlowOperations {
     String name = operation.command().firstName();
     latencies.add(name, writes, nanos);
     uses.add(operation, writes, nanos);
+    if (operation.keysExamined() > 0 || operation.documentsExamined() > 0) {
+      keysExamined.add(operation.keysExamined());
+      documentsExamined.add(operation.documentsExamined());
+    }
     boolean slow = nanos >= parameters.slowOpThresholdMs.get() * NANOS_PER_MILLI;
     boolean verbose = log.verbosity(component(name)) > 0;
     if (slow || verbose || profiles.any()) {

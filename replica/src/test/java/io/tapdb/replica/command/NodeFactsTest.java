@@ -89,7 +89,7 @@ class NodeFactsTest {
     admin("{logRotate: 1}");
     admin("{logRotate: 'server'}");
     assertThat(node.process().rotations()).isEqualTo(2);
-    assertThat(node.fails("admin", 2, "{logRotate: 'other'}")).contains("audit");
+    assertThat(node.fails("admin", 4, "{logRotate: 'other'}")).contains("audit");
     node.fails(13, "{logRotate: 1}");
   }
 
@@ -234,7 +234,7 @@ class NodeFactsTest {
   void killsNothingWhenThereIsNoSuchRequest() {
     assertThat(show(admin("{killOp: 1, op: 999999}"), "info"))
         .isEqualTo("\"attempting to kill op\"");
-    node.fails("admin", 40414, "{killOp: 1}");
+    node.fails("admin", 4, "{killOp: 1}");
     assertThat(node.fails("admin", 14, "{killOp: 1, op: 'x'}")).contains("killOp.op");
   }
 }

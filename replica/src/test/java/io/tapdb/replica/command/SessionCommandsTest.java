@@ -189,7 +189,7 @@ class SessionCommandsTest {
   @Test
   void aTestTakesTheAnswerOfAWriteAway() {
     node.ok(
-        "admin", "{configureFailPoint: 'onPrimaryTransactionalWrite', mode: {times: 1}, data: {}}");
+        "admin", "{configureFailPoint: 'onPrimaryTransactionalWrite', mode: {times: 2}, data: {}}");
     Pending lost = node.begin("test", numbered(INCREMENT, 1));
     node.threads().settle();
     assertThat(lost.isConnectionClosed()).isTrue();

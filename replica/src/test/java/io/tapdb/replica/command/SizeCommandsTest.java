@@ -134,7 +134,7 @@ class SizeCommandsTest {
     assertThat(show(report, "warnings")).isEqualTo("[]");
     assertThat(node.fails(26, "{validate: 'none'}")).contains("test.none");
     assertThat(node.fails(72, "{validate: 'c', repair: true}")).contains("repair");
-    node.fails(40415, "{validate: 'c', foo: true}");
+    node.ok("{validate: 'c', foo: true}");
   }
 
   @Test
@@ -156,7 +156,7 @@ class SizeCommandsTest {
     assertThat(show(changed, "md5")).isNotEqualTo(show(hash, "md5"));
     Doc only = node.ok("{dbHash: 1, collections: ['a']}");
     assertThat(at(only, "collections").doc().size()).isEqualTo(1);
-    node.fails(14, "{dbHash: 1, collections: [5]}");
+    node.fails(2, "{dbHash: 1, collections: [5]}");
   }
 
   @Test

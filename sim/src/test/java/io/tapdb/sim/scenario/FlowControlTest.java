@@ -289,7 +289,7 @@ final class FlowControlTest {
                   .run("admin", "{setFeatureCompatibilityVersion: '3.6', confirm: true}")
                   .get("code")
                   .int32())
-          .isEqualTo(2);
+          .isEqualTo(4926900);
     }
   }
 

@@ -37,6 +37,9 @@ public final class BuildInfoCommand extends Command {
         new DocWriter()
             .put("version", PROTOCOL_VERSION)
             .put("tapdbVersion", process.version())
+            // what MongoDB reports when it was built without these
+            .put("gitVersion", "nogitversion")
+            .put("javascriptEngine", "none")
             .openArray("modules")
             .close()
             .openArray("versionArray")

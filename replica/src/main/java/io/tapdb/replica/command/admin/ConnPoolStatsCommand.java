@@ -2,12 +2,10 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.identity.Action;
-import java.util.Set;
 
 /**
  * Shows outgoing connection pools. There are none: members use one stream for each other member.
@@ -26,7 +24,7 @@ public final class ConnPoolStatsCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments.strict(invocation.command(), Set.of());
+
     DocWriter reply = new DocWriter(256);
     for (String count :
         new String[] {

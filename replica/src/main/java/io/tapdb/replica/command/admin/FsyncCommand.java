@@ -51,8 +51,8 @@ public final class FsyncCommand extends Command {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "the option 'async' of fsync is not supported");
     }
-    long timeout = arguments.count("fsyncLockAcquisitionTimeoutMillis", 0);
-    new Run(invocation, arguments.flag("lock", false), timeout == 0 ? NO_TIMEOUT : timeout).begin();
+    long timeout = arguments.number("fsyncLockAcquisitionTimeoutMillis", 0);
+    new Run(invocation, arguments.flag("lock", false), timeout <= 0 ? NO_TIMEOUT : timeout).begin();
   }
 
   /** One request, which polls until the writes are on disk. */

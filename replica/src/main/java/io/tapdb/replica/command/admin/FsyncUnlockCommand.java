@@ -4,7 +4,6 @@ package io.tapdb.replica.command.admin;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -12,7 +11,6 @@ import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.WriteLock;
-import java.util.Set;
 
 /** Releases one write lock of {@code fsync}; writes resume after the last one. */
 public final class FsyncUnlockCommand extends Command {
@@ -35,7 +33,7 @@ public final class FsyncUnlockCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments.strict(invocation.command(), Set.of());
+
     int left = release(data, writeLock);
     if (left < 0) {
       throw new TapdbException(ErrorCode.ILLEGAL_OPERATION, "fsyncUnlock called when not locked");

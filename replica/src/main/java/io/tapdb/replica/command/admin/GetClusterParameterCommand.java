@@ -13,7 +13,6 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.parameter.ClusterParameters;
-import java.util.Set;
 
 /** Shows parameters that hold for the whole set. */
 public final class GetClusterParameterCommand extends Command {
@@ -33,7 +32,7 @@ public final class GetClusterParameterCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Value named = Arguments.strict(invocation.command(), Set.of()).first();
+    Value named = Arguments.lenient(invocation.command()).first();
     if (named.isArray()) {
       FieldCursor each = named.doc().fields();
       while (each.next()) {
@@ -50,13 +49,10 @@ public final class GetClusterParameterCommand extends Command {
   }
 
   private static void check(Value name) {
-    if (!name.isString() || !name.string().equals(ClusterParameters.CHANGE_STREAM_OPTIONS)) {
+    if (!name.isString()) {
       throw new TapdbException(
-          ErrorCode.NO_SUCH_KEY,
-          "Unknown server parameter: "
-              + name
-              + "; the only one is "
-              + ClusterParameters.CHANGE_STREAM_OPTIONS);
+          ErrorCode.TYPE_MISMATCH, "a parameter is named by a string, not by " + name);
     }
+    ClusterParameters.requireKnown(name.string());
   }
 }

@@ -4,7 +4,6 @@ package io.tapdb.replica.command.admin;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Value;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -34,20 +33,16 @@ public final class GetLogCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), Set.of());
-    Value name = arguments.first();
-    if (!name.isString()) {
-      throw arguments.wrongType("getLog", name, "string");
-    }
+    String name = Arguments.strict(invocation.command(), Set.of()).requiredString(name());
     DocWriter reply = new DocWriter();
-    switch (name.string()) {
+    switch (name) {
       case "*" -> reply.openArray("names").add(GLOBAL).add(STARTUP_WARNINGS).close();
       case GLOBAL -> write(process.logLines(false), reply);
       case STARTUP_WARNINGS -> write(process.logLines(true), reply);
       default ->
           throw new TapdbException(
               ErrorCode.OPERATION_FAILED,
-              "there is no log named '" + name.string() + "'; getLog '*' lists the logs");
+              "there is no log named '" + name + "'; getLog '*' lists the logs");
     }
     invocation.reply(reply);
   }

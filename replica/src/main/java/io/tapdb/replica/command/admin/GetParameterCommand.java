@@ -78,6 +78,8 @@ public final class GetParameterCommand extends Command {
     if (!first.isDocument()) {
       return new Asked(false, false, "");
     }
+    // a wrong type counts before an unknown field
+    boolean details = Arguments.lenient(first.doc()).flag("showDetails", false);
     Arguments choices = Arguments.part("getParameter", first.doc(), CHOICES);
     String setAt = choices.string("setAt", "");
     if (!setAt.isEmpty() && !setAt.equals(AT_RUNTIME) && !setAt.equals(AT_STARTUP)) {
@@ -85,8 +87,7 @@ public final class GetParameterCommand extends Command {
           ErrorCode.BAD_VALUE,
           "Enumeration value '" + setAt + "' for field 'getParameter.setAt' is not a valid value.");
     }
-    return new Asked(
-        choices.flag("allParameters", false), choices.flag("showDetails", false), setAt);
+    return new Asked(choices.flag("allParameters", false), details, setAt);
   }
 
   private static void write(Parameter<?> parameter, boolean details, DocWriter reply) {

@@ -59,7 +59,8 @@ public final class KillAllSessionsCommand extends Command {
   }
 
   private static void check(AccessCheck request) {
-    for (Doc pattern : request.arguments().documents(request.command().firstName())) {
+    for (Doc pattern :
+        SessionOwners.withoutNulls(request.arguments(), request.command().firstName())) {
       if (pattern.has("users") || pattern.has("roles")) {
         request.need(Action.IMPERSONATE.onCluster());
       }
@@ -68,7 +69,7 @@ public final class KillAllSessionsCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    List<Doc> given = Arguments.strict(invocation.command(), Set.of()).documents(name());
+    List<Doc> given = SessionOwners.withoutNulls(Arguments.lenient(invocation.command()), name());
     List<Predicate<SessionId>> patterns =
         byPattern
             ? given.stream().map(each -> pattern(each, invocation)).toList()

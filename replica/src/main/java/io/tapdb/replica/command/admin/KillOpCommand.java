@@ -2,6 +2,7 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -14,7 +15,6 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.OperationRegistry;
 import io.tapdb.replica.port.RunningOperation;
-import java.util.Set;
 
 /** Stops an operation in progress. */
 public final class KillOpCommand extends Command {
@@ -44,10 +44,16 @@ public final class KillOpCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), Set.of("op"));
-    Value op = arguments.require("op").value("op");
+    Arguments arguments = Arguments.lenient(invocation.command());
+    Value op = arguments.value("op");
+    if (op.isMissing()) {
+      throw new TapdbException(ErrorCode.NO_SUCH_KEY, "killOp needs the field 'op'");
+    }
     if (!op.isNumber()) {
       throw arguments.wrongType("op", op, "number");
+    }
+    if (!Numbers.isIntegral(op)) {
+      throw new TapdbException(ErrorCode.BAD_VALUE, "'op' must be a whole number, not " + op);
     }
     operations.kill(Numbers.toLong(op), ErrorCode.INTERRUPTED);
     // a write that waits for space does not check whether it was killed

@@ -3,12 +3,12 @@ package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.command.Access;
-import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.ApiFields;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.Invocation;
-import java.util.Set;
+import java.util.List;
 
 /** Lists all commands. */
 public final class ListCommandsCommand extends Command {
@@ -28,7 +28,7 @@ public final class ListCommandsCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments.strict(invocation.command(), Set.of());
+
     DocWriter reply = new DocWriter(8192).open("commands");
     for (Command command : commands.all()) {
       CommandSpec each = command.spec();
@@ -37,7 +37,9 @@ public final class ListCommandsCommand extends Command {
           .put("help", each.help())
           .put("requiresAuth", !(each.access() instanceof Access.AnyClient))
           .put("secondaryOk", !each.writes())
-          .put("adminOnly", each.has(CommandSpec.Trait.ADMIN_ONLY));
+          .put("adminOnly", each.has(CommandSpec.Trait.ADMIN_ONLY))
+          .putTexts("apiVersions", ApiFields.versionsOf(each.name()))
+          .putTexts("deprecatedApiVersions", List.of());
       if (!each.aliases().isEmpty()) {
         reply.putTexts("aliases", each.aliases());
       }

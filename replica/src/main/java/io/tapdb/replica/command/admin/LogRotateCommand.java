@@ -38,7 +38,7 @@ public final class LogRotateCommand extends Command {
     Set<String> logs = which.isString() ? Set.of(which.string()) : LOGS;
     if (!LOGS.containsAll(logs)) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE,
+          ErrorCode.NO_SUCH_KEY,
           "there is no log '" + which.string() + "' to rotate, only 'server' and 'audit'");
     }
     try {

@@ -2,13 +2,16 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.query.IndexUses;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.concern.ConcernWaiters;
+import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OpenCursor;
+import io.tapdb.replica.slow.SlowOperations;
 
 /** The section {@code metrics} of {@code serverStatus}. */
 public record MetricsStatus(
@@ -16,7 +19,9 @@ public record MetricsStatus(
     OpCounters counters,
     Cursors cursors,
     ConcernWaiters waiters,
-    Membership member) {
+    Membership member,
+    NodeData data,
+    SlowOperations slow) {
   public void write(DocWriter into) {
     into.open("commands").put("<UNKNOWN>", commands.unknown());
     for (Command each : commands.all()) {
@@ -52,6 +57,19 @@ public record MetricsStatus(
         .open("ttl")
         .put("deletedDocuments", counters.ttlDeleted.sum())
         .put("passes", counters.ttlPasses.sum())
+        .close();
+    queries(into);
+  }
+
+  private void queries(DocWriter into) {
+    IndexUses uses = data.engine().reads().uses();
+    into.open("operation")
+        .put("scanAndOrder", uses.sorts())
+        .close()
+        .open("queryExecutor")
+        .put("scanned", slow.keysExamined())
+        .put("scannedObjects", slow.documentsExamined())
+        .copyAll(uses.scans())
         .close();
   }
 

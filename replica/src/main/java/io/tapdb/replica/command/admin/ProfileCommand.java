@@ -18,6 +18,7 @@ import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.parameter.Parameter;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.slow.FilterBudget;
 import io.tapdb.replica.slow.Profiles;
@@ -73,7 +74,7 @@ public final class ProfileCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    Value level = arguments.first();
+    Value level = arguments.required(name());
     if (!level.isNumber()) {
       throw arguments.wrongType("profile", level, "number");
     }
@@ -120,16 +121,22 @@ public final class ProfileCommand extends Command {
 
   private void set(Arguments arguments, Profiles profiles) {
     Profiles.Filter filter = filter(arguments, profiles.filter());
-    if (arguments.has("slowms")) {
-      parameters.slowOpThresholdMs.check(arguments.value("slowms"));
-    }
-    if (arguments.has("sampleRate")) {
-      parameters.slowOpSampleRate.set(arguments.value("sampleRate"));
-    }
-    if (arguments.has("slowms")) {
-      parameters.slowOpThresholdMs.set(arguments.value("slowms"));
-    }
+    Value slowms = setting(arguments, "slowms", parameters.slowOpThresholdMs);
+    Value rate = setting(arguments, "sampleRate", parameters.slowOpSampleRate);
+    parameters.slowOpThresholdMs.set(slowms);
+    parameters.slowOpSampleRate.set(rate);
     profiles.filter(filter);
+  }
+
+  /** The value that a parameter is to have. Like any parameter it takes a number as text. */
+  private static Value setting(Arguments arguments, String field, Parameter<?> parameter) {
+    Value value = arguments.isGiven(field) ? arguments.value(field) : parameter.show();
+    try {
+      parameter.check(value);
+    } catch (TapdbException refused) {
+      throw value.isNumber() ? refused : arguments.wrongType(field, value, "number");
+    }
+    return value;
   }
 
   private Profiles.Filter filter(Arguments arguments, Profiles.Filter now) {

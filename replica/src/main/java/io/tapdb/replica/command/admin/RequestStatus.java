@@ -9,6 +9,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.replica.port.RunningOperation;
+import java.util.List;
 
 /** The sections of {@code serverStatus} about connections and requests. */
 public final class RequestStatus {
@@ -35,6 +36,8 @@ public final class RequestStatus {
 
   public void asserts(DocWriter into) {
     into.put("user", counters.userAsserts.sum()).put("internal", counters.internalErrors.sum());
+    // monitoring tools expect these; a node has no such kinds, and its counters never wrap
+    List.of("regular", "warning", "msg", "rollovers").forEach(kind -> into.put(kind, 0));
   }
 
   /** A connection is active while it has requests in progress. */

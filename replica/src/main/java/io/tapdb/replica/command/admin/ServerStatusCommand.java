@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.admin;
 
-import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -77,13 +76,7 @@ public final class ServerStatusCommand extends Command {
   }
 
   private static boolean isSet(Value asked, boolean otherwise) {
-    if (asked.isMissing()) {
-      return otherwise;
-    }
-    if (asked.type() == BsonTypes.BOOLEAN) {
-      return asked.bool();
-    }
-    return !asked.isNumber() || Numbers.toDouble(asked) != 0;
+    return asked.isMissing() ? otherwise : Arguments.isTrue(asked);
   }
 
   private void process(DocWriter reply) {

@@ -67,9 +67,12 @@ public final class SessionListCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), Set.of());
+    Arguments arguments =
+        name().equals("killSessions")
+            ? Arguments.lenient(invocation.command())
+            : Arguments.strict(invocation.command(), Set.of());
     Set<SessionId> sessions = new LinkedHashSet<>();
-    for (Doc each : arguments.documents(name())) {
+    for (Doc each : SessionOwners.withoutNulls(arguments, name())) {
       sessions.add(SessionFields.id(name(), each, invocation, forOthers));
     }
     event.accept(invocation, sessions);

@@ -11,7 +11,6 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.parameter.ClusterParameters;
-import java.util.Set;
 
 /** Sets a parameter that holds for the whole set. */
 public final class SetClusterParameterCommand extends Command {
@@ -32,16 +31,12 @@ public final class SetClusterParameterCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), Set.of());
-    Value given = arguments.first();
-    if (!given.isDocument()) {
-      throw arguments.wrongType(name(), given, "object");
-    }
-    Doc parameter = given.doc();
+    Doc parameter = Arguments.lenient(invocation.command()).requiredDocument(name());
+    ClusterParameters.requireKnown(parameter.firstName());
     Value options = parameter.get(ClusterParameters.CHANGE_STREAM_OPTIONS);
     if (parameter.size() != 1 || !options.isDocument()) {
       throw new TapdbException(
-          ErrorCode.INVALID_OPTIONS,
+          options.isDocument() ? ErrorCode.INVALID_OPTIONS : ErrorCode.BAD_VALUE,
           "setClusterParameter takes one parameter, {"
               + ClusterParameters.CHANGE_STREAM_OPTIONS
               + ": {preAndPostImages: {expireAfterSeconds: …}}}, not "

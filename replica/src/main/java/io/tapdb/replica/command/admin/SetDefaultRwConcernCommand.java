@@ -61,7 +61,7 @@ public final class SetDefaultRwConcernCommand extends Command {
   public void run(Invocation invocation) {
     shown.requireSet(name());
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    if (!arguments.has("defaultReadConcern") && !arguments.has("defaultWriteConcern")) {
+    if (!arguments.isGiven("defaultReadConcern") && !arguments.isGiven("defaultWriteConcern")) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
           "At least one of the \"defaultReadConcern\" or \"defaultWriteConcern\" fields must be"
@@ -86,7 +86,7 @@ public final class SetDefaultRwConcernCommand extends Command {
   }
 
   private static Optional<WriteConcern> write(Arguments arguments, StoredConcerns before) {
-    if (!arguments.has("defaultWriteConcern")) {
+    if (!arguments.isGiven("defaultWriteConcern")) {
       return before.write();
     }
     Doc given = arguments.requiredDocument("defaultWriteConcern");
@@ -109,7 +109,7 @@ public final class SetDefaultRwConcernCommand extends Command {
   }
 
   private static Optional<String> read(Arguments arguments, StoredConcerns before) {
-    if (!arguments.has("defaultReadConcern")) {
+    if (!arguments.isGiven("defaultReadConcern")) {
       return before.readLevel();
     }
     Arguments given =

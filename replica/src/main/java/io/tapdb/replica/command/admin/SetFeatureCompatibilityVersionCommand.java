@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.admin;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Value;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -40,20 +40,17 @@ public final class SetFeatureCompatibilityVersionCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    Value given = arguments.first();
-    if (!given.isString()) {
-      throw arguments.wrongType(name(), given, "string");
-    }
-    String version = given.string();
+    String version = arguments.requiredString(name());
+    boolean confirmed = arguments.flag("confirm", false);
     if (!Compatibility.KNOWN.contains(version)) {
       throw new TapdbException(
-          ErrorCode.BAD_VALUE,
+          AnyErrorCode.of(4926900),
           "Invalid feature compatibility version value '"
               + version
               + "'; expected one of "
               + Compatibility.KNOWN);
     }
-    if (!arguments.flag("confirm", false)) {
+    if (!confirmed) {
       throw new TapdbException(
           ErrorCode.FCV_NOT_CONFIRMED,
           "Changing the feature compatibility version turns features of later versions on or off."

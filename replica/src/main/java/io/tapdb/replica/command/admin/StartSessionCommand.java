@@ -4,7 +4,6 @@ package io.tapdb.replica.command.admin;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.session.SessionId;
-import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -12,7 +11,6 @@ import io.tapdb.replica.command.SessionFields;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.session.Sessions;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Starts a session with a random id. */
@@ -37,7 +35,7 @@ public final class StartSessionCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments.strict(invocation.command(), Set.of());
+
     SessionId session = SessionId.of(Uuids.random(random));
     sessions.use(
         SessionFields.id(name(), session.lsid(), invocation, Action.IMPERSONATE),

@@ -16,6 +16,8 @@ public record StoreStatus(NodeData data, boolean volatileStore) {
 
   public void storageEngine(DocWriter into) {
     into.put("name", volatileStore ? "memory" : "rocksdb")
+        .put("supportsCommittedReads", true)
+        .put("supportsSnapshotReadConcern", true)
         .put("persistent", !volatileStore)
         .put("readOnly", false);
   }

@@ -2,7 +2,6 @@
 package io.tapdb.replica.command.admin;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -11,7 +10,6 @@ import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.slow.SlowOperations;
-import java.util.Set;
 
 /** Shows how often and how long each collection has been used. */
 public final class TopCommand extends Command {
@@ -33,13 +31,13 @@ public final class TopCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments.strict(invocation.command(), Set.of());
+
     DocWriter reply = new DocWriter(4096).open("totals").put("note", "all times in microseconds");
     slow.uses()
         .all()
         .forEach(
             (namespace, use) -> {
-              if (Targets.exists(data, namespace)) {
+              if (Targets.exists(data, namespace) || data.engine().listings().isView(namespace)) {
                 use.writeRow(reply.open(namespace.toString()));
                 reply.close();
               }

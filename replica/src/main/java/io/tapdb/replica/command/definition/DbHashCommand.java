@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.definition;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.engine.Listings;
@@ -44,7 +46,7 @@ public final class DbHashCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), Set.of("collections"));
+    Arguments arguments = Arguments.lenient(invocation.command());
     Set<String> names = names(arguments);
     long start = clock.nanos();
     Listings.Digests digests =
@@ -62,11 +64,12 @@ public final class DbHashCommand extends Command {
 
   private static Set<String> names(Arguments arguments) {
     Set<String> names = new HashSet<>();
-    if (arguments.has("collections")) {
+    if (arguments.value("collections").isArray()) {
       FieldCursor name = arguments.array("collections").fields();
       while (name.next()) {
         if (!name.value().isString()) {
-          throw arguments.wrongType("collections." + name.name(), name.value(), "string");
+          throw new TapdbException(
+              ErrorCode.BAD_VALUE, "'collections' must hold names, not " + name.value());
         }
         names.add(name.value().string());
       }

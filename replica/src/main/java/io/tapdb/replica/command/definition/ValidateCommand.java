@@ -14,7 +14,8 @@ import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
-import java.util.Set;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** Checks all documents of a collection and all keys of its indexes. */
 public final class ValidateCommand extends Command {
@@ -24,8 +25,8 @@ public final class ValidateCommand extends Command {
           .runsOn(RunsOn.READABLE_MEMBER)
           .build();
 
-  private static final Set<String> FIELDS =
-      Set.of("full", "scandata", "repair", "metadata", "checkBSONConformance", "background");
+  /** They change nothing: the check is always full, and never blocks writes. */
+  private static final List<String> DEPTHS = List.of("full", "checkBSONConformance", "background");
 
   private final NodeData data;
 
@@ -36,18 +37,17 @@ public final class ValidateCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    Arguments arguments = Arguments.lenient(invocation.command());
     Namespace namespace = Targets.collection(invocation, arguments);
-    for (String unsupported : new String[] {"repair", "metadata"}) {
-      if (arguments.flag(unsupported, false)) {
-        throw new TapdbException(
-            ErrorCode.INVALID_OPTIONS,
-            "the option '" + unsupported + "' of validate is not supported");
-      }
+    Predicate<String> isAsked = option -> Arguments.isTrue(arguments.value(option));
+    if (isAsked.test("repair")) {
+      throw new TapdbException(
+          ErrorCode.INVALID_OPTIONS, "the option 'repair' of validate is not supported");
     }
-    // the check is always full and never blocks writes
-    for (String implied : new String[] {"full", "scandata", "checkBSONConformance", "background"}) {
-      arguments.flag(implied, false);
+    if (isAsked.test("metadata") && DEPTHS.stream().anyMatch(isAsked)) {
+      throw new TapdbException(
+          ErrorCode.INVALID_OPTIONS,
+          "the option 'metadata' of validate goes with none of " + DEPTHS);
     }
     Doc report = data.engine().listings().validate(namespace, invocation.operation());
     if (report == null) {

@@ -3,6 +3,7 @@ package io.tapdb.replica.command.document;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -67,10 +68,7 @@ public final class DataSizeCommand extends Command {
       total.bytes = whole.bytes();
       total.documents = whole.documents();
     } else if (whole != null) {
-      data.engine()
-          .reads()
-          .find(range, false, invocation.operation())
-          .drainWhile(invocation.operation(), total::add);
+      add(range, total, invocation.operation());
     }
     DocWriter reply =
         new DocWriter(128)
@@ -81,6 +79,17 @@ public final class DataSizeCommand extends Command {
       reply.put("estimate", estimate);
     }
     invocation.reply(total.hasExceeded() ? reply.put("maxReached", true) : reply);
+  }
+
+  private void add(FindRequest range, Total total, Operation operation) {
+    try {
+      data.engine().reads().find(range, false, operation).drainWhile(operation, total::add);
+    } catch (TapdbException refused) {
+      // bounds that are equal or reversed are an error in a query, but an empty range here
+      if (refused.code() != ErrorCode.KEY_BOUNDS_REVERSED) {
+        throw refused;
+      }
+    }
   }
 
   private FindRequest range(Namespace namespace, Arguments arguments) {

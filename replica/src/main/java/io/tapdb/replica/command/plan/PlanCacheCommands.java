@@ -36,31 +36,26 @@ public record PlanCacheCommands(NodeData data, QueryOptions options) {
     Privilege filters = Action.PLAN_CACHE_INDEX_FILTER.onCollection();
     return List.of(
         command(
-            "planCacheClear",
-            "removes cached query plans of a collection",
+            CommandSpec.of("planCacheClear", "removes cached query plans of a collection"),
             Action.PLAN_CACHE_WRITE.onCollection(),
             this::clear),
         command(
-            "planCacheSetFilter",
-            "restricts a query shape to some indexes",
+            CommandSpec.of("planCacheSetFilter", "restricts a query shape to some indexes"),
             filters,
             this::setFilter),
         command(
-            "planCacheListFilters",
-            "lists the index filters of a collection",
+            CommandSpec.of("planCacheListFilters", "lists the index filters of a collection"),
             filters,
             this::listFilters),
         command(
-            "planCacheClearFilters",
-            "removes index filters of a collection",
+            CommandSpec.of("planCacheClearFilters", "removes index filters of a collection"),
             filters,
             this::clearFilters));
   }
 
   private static Command command(
-      String name, String help, Privilege needed, Consumer<Invocation> body) {
-    return Command.of(
-        CommandSpec.of(name, help).needs(needed).runsOn(RunsOn.READABLE_MEMBER).build(), body);
+      CommandSpec.Named named, Privilege needed, Consumer<Invocation> body) {
+    return Command.of(named.needs(needed).runsOn(RunsOn.READABLE_MEMBER).build(), body);
   }
 
   private void clear(Invocation invocation) {

@@ -51,13 +51,16 @@ public record QuerySettingsCommands(
 
   public List<Command> all() {
     return List.of(
-        Command.of(spec("setQuerySettings", "steers or rejects the queries of a shape"), this::set),
         Command.of(
-            spec("removeQuerySettings", "removes the settings of a query shape"), this::remove));
+            spec(CommandSpec.of("setQuerySettings", "steers or rejects the queries of a shape")),
+            this::set),
+        Command.of(
+            spec(CommandSpec.of("removeQuerySettings", "removes the settings of a query shape")),
+            this::remove));
   }
 
-  private static CommandSpec spec(String name, String help) {
-    return CommandSpec.of(name, help)
+  private static CommandSpec spec(CommandSpec.Named named) {
+    return named
         .needs(Action.QUERY_SETTINGS.onCluster())
         .adminOnly()
         .writes()

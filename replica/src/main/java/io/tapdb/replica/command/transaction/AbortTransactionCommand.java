@@ -7,6 +7,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.Placement;
 import io.tapdb.replica.command.RunsOn;
+import io.tapdb.replica.concern.WriteConcern;
 import java.util.Set;
 
 /** Aborts a transaction: nothing of it has been logged, so there is nothing to undo. */
@@ -28,6 +29,8 @@ public final class AbortTransactionCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments.strict(invocation.command(), Set.of("recoveryToken"));
+    // checked only: there is nothing to wait for
+    var unused = WriteConcern.parse(invocation.command().get("writeConcern"), WriteConcern.DEFAULT);
     invocation.requireTransactionUse().abort(invocation.isMemoryOnly());
     invocation.replyOk();
   }

@@ -5,6 +5,7 @@ import static io.tapdb.replica.command.transaction.TransactionClient.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
@@ -434,5 +435,23 @@ class TransactionCommandsTest {
     one.commit();
     node.threads().settle();
     node.fails(43, more);
+  }
+
+  @Test
+  void aStatementOfATransactionThatNeverBeganLeavesTheOpenOneAlone() {
+    one.start().ok("{find: 'c'}");
+    Doc stray = one.fields("{find: 'c'}").patched(new DocWriter().put("txnNumber", 2L).build());
+    TransactionClient.check(251, TRANSIENT, node.run("test", stray));
+    one.ok("{find: 'c'}");
+  }
+
+  @Test
+  void anErrorOfTheWriteConcernIsNotTransient() {
+    node.ok(
+        "admin",
+        "{configureFailPoint: 'failCommand', mode: {times: 1}, data: {failCommands: ['insert'], writeConcernError: {code: 91}}}");
+    assertThat(one.start().ok("{insert: 'c', documents: [{}]}").toString())
+        .contains("writeConcernError")
+        .doesNotContain(TRANSIENT);
   }
 }
