@@ -137,22 +137,39 @@ public final class QueryShape {
     each(name, stages, (index, stage) -> each(index, stage, this::part));
   }
 
+  /** Several conditions have the shape of their {@code $and}. */
   private void filter(String name, Value filter) {
-    each(name, filter, this::condition);
+    if (!filter.isDocument() || filter.doc().size() <= (filter.doc().has("$comment") ? 2 : 1)) {
+      each(name, filter, this::condition);
+      return;
+    }
+    shape.open(name).openArray("$and");
+    fields(
+        filter.doc(),
+        (path, value) -> {
+          if (!path.equals("$comment")) {
+            shape.addOpen();
+            condition(path, value);
+            shape.close();
+          }
+        });
+    shape.close().close();
   }
 
   private void condition(String name, Value value) {
     switch (name) {
       case "$and", "$or", "$nor" -> each(name, value, this::filter);
-      case "$elemMatch" -> filter(name, value);
+      case "$all", "$elemMatch" -> each(name, value, this::condition);
       case "$expr" -> expression(name, value);
-      case "$type" -> shape.put(name, value);
+      case "$exists" -> shape.put(name, isTrue(value));
+      case "$jsonSchema" -> shape.put(name, value);
+      case "$type" -> shape.put(name, value.isArray() ? value : Value.arrayOf(List.of(value)));
       case "$comment" -> {}
       default -> {
         if (name.startsWith("$") && !name.equals("$not")) {
           shape.put(name, typeOf(value));
         } else if (Filters.isOperators(value)) {
-          filter(name, value);
+          each(name, value, this::condition);
         } else if (value.type() == BsonTypes.REGEX) {
           shape.open(name).put("$regex", "?string").close();
         } else {
@@ -166,12 +183,18 @@ public final class QueryShape {
     if (name.startsWith("$")) {
       expression(name, value);
     } else if (value.isNumber()) {
-      shape.put(name, Numbers.toDouble(value) != 0);
+      shape.put(name, isTrue(value));
     } else if (value.isDocument() || value.type() == BsonTypes.BOOLEAN) {
       each(name, value, this::projected);
     } else {
       expression(name, value);
     }
+  }
+
+  private static boolean isTrue(Value flag) {
+    return flag.isNumber()
+        ? Numbers.toDouble(flag) != 0
+        : !flag.isNullish() && !flag.sameBytes(Value.FALSE);
   }
 
   private void sorted(String name, Value direction) {
@@ -212,13 +235,17 @@ public final class QueryShape {
       shape.put(name, value);
       return;
     }
-    FieldCursor field = value.doc().fields();
+    fields(value.doc(), writer);
+    shape.close();
+  }
+
+  private void fields(Doc document, BiConsumer<String, Value> writer) {
+    FieldCursor field = document.fields();
     while (field.next()) {
       operation.meter().step();
       writer.accept(field.name(), field.value());
       charge();
     }
-    shape.close();
   }
 
   private void charge() {

@@ -121,6 +121,23 @@ class SteeredPlansTest {
     node.ok("{" + search + "}");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          a: {$exists: true} | a: {$exists: 1} | a: {$exists: false}
+          a: 1, b: 1, $comment: 'x' | $and: [{a: 2}, {b: {$eq: 2}}] | a: 1, b: 'x'
+          a: {$all: [1]} | a: {$all: [2]} | a: {$all: [1, 2]}
+          a: {$type: 'int'} | a: {$type: ['int']} | a: {$type: 'string'}
+          """)
+  void onlyItsShapeIsRejected(String filter, String same, String other) {
+    set("find: 'c', filter: {" + filter + "}", "reject: true");
+    node.fails(411, "{find: 'c', filter: {" + same + "}}");
+    node.ok("{find: 'c', filter: {" + other + "}}");
+  }
+
   /** Settings are stored under the hash of this document, so it must never change. */
   @Test
   void theShapeHasTypesForConstants() {
@@ -137,7 +154,8 @@ class SteeredPlansTest {
             Json.parse(
                     """
                     {cmdNs: {db: 'test', coll: 'c'}, command: 'aggregate', pipeline: [
-                      {$match: {a: {$in: '?array<?number>'}, $or: [{s: {$eq: '?string'}}, {s: {$eq: '?null'}}]}},
+                      {$match: {$and: [{a: {$in: '?array<?number>'}},
+                        {$or: [{s: {$eq: '?string'}}, {s: {$eq: '?null'}}]}]}},
                       {$sort: {a: -1}}, {$project: {a: true, z: {$add: ['$a', '?number']}}}, {$limit: '?number'}]}
                     """)
                 .toString());
