@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -36,7 +37,10 @@ final class RegexArguments {
     String own = argument.regexOptions();
     if (!own.isEmpty() && !options.isMissing()) {
       throw new TapdbException(
-          QueryErrorCode.REGEX_AND_OPTIONS, "options set in both $regex and $options");
+          options.offset() < argument.offset()
+              ? QueryErrorCode.REGEX_AND_OPTIONS
+              : AnyErrorCode.of(51075),
+          "options set in both $regex and $options");
     }
     return new RegexMatcher(
         RegexProgram.of(

@@ -28,6 +28,7 @@ final class PcreTranslator {
   private static final int LONG_PATTERN = 2048;
 
   private final PatternReader text;
+  private final boolean isLong;
   private final PcreCharacterClasses sets;
   private final PcreReferences references;
   private final StringBuilder java = new StringBuilder();
@@ -38,6 +39,7 @@ final class PcreTranslator {
 
   private boolean extended;
   private boolean hasLines;
+  private boolean mayIgnoreCase;
   private boolean movesStart;
 
   /** Java prepares the search for a literal that starts a pattern in up to quadratic time. */
@@ -52,7 +54,9 @@ final class PcreTranslator {
     this.references = new PcreReferences(text);
     this.extended = options.indexOf('x') >= 0;
     this.hasLines = options.indexOf('m') >= 0;
-    this.mayStartLongLiteral = pattern.length() > LONG_PATTERN;
+    this.mayIgnoreCase = options.indexOf('i') >= 0;
+    this.isLong = pattern.length() > LONG_PATTERN;
+    this.mayStartLongLiteral = isLong;
   }
 
   /**
@@ -170,7 +174,17 @@ final class PcreTranslator {
         // an empty text has a first line too
         java.append(c == '^' && hasLines ? "(?>^|\\A)" : String.valueOf(c));
       }
-      default -> PcreCharacterClasses.literal(text.nextCodePoint(), java);
+      default -> literal(text.nextCodePoint());
+    }
+  }
+
+  /** Java takes the Turkish dotted and dotless i for cases of i, unless it folds only ASCII. */
+  private void literal(int codePoint) {
+    // each group costs stack in a search, so long patterns do without
+    if (mayIgnoreCase && !isLong && "iIİı".indexOf(codePoint) >= 0) {
+      java.append("(?-u:").appendCodePoint(codePoint).append(')');
+    } else {
+      PcreCharacterClasses.literal(codePoint, java);
     }
   }
 
@@ -178,7 +192,7 @@ final class PcreTranslator {
     char c = text.peek();
     if (text.take("Q")) {
       while (text.hasMore() && !text.take("\\E")) {
-        PcreCharacterClasses.literal(text.nextCodePoint(), java);
+        literal(text.nextCodePoint());
       }
     } else if (text.take("K")) {
       movesStart = true;
@@ -194,7 +208,7 @@ final class PcreTranslator {
   private void other(char c) {
     int character = text.escapedCharacter();
     if (character >= 0) {
-      PcreCharacterClasses.literal(character, java);
+      literal(character);
       return;
     }
     String set = sets.escapedSet();
@@ -212,6 +226,10 @@ final class PcreTranslator {
   }
 
   private void group() {
+    if (text.take("(*")) {
+      String verb = text.upTo(')');
+      throw text.unsupported(verb == null ? "(*" : "(*" + verb + ")");
+    }
     int start = java.length();
     int depth = open.size();
     if (references.readNamedReference(java)) {
@@ -259,6 +277,7 @@ final class PcreTranslator {
       } else {
         letters.append(letter);
         hasLines |= letter == 'm';
+        mayIgnoreCase |= letter == 'i';
       }
     }
     if (!known) {

@@ -63,7 +63,7 @@ class FilterErrorsTest {
             {a: {$regex: 1}} | 2 | $regex has to be a string
             {a: {$regex: "a", $options: 1}} | 2 | $options has to be a string
             {a: {$options: "i"}} | 2 | $options needs a $regex
-            {a: {$regex: /a/i, $options: "m"}} | 51074 | options set in both $regex and $options
+            {a: {$regex: /a/i, $options: "m"}} | 51075 | options set in both $regex and $options
             {a: {$regex: "(a"}} | 51091 | Regular expression is invalid
             {a: {$regex: "a", $options: "q"}} | 51108 | invalid flag in regex options: q
             {a: {$regex: "a\\u0000b"}} | 2 | embedded null byte

@@ -359,4 +359,14 @@ class RegexProgramTest {
     failsWith(51108, "option", () -> program("a", "g"));
     failsWith(51091, "deep", () -> program("(".repeat(20_000) + ")".repeat(20_000), ""));
   }
+
+  @Test
+  void turkishLettersAreNoCasesOfI() {
+    finds(
+        "i",
+        """
+        ^izmir | IZMIR | İzmir
+        ^ı+$ | ıı | ıI
+        """);
+  }
 }
