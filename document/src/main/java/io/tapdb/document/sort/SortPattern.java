@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.sort;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.QueryPaths;
@@ -65,7 +66,7 @@ public final class SortPattern {
       String name = field.name();
       if (!seen.add(name)) {
         throw new TapdbException(
-            ErrorCode.BAD_VALUE, "$sort key '" + name + "' is given more than once");
+            AnyErrorCode.of(7472500), "$sort key '" + name + "' is given more than once");
       }
       Value order = field.value();
       parts.add(
@@ -114,9 +115,8 @@ public final class SortPattern {
           QueryErrorCode.SORT_EXPRESSION,
           "Illegal key in $sort specification: " + name + ": " + direction);
     }
-    // a double is truncated, which a decimal is not
-    boolean whole = direction.type() == BsonTypes.DOUBLE || Numbers.isIntegral(direction);
-    if (!whole || Math.abs(Numbers.toLong(direction)) != 1) {
+    long sign = Numbers.toOption(direction);
+    if (Math.abs(sign) != 1) {
       throw new TapdbException(
           QueryErrorCode.SORT_DIRECTION,
           "$sort key ordering must be 1 (for ascending) or -1 (for descending), not "
@@ -125,7 +125,7 @@ public final class SortPattern {
               + name
               + "'");
     }
-    return Numbers.toLong(direction) < 0;
+    return sign < 0;
   }
 
   public List<Part> parts() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.update;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -22,7 +23,7 @@ final class ArrayFilters {
     for (Doc condition : options.arrayFilters()) {
       String name = nameOf(condition, null);
       if (name == null) {
-        throw malformed("Cannot use an expression without a top-level field name in arrayFilters");
+        throw withoutName(condition);
       }
       ArrayFilter filter = new ArrayFilter(name, options.language().filter(condition));
       if (filters.byName.put(name, filter) != null) {
@@ -115,6 +116,14 @@ final class ArrayFilters {
                 + ValueSummary.value(Value.of(update)));
       }
     }
+  }
+
+  private static TapdbException withoutName(Doc condition) {
+    String message = "Cannot use an expression without a top-level field name in arrayFilters";
+    if (condition.has("$expr")) {
+      return new TapdbException(AnyErrorCode.of(224), message);
+    }
+    return condition.has("$text") ? Operand.bad(message) : malformed(message);
   }
 
   private static TapdbException malformed(String message) {

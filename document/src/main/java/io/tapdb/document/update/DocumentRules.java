@@ -14,7 +14,7 @@ import org.bson.types.ObjectId;
  * The rules for stored documents: {@code _id}, field names, size and nesting depth.
  *
  * <p>Field names may contain dots, and may start with a dollar sign except in {@code _id} and at
- * the top level of a replacement.
+ * the top level of a replacement, where only those of a DBRef may.
  */
 public final class DocumentRules {
   static final String ID = "_id";
@@ -96,8 +96,8 @@ public final class DocumentRules {
       return;
     }
     FieldCursor field = id.doc().fields();
-    while (field.next()) {
-      if (field.nameStartsWith('$')) {
+    for (int i = 0; field.next(); i++) {
+      if (field.nameStartsWith('$') && i >= dbRefFields(id.doc())) {
         throw new TapdbException(
             ErrorCode.DOLLAR_PREFIXED_FIELD_NAME,
             "_id fields may not contain '$'-prefixed fields: "
@@ -108,6 +108,19 @@ public final class DocumentRules {
         checkNamesInId(field.value().withType(BsonTypes.DOCUMENT));
       }
     }
+  }
+
+  /** How many fields at the start of a document form a DBRef. */
+  private static int dbRefFields(Doc document) {
+    FieldCursor field = document.fields();
+    if (!nextIsText(field, "$ref") || !field.next() || !field.nameIs("$id")) {
+      return 0;
+    }
+    return nextIsText(field, "$db") ? 3 : 2;
+  }
+
+  private static boolean nextIsText(FieldCursor field, String name) {
+    return field.next() && field.nameIs(name) && field.type() == BsonTypes.STRING;
   }
 
   /**

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Arithmetic;
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.bson.ValueSummary;
 
@@ -65,7 +66,8 @@ final class IncMul extends Modifier {
               + ") for document "
               + ValueSummary.identity(run.root()));
     }
-    return result;
+    // a number that keeps its value and type also keeps its trailing zeros and the sign of a zero
+    return result.type() == old.type() && Numbers.compare(result, old) == 0 ? old : result;
   }
 
   private String name() {

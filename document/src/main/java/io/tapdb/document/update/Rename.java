@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.update;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
@@ -25,7 +26,9 @@ final class Rename {
     }
     String target = operand.value().string();
     if (target.indexOf('\0') >= 0) {
-      throw Operand.bad("The 'to' field for $rename cannot contain an embedded null byte");
+      throw new TapdbException(
+          AnyErrorCode.of(9867600),
+          "The 'to' field for $rename cannot contain an embedded null byte");
     }
     FieldPath from = UpdatePaths.check(operand.path());
     FieldPath to = UpdatePaths.check(target);

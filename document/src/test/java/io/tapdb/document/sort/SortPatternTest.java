@@ -100,7 +100,7 @@ class SortPatternTest {
             {a: {$meta: "recordId"}} | 31138
             {a: {$meta: "textScore", b: 1}} | 9
             {a: {b: 1}} | 17312
-            {a: 1, a: -1} | 2
+            {a: 1, a: -1} | 7472500
             {"": 1} | 40352
             {"a..b": 1} | 15998
             {"$a": 1} | 16410

@@ -32,6 +32,7 @@ class DocumentRulesTest {
   @ValueSource(
       strings = {
         "{_id: 1}",
+        "{_id: {$ref: 'c', $id: 1, $db: 'd', more: 2}}",
         "{_id: {a: 1}, b: 2}",
         "{_id: null, b: 2}",
         "{_id: 1, $a: 1, 'b.c': 2, '': 3, d: {$e: 1, 'f.g': {$h: 1}}}",

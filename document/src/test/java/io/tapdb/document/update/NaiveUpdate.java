@@ -203,8 +203,8 @@ final class NaiveUpdate {
       case "$set" -> operand;
       case "$renameTo" -> old != null && compare(old, operand) == 0 ? old : operand;
       case "$unset" -> null;
-      case "$inc" -> calculate(old, operand, true);
-      case "$mul" -> calculate(old, operand, false);
+      case "$inc" -> unlessEqual(old, calculate(old, operand, true));
+      case "$mul" -> unlessEqual(old, calculate(old, operand, false));
       case "$min" -> old == null || compare(operand, old) < 0 ? operand : old;
       case "$max" -> old == null || compare(operand, old) > 0 ? operand : old;
       case "$push" -> push(old, operand);
@@ -340,5 +340,11 @@ final class NaiveUpdate {
     DocWriter writer = new DocWriter();
     fields.forEach(writer::put);
     return writer.build();
+  }
+
+  private static BsonValue unlessEqual(BsonValue old, BsonValue now) {
+    return old != null && old.getBsonType() == now.getBsonType() && compare(old, now) == 0
+        ? old
+        : now;
   }
 }

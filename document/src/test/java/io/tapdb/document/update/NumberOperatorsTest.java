@@ -93,4 +93,13 @@ class NumberOperatorsTest {
         {a: 'x'} | {$bit: {a: {and: 1}}}     | 2 | has the field a of non-integer type string
         """);
   }
+
+  @Test
+  void aNumberThatKeepsItsValueIsNotWritten() {
+    table(
+        """
+        {a: 0.0}                     | {$mul: {a: -1}}                       | same
+        {a: {$numberDecimal: '1.0'}} | {$inc: {a: {$numberDecimal: '0.00'}}} | same
+        """);
+  }
 }
