@@ -10,6 +10,11 @@ import io.tapdb.document.expression.Variables;
 interface Accumulator {
   Fold start();
 
+  /** The same for a group whose key is known before its rows. */
+  default Fold start(Value key, Variables variables) {
+    return start();
+  }
+
   /** Adds the paths that it reads from each row. */
   void addDependencies(Dependencies needed);
 

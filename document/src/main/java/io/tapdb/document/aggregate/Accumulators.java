@@ -4,7 +4,6 @@ package io.tapdb.document.aggregate;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ExpressionParser;
@@ -21,9 +20,28 @@ final class Accumulators {
     Accumulator parse(Value argument, ParseContext context);
   }
 
+  /** The parser of an accumulator whose argument is one expression. */
+  private record Unary(Function<Collation, ValueAccumulator.ValueFold> folds) implements Parser {
+    @Override
+    public Accumulator parse(Value argument, ParseContext context) {
+      return new ValueAccumulator(
+          ExpressionParser.parse(argument, context), () -> folds.apply(context.collation()));
+    }
+  }
+
   static final Map<String, Parser> BY_NAME = all();
 
   private Accumulators() {}
+
+  /** The operand of an accumulator in a group, where an array is the list of operands. */
+  static Value operand(String name, Value argument) {
+    if (argument.isArray()
+        && (argument.doc().size() != 1 || !(BY_NAME.get(name) instanceof Unary))) {
+      throw new TapdbException(
+          QueryErrorCode.ACCUMULATOR_NOT_UNARY, "The " + name + " accumulator is a unary operator");
+    }
+    return argument.isArray() ? argument.doc().get("0") : argument;
+  }
 
   private static Map<String, Parser> all() {
     Map<String, Parser> parsers = new HashMap<>();
@@ -59,22 +77,7 @@ final class Accumulators {
       Map<String, Parser> parsers,
       String name,
       Function<Collation, ValueAccumulator.ValueFold> folds) {
-    parsers.put(
-        name,
-        (argument, context) -> {
-          Value operand = argument;
-          if (argument.isArray()) {
-            Doc operands = argument.doc();
-            if (operands.size() != 1) {
-              throw new TapdbException(
-                  QueryErrorCode.ACCUMULATOR_NOT_UNARY,
-                  "The " + name + " accumulator is a unary operator");
-            }
-            operand = operands.get("0");
-          }
-          return new ValueAccumulator(
-              ExpressionParser.parse(operand, context), () -> folds.apply(context.collation()));
-        });
+    parsers.put(name, new Unary(folds));
   }
 
   private static Accumulator count(Value argument, ParseContext context) {

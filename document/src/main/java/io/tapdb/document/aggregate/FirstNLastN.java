@@ -3,6 +3,8 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.document.expression.ArrayExtremes;
+import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.ValueLimits;
@@ -60,12 +62,14 @@ final class FirstNLastN implements ValueAccumulator.ValueFold {
   }
 
   static Accumulator parse(Kind kind, Value argument, ParseContext context) {
-    AccumulatorNArguments arguments =
-        AccumulatorNArguments.parse(kind.operator, argument, "input", "n");
-    long count = AccumulatorNArguments.count(kind.operator, arguments.get("n"), context);
-    return new ValueAccumulator(
-        ExpressionParser.parse(arguments.get("input"), context),
-        () -> new FirstNLastN(kind, count, context.collation()));
+    Value[] arguments = ArrayExtremes.arguments(kind.operator).values(argument);
+    Expression input = ExpressionParser.parse(arguments[0], context);
+    return SizedByKey.of(
+        kind.operator,
+        arguments[1],
+        context,
+        count ->
+            new ValueAccumulator(input, () -> new FirstNLastN(kind, count, context.collation())));
   }
 
   @Override

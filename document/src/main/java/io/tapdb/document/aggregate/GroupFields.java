@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The parsed accumulator fields of {@code $group}; builds the resulting documents. */
 final class GroupFields {
@@ -29,8 +30,11 @@ final class GroupFields {
 
   /** The accumulators of one group. */
   final class Folds {
-    private final Accumulator.Fold[] folds =
-        accumulators.stream().map(Accumulator::start).toArray(Accumulator.Fold[]::new);
+    private final Accumulator.Fold[] folds;
+
+    private Folds(Function<Accumulator, Accumulator.Fold> start) {
+      this.folds = accumulators.stream().map(start).toArray(Accumulator.Fold[]::new);
+    }
 
     /** Adds a row; returns the growth in bytes of the memory held. */
     long add(Doc row, Variables variables, Operation operation) {
@@ -67,7 +71,11 @@ final class GroupFields {
   }
 
   Folds start() {
-    return new Folds();
+    return new Folds(Accumulator::start);
+  }
+
+  Folds start(Value key, Variables variables) {
+    return new Folds(accumulator -> accumulator.start(key, variables));
   }
 
   /** Approximate memory in bytes of a group before its first row. */
@@ -105,6 +113,7 @@ final class GroupFields {
     }
     FieldCursor field = accumulator.fields();
     field.next();
+    Value operand = Accumulators.operand(field.name(), field.value());
     Accumulators.Parser parser = Accumulators.BY_NAME.get(field.name());
     if (parser == null) {
       throw new TapdbException(
@@ -112,7 +121,7 @@ final class GroupFields {
           "unknown group operator '" + field.name() + "'" + LeftOut.because(field.name()));
     }
     names.add(name);
-    accumulators.add(parser.parse(field.value(), context));
+    accumulators.add(parser.parse(operand, context));
   }
 
   boolean isEmpty() {

@@ -146,7 +146,7 @@ final class GroupRows extends TransformedRows {
   }
 
   private Entry start(Value id) {
-    return new Entry(id.detached(), group.fields().start());
+    return new Entry(id.detached(), group.fields().start(id, variables));
   }
 
   private Doc nextOfOverflow() {

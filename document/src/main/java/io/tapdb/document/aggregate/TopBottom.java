@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ExpressionParser;
+import io.tapdb.document.expression.NamedArguments;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.expression.Variables;
@@ -54,21 +55,24 @@ record TopBottom(Kind kind, SortPattern pattern, Expression output, long count)
   }
 
   static Accumulator parse(Kind kind, Value argument, ParseContext context) {
-    AccumulatorNArguments arguments =
-        kind.single
-            ? AccumulatorNArguments.parse(kind.operator, argument, "sortBy", "output")
-            : AccumulatorNArguments.parse(kind.operator, argument, "sortBy", "output", "n");
-    Value sortBy = arguments.get("sortBy");
+    NamedArguments names =
+        NamedArguments.of(kind.operator, 5788001, 5788002)
+            .required("output", 5788004)
+            .required("sortBy", 5788005);
+    Value[] arguments = (kind.single ? names : names.required("n", 5788003)).values(argument);
+    Value sortBy = arguments[1];
     if (!sortBy.isDocument()) {
       throw new TapdbException(
-          QueryErrorCode.RANKED_SORT_BY,
+          AnyErrorCode.of(10065),
           "expected 'sortBy' of " + kind.operator + " to be an object, found: " + sortBy);
     }
-    return new TopBottom(
-        kind,
-        SortPattern.parse(sortBy.doc(), context.collation()),
-        ExpressionParser.parse(arguments.get("output"), context),
-        kind.single ? 1 : AccumulatorNArguments.count(kind.operator, arguments.get("n"), context));
+    SortPattern pattern = SortPattern.parse(sortBy.doc(), context.collation());
+    Expression output = ExpressionParser.parse(arguments[0], context);
+    return SizedByKey.of(
+        kind.operator,
+        kind.single ? Value.of(1) : arguments[2],
+        context,
+        count -> new TopBottom(kind, pattern, output, count));
   }
 
   @Override

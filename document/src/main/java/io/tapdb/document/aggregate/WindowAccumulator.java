@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ArrayExtremes;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Distribution;
+import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Variables;
@@ -22,6 +25,9 @@ record WindowAccumulator(Accumulator accumulator, Ranking ranking, long removesU
       return null;
     }
     Accumulator accumulator = parser.parse(argument, context);
+    if (accumulator instanceof SizedByKey sized) {
+      throw sized.notConstant(QueryErrorCode.FEW_COUNT_NOT_WHOLE);
+    }
     // both shortcuts evaluate the input of a row more than once
     return ExpressionText.mentions(argument, "$rand")
         ? new WindowAccumulator(accumulator, null, 0)
@@ -68,7 +74,8 @@ record WindowAccumulator(Accumulator accumulator, Ranking ranking, long removesU
   }
 
   private static long count(String name, Value argument, ParseContext context) {
-    return AccumulatorNArguments.count(name, argument.doc().get("n"), context);
+    return ArrayExtremes.count(
+        ExpressionParser.parse(argument.doc().get("n"), context).constant(), name);
   }
 
   private static BiFunction<Doc, Variables, byte[]> keys(

@@ -21,7 +21,7 @@ public final class Decimals {
 
   public static Decimal128 add(Decimal128 a, Decimal128 b) {
     if (a.isNaN() || b.isNaN()) {
-      return Decimal128.NaN;
+      return nanOf(a, b);
     }
     if (a.isInfinite()) {
       return b.isInfinite() && a.isNegative() != b.isNegative() ? Decimal128.NaN : a;
@@ -39,7 +39,7 @@ public final class Decimals {
 
   public static Decimal128 multiply(Decimal128 a, Decimal128 b) {
     if (a.isNaN() || b.isNaN()) {
-      return Decimal128.NaN;
+      return nanOf(a, b);
     }
     boolean negative = a.isNegative() != b.isNegative();
     if (a.isInfinite() || b.isInfinite()) {
@@ -51,7 +51,7 @@ public final class Decimals {
   /** The quotient; the divisor must not be zero. */
   public static Decimal128 divide(Decimal128 a, Decimal128 b) {
     if (a.isNaN() || b.isNaN() || (a.isInfinite() && b.isInfinite())) {
-      return Decimal128.NaN;
+      return nanOf(a, b);
     }
     boolean negative = a.isNegative() != b.isNegative();
     if (a.isInfinite()) {
@@ -64,7 +64,7 @@ public final class Decimals {
   /** The remainder with the sign of the dividend; the divisor must not be zero. */
   public static Decimal128 remainder(Decimal128 a, Decimal128 b) {
     if (!a.isFinite() || b.isNaN()) {
-      return Decimal128.NaN;
+      return nanOf(a, b);
     }
     if (b.isInfinite()) {
       return a;
@@ -79,10 +79,10 @@ public final class Decimals {
   }
 
   public static Decimal128 abs(Decimal128 number) {
-    return withSign(number, false);
+    return number.isNaN() ? Decimal128.NaN : withSign(number, false);
   }
 
-  /** The number with that sign; NaN has none. */
+  /** The number with that sign; NaN keeps its own. */
   public static Decimal128 withSign(Decimal128 number, boolean negative) {
     long high = number.getHigh() & ~SIGN;
     return number.isNaN()
@@ -92,7 +92,7 @@ public final class Decimals {
 
   /**
    * Rounds or pads to this many digits after the decimal point, or before it when negative. A
-   * number that has no room for the padding stays as it is.
+   * number that has no room for the padding gets as much as fits.
    */
   public static Decimal128 round(Decimal128 number, int place, RoundingMode mode) {
     if (!number.isFinite()) {
@@ -100,9 +100,21 @@ public final class Decimals {
     }
     BigDecimal exact = exact(number);
     if (exact.signum() != 0 && exact.precision() - exact.scale() + place > DIGITS.getPrecision()) {
-      return number;
+      return padded(number);
     }
     return withSign(of(exact.setScale(place, mode)), number.isNegative());
+  }
+
+  /** The same number with as many trailing zeros as fit. */
+  public static Decimal128 padded(Decimal128 number) {
+    if (!number.isFinite()) {
+      return number;
+    }
+    BigDecimal exact = exact(number);
+    int scale = exact.scale() + DIGITS.getPrecision() - exact.precision();
+    return exact.signum() == 0
+        ? zero(MIN_EXPONENT)
+        : of(exact.setScale(scale, RoundingMode.UNNECESSARY));
   }
 
   /** The value of a finite decimal; negative zero becomes zero, as BigDecimal has none. */
@@ -138,6 +150,12 @@ public final class Decimals {
     return Double.isInfinite(number)
         ? infinity(negative)
         : withSign(of(new BigDecimal(number)), negative);
+  }
+
+  /** A result that is NaN is the first operand that is, with its sign. */
+  private static Decimal128 nanOf(Decimal128 a, Decimal128 b) {
+    Decimal128 first = a.isNaN() ? a : b;
+    return first.isNaN() && first.isNegative() ? Decimal128.NEGATIVE_NaN : Decimal128.NaN;
   }
 
   private static boolean isZero(Decimal128 number) {

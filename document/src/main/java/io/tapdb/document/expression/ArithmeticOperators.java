@@ -23,9 +23,9 @@ final class ArithmeticOperators {
   private ArithmeticOperators() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$add", ArithmeticOperators::add);
+    registry.untilNull("$add", ArithmeticOperators::add);
     registry.binary("$subtract", ArithmeticOperators::subtract);
-    registry.variadic("$multiply", ArithmeticOperators::multiply);
+    registry.untilNull("$multiply", ArithmeticOperators::multiply);
     registry.binary("$divide", ArithmeticOperators::divide);
     registry.fixed(
         "$mod", 2, (operands, variables) -> remainder(operands[0], operands[1], variables));

@@ -22,7 +22,7 @@ final class ArrayBuilding {
   private ArrayBuilding() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$concatArrays", ArrayBuilding::concat);
+    registry.untilNull("$concatArrays", ArrayBuilding::concat);
     registry.fixed("$reverseArray", 1, ArrayBuilding::reverse);
     registry.ranged("$range", 2, 3, ArrayBuilding::range);
     registry.fixed("$arrayToObject", 1, ArrayBuilding::toObject);

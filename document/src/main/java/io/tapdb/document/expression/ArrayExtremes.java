@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -13,28 +12,25 @@ import java.util.List;
 import java.util.Locale;
 
 /** The first, last, smallest or largest n elements of an array. */
-final class ArrayExtremes {
+public final class ArrayExtremes {
   private ArrayExtremes() {}
 
   static void register(OperatorRegistry registry) {
     few(
         registry,
         "$firstN",
-        5787801,
         (array, n, collation, variables) -> ArrayAccess.slice(array, 0, n, variables));
     few(
         registry,
         "$lastN",
-        5787801,
         (array, n, collation, variables) -> {
           int size = array.doc().size();
           return ArrayAccess.slice(array, Math.max(0, size - n), size, variables);
         });
-    few(registry, "$minN", 5787900, ArrayExtremes::extremes);
+    few(registry, "$minN", ArrayExtremes::extremes);
     few(
         registry,
         "$maxN",
-        5787900,
         (array, n, collation, variables) -> extremes(array, n, collation.reversed(), variables));
   }
 
@@ -42,11 +38,9 @@ final class ArrayExtremes {
     Value of(Value array, long count, Collation collation, Variables variables);
   }
 
-  private static void few(OperatorRegistry registry, String name, int ifNoObject, Few few) {
+  private static void few(OperatorRegistry registry, String name, Few few) {
     registry.named(
-        NamedArguments.of(name, ifNoObject, 5787901)
-            .required("input", 5787907)
-            .required("n", 5787906),
+        arguments(name),
         ComparingFunction.of(
             (operands, variables, collation) -> {
               long count = count(operands[1], name);
@@ -55,11 +49,19 @@ final class ArrayExtremes {
             }));
   }
 
+  /** The arguments {@code input} and {@code n}; the accumulator of the same name has them too. */
+  public static NamedArguments arguments(String operator) {
+    boolean byPosition = operator.equals("$firstN") || operator.equals("$lastN");
+    return NamedArguments.of(operator, byPosition ? 5787801 : 5787900, 5787901)
+        .required("input", 5787907)
+        .required("n", 5787906);
+  }
+
   /** The value of {@code n}: a whole number greater than zero. */
-  static long count(Value n, String operator) {
+  public static long count(Value n, String operator) {
     if (!n.isNumber() || !Numbers.isIntegral(n)) {
       throw new TapdbException(
-          n.isNumber() ? Numeric.notWhole(n, 5787903) : AnyErrorCode.of(5787902),
+          n.isNumber() ? Numeric.notWhole(n, 5787903) : QueryErrorCode.FEW_COUNT_NOT_WHOLE,
           String.format(
               Locale.ROOT,
               "Value for 'n' of %s must be of integral type, but found %s of type %s",

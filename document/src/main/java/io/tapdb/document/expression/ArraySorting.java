@@ -2,16 +2,13 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.AnyErrorCode;
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.collation.Collation;
-import io.tapdb.document.sort.SortPattern;
-import java.util.ArrayList;
-import java.util.Arrays;
+import io.tapdb.document.sort.ElementOrder;
 import java.util.Comparator;
 import java.util.List;
 
@@ -22,8 +19,6 @@ final class ArraySorting {
           .required("input", 2942502)
           .required("sortBy", 2942503);
 
-  private record Keyed(byte[] key, Value element) {}
-
   private ArraySorting() {}
 
   static void register(OperatorRegistry registry) {
@@ -32,69 +27,41 @@ final class ArraySorting {
 
   private static Expression parse(Value argument, ExpressionParser parser) {
     Value[] arguments = ARGUMENTS.values(argument);
-    Value sortBy = arguments[1];
-    Collation collation = parser.context().collation();
-    ValueFunction sort;
-    if (sortBy.isDocument()) {
-      if (sortBy.doc().isEmpty()) {
-        throw new TapdbException(AnyErrorCode.of(2942505), "the 'sortBy' of $sortArray is empty");
-      }
-      SortPattern pattern = SortPattern.parse(sortBy.doc(), collation);
-      if (pattern.readsMetadata()) {
-        throw new TapdbException(
-            ErrorCode.BAD_VALUE, "the elements of an array have no $meta to sort by");
-      }
-      sort = (operands, variables) -> byFields(operands[0], pattern, variables);
-    } else {
-      Comparator<Value> order = isDescending(sortBy) ? collation.reversed() : collation;
-      sort = (operands, variables) -> byElements(operands[0], order, variables);
-    }
-    return Call.of(sort, new Expression[] {parser.operand(arguments[0])}, parser.context());
+    Comparator<Value> order = order(arguments[1], parser.context());
+    return Call.of(
+        (operands, variables) -> sorted(operands[0], order, variables),
+        new Expression[] {parser.operand(arguments[0])},
+        parser.context());
   }
 
-  private static boolean isDescending(Value direction) {
-    boolean whole = direction.isNumber() && Numbers.isIntegral(direction);
-    if (!whole || Math.abs(Numbers.toLong(direction)) != 1) {
-      throw new TapdbException(
-          AnyErrorCode.of(direction.isNumber() ? 2942506 : 2942507),
-          "Invalid sort direction for $sortArray: must be 1 or -1 or a sort pattern, found "
-              + direction);
-    }
-    return Numbers.toLong(direction) < 0;
+  private static Comparator<Value> order(Value sortBy, ParseContext context) {
+    return sortBy.isDocument()
+        ? ElementOrder.byFields(
+            truncated(sortBy.doc()),
+            context.collation(),
+            context.operation().meter(),
+            AnyErrorCode.of(2942505))
+        : ElementOrder.directed(
+            context.collation(), sortBy, AnyErrorCode.of(sortBy.isNumber() ? 2942506 : 2942507));
   }
 
-  private static Value byElements(Value array, Comparator<Value> order, Variables variables) {
+  /** The fraction of a direction is ignored, as in the stage {@code $sort}. */
+  private static Doc truncated(Doc pattern) {
+    DocWriter whole = new DocWriter();
+    FieldCursor field = pattern.fields();
+    while (field.next()) {
+      whole.put(field.name(), field.value().isNumber() ? Numbers.toLong(field.value()) : 0);
+    }
+    return whole.build();
+  }
+
+  private static Value sorted(Value array, Comparator<Value> order, Variables variables) {
     if (array.isNullish()) {
       return Value.NULL;
     }
-    List<Value> elements = elements(array, variables);
+    ArrayAccess.require(array, QueryErrorCode.SORT_ARRAY_OF_NON_ARRAY, "The input of $sortArray");
+    List<Value> elements = ArrayBuilding.elements(array, variables);
     elements.sort(variables.meter().counting(order));
     return ArrayBuilding.arrayOf(elements, variables);
-  }
-
-  private static List<Value> elements(Value array, Variables variables) {
-    ArrayAccess.require(array, QueryErrorCode.SORT_ARRAY_OF_NON_ARRAY, "The input of $sortArray");
-    return ArrayBuilding.elements(array, variables);
-  }
-
-  private static Value byFields(Value array, SortPattern pattern, Variables variables) {
-    if (array.isNullish()) {
-      return Value.NULL;
-    }
-    List<Keyed> keyed = new ArrayList<>();
-    for (Value element : elements(array, variables)) {
-      variables.countStep();
-      Doc document = element.isDocument() ? element.doc() : Doc.EMPTY;
-      byte[] key = pattern.keyOf(document);
-      variables.hold(key.length);
-      variables.meter().pass((long) key.length + element.length());
-      keyed.add(new Keyed(key, element));
-    }
-    keyed.sort(
-        (a, b) -> {
-          variables.meter().pass(a.key().length);
-          return Arrays.compareUnsigned(a.key(), b.key());
-        });
-    return ArrayBuilding.arrayOf(keyed.stream().map(Keyed::element).toList(), variables);
   }
 }

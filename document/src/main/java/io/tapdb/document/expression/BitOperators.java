@@ -22,7 +22,7 @@ final class BitOperators {
 
   private static void combining(
       OperatorRegistry registry, String name, long identity, LongBinaryOperator operator) {
-    registry.variadic(
+    registry.untilNull(
         name,
         (operands, variables) -> {
           long result = identity;

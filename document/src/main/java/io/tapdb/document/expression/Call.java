@@ -4,15 +4,18 @@ package io.tapdb.document.expression;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import java.util.Arrays;
 
-/** An operator that evaluates all its operands and applies a function to their values. */
+/** An operator that evaluates its operands and applies a function to their values. */
 final class Call implements Expression {
   private final ValueFunction function;
   private final Expression[] operands;
+  private final boolean endsAtNull;
 
-  private Call(ValueFunction function, Expression[] operands) {
+  private Call(ValueFunction function, Expression[] operands, boolean endsAtNull) {
     this.function = function;
     this.operands = operands;
+    this.endsAtNull = endsAtNull;
   }
 
   /**
@@ -21,7 +24,12 @@ final class Call implements Expression {
    * @param operands null for a named argument that was omitted
    */
   static Expression of(ValueFunction function, Expression[] operands, ParseContext context) {
-    return folded(new Call(function.with(context.collation()), operands), operands, context);
+    return folded(new Call(function.with(context.collation()), operands, false), operands, context);
+  }
+
+  /** The same, but the operands after the first that is null or missing are left out. */
+  static Expression untilNull(ValueFunction function, Expression[] operands, ParseContext context) {
+    return folded(new Call(function.with(context.collation()), operands, true), operands, context);
   }
 
   /**
@@ -72,6 +80,9 @@ final class Call implements Expression {
       if (operands[i] != null) {
         values[i] = operands[i].evaluate(root, variables);
         variables.countOperand(values[i]);
+        if (endsAtNull && values[i].isNullish()) {
+          return function.apply(Arrays.copyOf(values, i + 1), variables);
+        }
       }
     }
     return function.apply(values, variables);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -92,7 +94,9 @@ final class Conditionals implements Expression {
     }
     if (otherwise == null) {
       throw new TapdbException(
-          QueryErrorCode.SWITCH_WITHOUT_MATCH,
+          Arrays.stream(conditions).allMatch(condition -> condition.constant() != null)
+              ? AnyErrorCode.of(40069)
+              : QueryErrorCode.SWITCH_WITHOUT_MATCH,
           "$switch could not find a matching branch for an input, and no default was specified.");
     }
     return otherwise.evaluate(root, variables);

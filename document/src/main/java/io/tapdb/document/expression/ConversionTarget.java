@@ -45,7 +45,9 @@ record ConversionTarget(byte type, Value subtype, BinaryFormat format) {
               + BsonTypes.name(name.type()));
     }
     long number = Numbers.toLong(name);
-    if (!Numbers.isIntegral(name) || number != (byte) number || !BsonTypes.isKnown((byte) number)) {
+    if (!Numbers.isIntegral(name)
+        || number != (byte) number
+        || (number != 0 && !BsonTypes.isKnown((byte) number))) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE,
           "$convert's 'to' argument is not the number of a type: " + name);

@@ -11,10 +11,10 @@ import io.tapdb.document.bson.Value;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
+import java.util.stream.IntStream;
 
 /** {@code $dateFromParts} and {@code $dateToParts}. */
 final class DateAssembly {
@@ -30,6 +30,7 @@ final class DateAssembly {
     "second",
     "millisecond"
   };
+  private static final int SECOND = 8;
   private static final int ZONE = NUMBERS.length;
   private static final int LAST_YEAR = 9999;
 
@@ -59,9 +60,9 @@ final class DateAssembly {
   private static void checkCombination(Expression[] operands) {
     boolean calendar = operands[0] != null || operands[1] != null || operands[2] != null;
     boolean iso = operands[3] != null || operands[4] != null || operands[5] != null;
-    if (calendar && iso) {
+    if (calendar && iso && (operands[0] != null || operands[3] != null)) {
       throw new TapdbException(
-          QueryErrorCode.DATE_FROM_PARTS_MIXED,
+          operands[0] == null ? AnyErrorCode.of(40525) : QueryErrorCode.DATE_FROM_PARTS_MIXED,
           "$dateFromParts does not allow mixing natural dates with ISO dates");
     }
     if (operands[0] == null && operands[3] == null) {
@@ -72,10 +73,8 @@ final class DateAssembly {
   }
 
   private static Value fromParts(Value[] parts) {
-    for (Value part : parts) {
-      if (part != null && part.isNullish()) {
-        return Value.NULL;
-      }
+    if (Dates.anyNullish(parts)) {
+      return Value.NULL;
     }
     int first = parts[3] != null ? 3 : 0;
     long year = number(parts, first, 1970);
@@ -93,12 +92,19 @@ final class DateAssembly {
           day.atStartOfDay()
               .plusHours(number(parts, 6, 0))
               .plusMinutes(number(parts, 7, 0))
-              .plusSeconds(number(parts, 8, 0))
+              .plusSeconds(number(parts, SECOND, 0))
               .plus(number(parts, 9, 0), ChronoUnit.MILLIS);
-      return Value.date(Dates.millis(moment.atZone(Dates.zone(parts[ZONE]))));
+      return Value.date(Zone.of(parts[ZONE]).date(moment));
     } catch (DateTimeException | ArithmeticException outOfRange) {
-      throw Dates.overflow();
+      throw Dates.overflow(hasLongPart(parts) ? 31034 : Dates.DURATION_OVERFLOW);
     }
+  }
+
+  /** Whether a part from months to minutes exceeds the 16 bits that MongoDB has for it. */
+  private static boolean hasLongPart(Value[] parts) {
+    return IntStream.range(0, SECOND)
+        .mapToLong(i -> number(parts, i, 0))
+        .anyMatch(part -> part != (short) part);
   }
 
   private static LocalDate calendarDay(int year, Value[] parts) {
@@ -131,9 +137,7 @@ final class DateAssembly {
     Value date = operands[0];
     Value zone = operands[1];
     Value iso = operands[2];
-    if (date.isNullish()
-        || (zone != null && zone.isNullish())
-        || (iso != null && iso.isNullish())) {
+    if (Dates.anyNullish(operands)) {
       return Value.NULL;
     }
     if (iso != null && iso.type() != BsonTypes.BOOLEAN) {
@@ -141,7 +145,7 @@ final class DateAssembly {
           QueryErrorCode.DATE_TO_PARTS_ISO_NOT_BOOL,
           "iso8601 must evaluate to a bool, found " + iso);
     }
-    ZonedDateTime moment = Dates.at(Dates.millis(date), Dates.zone(zone));
+    LocalDateTime moment = Zone.of(zone).local(Dates.millis(date));
     DocWriter parts = new DocWriter(128);
     if (iso != null && iso.bool()) {
       parts

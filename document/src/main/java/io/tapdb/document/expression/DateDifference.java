@@ -5,12 +5,9 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.bson.Value;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 
 /** {@code $dateDiff}: the number of unit boundaries between two dates. */
 final class DateDifference {
-  private static final long MILLIS_PER_HOUR = 3_600_000L;
 
   private DateDifference() {}
 
@@ -22,35 +19,35 @@ final class DateDifference {
             .required("unit", 5166305)
             .optional("timezone")
             .optional("startOfWeek"),
-        (operands, variables) -> {
-          if (Dates.anyNullish(operands)) {
-            return Value.NULL;
-          }
-          long start = Dates.millis(operands[0], QueryErrorCode.DATE_DIFF_OF_NON_DATE);
-          long end = Dates.millis(operands[1], QueryErrorCode.DATE_DIFF_OF_NON_DATE);
-          ZoneId zone = Dates.zone(operands[3]);
-          return Value.of(
-              between(
-                  Dates.at(start, zone),
-                  Dates.at(end, zone),
-                  DateUnit.of(operands[2]),
-                  DateUnit.startOfWeek(operands[4])));
+        (operands, variables) -> difference(operands));
+  }
+
+  private static Value difference(Value[] operands) {
+    if (Dates.anyNullish(operands[0], operands[1], operands[2], operands[3])) {
+      return Value.NULL;
+    }
+    DateUnit unit = DateUnit.of(operands[2]);
+    DayOfWeek startOfWeek = unit.startOfWeek(operands[4]);
+    if (startOfWeek == null) {
+      return Value.NULL;
+    }
+    Zone zone = Zone.of(operands[3]);
+    long start = Dates.millis(operands[0], QueryErrorCode.DATE_DIFF_OF_NON_DATE);
+    long end = Dates.millis(operands[1], QueryErrorCode.DATE_DIFF_OF_NON_DATE);
+    LocalDate from = zone.local(start).toLocalDate();
+    LocalDate to = zone.local(end).toLocalDate();
+    return Value.of(
+        switch (unit) {
+          case YEAR, QUARTER, MONTH ->
+              Math.floorDiv(months(to), unit.months()) - Math.floorDiv(months(from), unit.months());
+          case WEEK -> weeks(to, startOfWeek) - weeks(from, startOfWeek);
+          case DAY -> to.toEpochDay() - from.toEpochDay();
+          case HOUR, MINUTE, SECOND -> onClock(start, end, zone, unit.millis() / 1000);
+          case MILLISECOND -> millis(start, end);
         });
   }
 
-  private static long between(
-      ZonedDateTime start, ZonedDateTime end, DateUnit unit, DayOfWeek startOfWeek) {
-    return switch (unit) {
-      case YEAR, QUARTER, MONTH ->
-          Math.floorDiv(months(end), unit.months()) - Math.floorDiv(months(start), unit.months());
-      case WEEK -> weeks(end.toLocalDate(), startOfWeek) - weeks(start.toLocalDate(), startOfWeek);
-      case DAY -> end.toLocalDate().toEpochDay() - start.toLocalDate().toEpochDay();
-      case HOUR, MINUTE, SECOND, MILLISECOND ->
-          Math.floorDiv(aligned(end), unit.millis()) - Math.floorDiv(aligned(start), unit.millis());
-    };
-  }
-
-  private static long months(ZonedDateTime date) {
+  private static long months(LocalDate date) {
     return date.getYear() * 12L + date.getMonthValue() - 1;
   }
 
@@ -60,16 +57,20 @@ final class DateDifference {
     return Math.floorDiv(date.toEpochDay() + shift, 7L);
   }
 
-  /**
-   * Milliseconds shifted so that hours start on the hour in zones with an offset of half an hour
-   * too.
-   */
-  private static long aligned(ZonedDateTime date) {
-    long offset = date.getOffset().getTotalSeconds() * 1000L % MILLIS_PER_HOUR;
+  /** The boundaries that the local clock passes, less the whole units by which it was set. */
+  private static long onClock(long start, long end, Zone zone, long unitSeconds) {
+    int before = zone.offsetSeconds(start);
+    int after = zone.offsetSeconds(end);
+    return Math.floorDiv(Math.floorDiv(end, 1000) + after, unitSeconds)
+        - Math.floorDiv(Math.floorDiv(start, 1000) + before, unitSeconds)
+        - (after - before) / unitSeconds;
+  }
+
+  private static long millis(long start, long end) {
     try {
-      return Math.addExact(Dates.millis(date), offset);
-    } catch (ArithmeticException tooFar) {
-      throw Dates.overflow();
+      return Math.subtractExact(end, start);
+    } catch (ArithmeticException tooFarApart) {
+      throw Dates.overflow(5166308);
     }
   }
 }

@@ -5,8 +5,6 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Month;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.format.TextStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.IsoFields;
@@ -112,11 +110,11 @@ final class DateFields {
 
   private int offset() {
     if (at < text.length() && Character.isLetter(text.charAt(at))) {
-      ZoneOffset named = DateStringZones.byAbbreviation(word());
+      Zone named = DateStringZones.byAbbreviation(word());
       if (named == null) {
         throw DateStrings.notADate(text);
       }
-      return named.getTotalSeconds() / 60;
+      return named.shiftSeconds() / 60;
     }
     int sign = sign();
     int hours = digits(2);
@@ -131,13 +129,13 @@ final class DateFields {
   }
 
   /** The date that the fields give; the whole text must have been read. */
-  long millis(ZoneId zone) {
+  long millis(Zone zone) {
     if (at < text.length() || !(numbers.containsKey('Y') || numbers.containsKey('G'))) {
       throw DateStrings.notADate(text);
     }
     try {
       LocalTime time = LocalTime.of(get('H', 0), get('M', 0), get('S', 0), get('L', 0) * 1_000_000);
-      ZoneId named = numbers.containsKey('z') ? ZoneOffset.ofTotalSeconds(get('z', 0) * 60) : null;
+      Zone named = numbers.containsKey('z') ? Zone.ofMinutes(get('z', 0)) : null;
       return DateStrings.millis(text, day().atTime(time), named, zone);
     } catch (DateTimeException noSuchDate) {
       throw DateStrings.notADate(text);

@@ -3,8 +3,7 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
+import java.time.LocalDateTime;
 import java.time.format.TextStyle;
 import java.time.temporal.IsoFields;
 import java.util.Locale;
@@ -40,13 +39,15 @@ record DateFormat(String format) {
     return new DateFormat(format);
   }
 
-  String format(ZonedDateTime date, Variables variables) {
+  String format(long millis, Zone zone, Variables variables) {
+    LocalDateTime date = zone.local(millis);
+    int offsetMinutes = zone.offsetSeconds(millis) / 60;
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < format.length(); i++) {
       char c = format.charAt(i);
       if (c == '%') {
         int before = text.length();
-        append(format.charAt(++i), date, text);
+        append(format.charAt(++i), date, offsetMinutes, text);
         variables.holdInBuffer(text.length() - before);
         ValueLimits.checkBytes(text.length());
       } else {
@@ -56,8 +57,7 @@ record DateFormat(String format) {
     return text.toString();
   }
 
-  private static void append(char specifier, ZonedDateTime date, StringBuilder text) {
-    int minutes = date.getOffset().getTotalSeconds() / 60;
+  private static void append(char specifier, LocalDateTime date, int minutes, StringBuilder text) {
     switch (specifier) {
       case 'Y' -> number(text, year(date.getYear()), 4);
       case 'G' -> number(text, year(DateParts.isoWeekYear(date)), 4);
@@ -104,7 +104,7 @@ record DateFormat(String format) {
    * Parses a date string in this format. The string may name a time zone only if the one given is
    * UTC.
    */
-  long parse(String text, ZoneId zone) {
+  long parse(String text, Zone zone) {
     DateFields fields = new DateFields(text);
     for (int i = 0; i < format.length(); i++) {
       char c = format.charAt(i);

@@ -4,108 +4,116 @@ package io.tapdb.document.expression;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 
-/** {@code $dateToString} and {@code $dateFromString}. */
-final class DateFormatting {
+/**
+ * {@code $dateToString} and {@code $dateFromString}; their fallbacks are evaluated only if needed.
+ */
+final class DateFormatting extends ScopedExpression {
   private static final DateFormat UTC_FORMAT = DateFormat.of("%Y-%m-%dT%H:%M:%S.%LZ");
   private static final DateFormat LOCAL_FORMAT = DateFormat.of("%Y-%m-%dT%H:%M:%S.%L");
 
-  private DateFormatting() {}
+  private static final int INPUT = 0;
+  private static final int FORMAT = 1;
+  private static final int ZONE = 2;
+  private static final int ON_NULL = 3;
+  private static final int ON_ERROR = 4;
+
+  private final Expression[] operands;
+  private final boolean reads;
+
+  private DateFormatting(Expression[] operands, boolean reads) {
+    this.operands = operands;
+    this.reads = reads;
+  }
 
   static void register(OperatorRegistry registry) {
-    registry.named(
+    register(
+        registry,
         NamedArguments.of("$dateToString", 18629, 18534)
             .required("date", 18628)
             .optional("format")
             .optional("timezone")
             .optional("onNull"),
-        (operands, variables) -> toText(operands, variables));
-    registry.named(
+        false);
+    register(
+        registry,
         NamedArguments.of("$dateFromString", 40540, 40541)
             .required("dateString", 40542)
             .optional("format")
             .optional("timezone")
-            .optional("onError")
-            .optional("onNull"),
-        (operands, variables) -> {
-          variables.countStep();
-          return fromText(operands);
+            .optional("onNull")
+            .optional("onError"),
+        true);
+  }
+
+  private static void register(OperatorRegistry registry, NamedArguments arguments, boolean reads) {
+    registry.special(
+        arguments.operator(),
+        (argument, parser) -> {
+          Expression[] operands = arguments.parse(argument, parser);
+          return Call.folded(new DateFormatting(operands, reads), operands, parser.context());
         });
   }
 
-  private static Value toText(Value[] operands, Variables variables) {
-    Value format = operands[1];
-    Value zone = operands[2];
-    // invalid options are reported even if there is no date
-    DateFormat given =
-        isNullish(format)
-            ? null
-            : DateFormat.of(
-                StringOperands.require(
-                        format, QueryErrorCode.DATE_FORMAT_NOT_STRING, "'format' of $dateToString")
-                    .string());
-    ZoneId meant = isNullish(zone) ? ZoneOffset.UTC : Dates.zone(zone);
-    if (operands[0].isNullish()) {
-      return operands[3] == null ? Value.NULL : operands[3];
+  @Override
+  Value compute(Doc root, Variables variables) {
+    Value input = operand(INPUT, root, variables);
+    Value format = operand(FORMAT, root, variables);
+    Value zone = operand(ZONE, root, variables);
+    // invalid options are reported even if there is no input
+    DateFormat given = format == null || format.isNullish() ? null : format(format);
+    Zone meant = Dates.anyNullish(zone) ? Zone.UTC : Zone.of(zone);
+    if (input.isNullish()) {
+      return operands[ON_NULL] == null ? Value.NULL : operand(ON_NULL, root, variables);
     }
-    if (isNull(zone) || isNull(format)) {
+    if (Dates.anyNullish(format, zone) && (!reads || input.isString())) {
       return Value.NULL;
     }
-    if (given == null) {
-      given = meant.equals(ZoneOffset.UTC) ? UTC_FORMAT : LOCAL_FORMAT;
+    if (!reads) {
+      DateFormat usual = meant.equals(Zone.UTC) ? UTC_FORMAT : LOCAL_FORMAT;
+      return Value.of(
+          (given == null ? usual : given).format(Dates.millis(input), meant, variables));
     }
-    return Value.of(given.format(Dates.at(Dates.millis(operands[0]), meant), variables));
-  }
-
-  /** Whether an option is given but null or missing. */
-  private static boolean isNull(Value option) {
-    return option != null && option.isNullish();
-  }
-
-  private static boolean isNullish(Value option) {
-    return option == null || option.isNullish();
-  }
-
-  private static Value fromText(Value[] operands) {
-    Value format = operands[1];
-    Value zone = operands[2];
-    DateFormat given =
-        isNullish(format)
-            ? null
-            : DateFormat.forReading(
-                StringOperands.require(
-                        format,
-                        QueryErrorCode.DATE_PARSE_FORMAT_NOT_STRING,
-                        "'format' of $dateFromString")
-                    .string());
-    ZoneId meant = isNullish(zone) ? ZoneOffset.UTC : Dates.zone(zone);
-    if (operands[0].isNullish()) {
-      return operands[4] == null ? Value.NULL : operands[4];
-    }
+    variables.countStep();
     try {
-      String text = text(operands[0]);
-      if (isNull(zone) || isNull(format)) {
-        return Value.NULL;
-      }
+      String text =
+          StringOperands.require(
+                  input, ErrorCode.CONVERSION_FAILURE, "'dateString' of $dateFromString")
+              .string();
       return Value.date(given == null ? DateStrings.parse(text, meant) : given.parse(text, meant));
     } catch (TapdbException failure) {
-      if (operands[3] != null && failure.code() == ErrorCode.CONVERSION_FAILURE) {
-        return operands[3];
+      if (operands[ON_ERROR] == null || failure.code() != ErrorCode.CONVERSION_FAILURE) {
+        throw failure;
       }
-      throw failure;
+      return operand(ON_ERROR, root, variables);
     }
   }
 
-  private static String text(Value date) {
-    if (!date.isString()) {
-      throw ValueConversion.failure(
-          "$dateFromString requires that 'dateString' be a string, found: "
-              + BsonTypes.name(date.type()));
+  /** The value of an operand; null if it was omitted. */
+  private Value operand(int index, Doc root, Variables variables) {
+    if (operands[index] == null) {
+      return null;
     }
-    return date.string();
+    Value value = operands[index].evaluate(root, variables);
+    variables.countOperand(value);
+    return value;
+  }
+
+  private DateFormat format(Value format) {
+    if (reads) {
+      StringOperands.require(
+          format, QueryErrorCode.DATE_PARSE_FORMAT_NOT_STRING, "'format' of $dateFromString");
+      return DateFormat.forReading(format.string());
+    }
+    StringOperands.require(
+        format, QueryErrorCode.DATE_FORMAT_NOT_STRING, "'format' of $dateToString");
+    return DateFormat.of(format.string());
+  }
+
+  @Override
+  public void addDependencies(Dependencies needed) {
+    needed.addAll(operands);
   }
 }

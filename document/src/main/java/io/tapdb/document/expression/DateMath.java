@@ -6,8 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.time.DateTimeException;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
+import java.time.LocalDateTime;
 
 /** {@code $dateAdd} and {@code $dateSubtract}: adds an amount of time units to a date. */
 final class DateMath {
@@ -37,27 +36,31 @@ final class DateMath {
                 name + " expects integer amount of time units, found " + operands[2]);
           }
           long amount = Numbers.toLong(operands[2]);
-          if (amount == Long.MIN_VALUE) {
-            throw Dates.overflow();
+          if (amount == Long.MIN_VALUE && sign < 0) {
+            throw Dates.overflow(6045000);
           }
-          return Value.date(moved(start, unit, sign * amount, Dates.zone(operands[3])));
+          if (unit.exceedsAllDates(amount)) {
+            throw Dates.overflow(5976500);
+          }
+          return Value.date(moved(start, unit, sign * amount, Zone.of(operands[3])));
         });
   }
 
-  private static long moved(long start, DateUnit unit, long amount, ZoneId zone) {
+  private static long moved(long start, DateUnit unit, long amount, Zone zone) {
     try {
       if (!unit.isCalendar()) {
         return Math.addExact(start, Math.multiplyExact(amount, unit.millis()));
       }
-      ZonedDateTime date = Dates.at(start, zone);
-      return Dates.millis(
+      LocalDateTime date = zone.local(start);
+      return zone.date(
           switch (unit) {
             case WEEK -> date.plusWeeks(amount);
             case DAY -> date.plusDays(amount);
             default -> date.plusMonths(Math.multiplyExact(amount, (long) unit.months()));
-          });
+          },
+          start);
     } catch (ArithmeticException | DateTimeException outOfRange) {
-      throw Dates.overflow();
+      throw Dates.overflow(unit == DateUnit.MILLISECOND ? Dates.DURATION_OVERFLOW : 5166406);
     }
   }
 }

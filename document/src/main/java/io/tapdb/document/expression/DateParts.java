@@ -5,7 +5,7 @@ import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
-import java.time.ZonedDateTime;
+import java.time.LocalDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.IsoFields;
 import java.util.function.ToIntFunction;
@@ -15,15 +15,15 @@ final class DateParts {
   private DateParts() {}
 
   static void register(OperatorRegistry registry) {
-    part(registry, "$year", ZonedDateTime::getYear);
-    part(registry, "$month", ZonedDateTime::getMonthValue);
-    part(registry, "$dayOfMonth", ZonedDateTime::getDayOfMonth);
-    part(registry, "$dayOfYear", ZonedDateTime::getDayOfYear);
+    part(registry, "$year", LocalDateTime::getYear);
+    part(registry, "$month", LocalDateTime::getMonthValue);
+    part(registry, "$dayOfMonth", LocalDateTime::getDayOfMonth);
+    part(registry, "$dayOfYear", LocalDateTime::getDayOfYear);
     part(registry, "$dayOfWeek", DateParts::dayOfWeek);
     part(registry, "$isoDayOfWeek", date -> date.getDayOfWeek().getValue());
-    part(registry, "$hour", ZonedDateTime::getHour);
-    part(registry, "$minute", ZonedDateTime::getMinute);
-    part(registry, "$second", ZonedDateTime::getSecond);
+    part(registry, "$hour", LocalDateTime::getHour);
+    part(registry, "$minute", LocalDateTime::getMinute);
+    part(registry, "$second", LocalDateTime::getSecond);
     part(registry, "$millisecond", date -> date.get(ChronoField.MILLI_OF_SECOND));
     part(registry, "$week", DateParts::week);
     part(registry, "$isoWeek", date -> date.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR));
@@ -31,28 +31,28 @@ final class DateParts {
   }
 
   /** The day of the week, 1 for Sunday. */
-  static int dayOfWeek(ZonedDateTime date) {
+  static int dayOfWeek(LocalDateTime date) {
     return date.getDayOfWeek().getValue() % 7 + 1;
   }
 
   /**
    * The week of the year; weeks start on Sunday, and the days before the first Sunday are week 0.
    */
-  static int week(ZonedDateTime date) {
+  static int week(LocalDateTime date) {
     return (date.getDayOfYear() + 7 - dayOfWeek(date)) / 7;
   }
 
-  static int isoWeekYear(ZonedDateTime date) {
+  static int isoWeekYear(LocalDateTime date) {
     return date.get(IsoFields.WEEK_BASED_YEAR);
   }
 
   private static void part(
-      OperatorRegistry registry, String name, ToIntFunction<ZonedDateTime> part) {
+      OperatorRegistry registry, String name, ToIntFunction<LocalDateTime> part) {
     register(registry, name, date -> Value.of(part.applyAsInt(date)));
   }
 
   private interface Part {
-    Value of(ZonedDateTime date);
+    Value of(LocalDateTime date);
   }
 
   private static void register(OperatorRegistry registry, String name, Part part) {
@@ -68,12 +68,12 @@ final class DateParts {
           if (zone != null) {
             StringOperands.require(zone, zoneNotString, "timezone");
           }
-          return part.of(Dates.at(Dates.millis(operands[0]), Dates.zone(zone)));
+          return part.of(Zone.of(zone).local(Dates.millis(operands[0])));
         };
     registry.special(
         name,
         (argument, parser) -> {
-          boolean named = argument.isDocument() && !startsWithOperator(argument);
+          boolean named = NamedArguments.areIn(argument);
           Expression[] operands =
               named ? arguments.parse(argument, parser) : parser.operands(argument);
           if (!named && operands.length != 1) {
@@ -85,10 +85,5 @@ final class DateParts {
           }
           return Call.of(function, operands, parser.context());
         });
-  }
-
-  private static boolean startsWithOperator(Value argument) {
-    String first = argument.doc().firstName();
-    return first != null && first.startsWith("$");
   }
 }

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.IsoFields;
@@ -17,15 +16,15 @@ import java.util.Locale;
 
 /** Parses a date string without a format, pattern by pattern. */
 final class DateStringParser {
-  private static final String BETWEEN = " .,\t\n";
-  private static final int NONE = -1;
+  private static final String BETWEEN = " .,\t\n\0\u00a0\u202f";
+  private static final int NONE = Integer.MIN_VALUE;
 
   /**
    * The parsed date.
    *
    * @param zone null when the string does not name one
    */
-  record Reading(LocalDateTime time, ZoneId zone) {}
+  record Reading(LocalDateTime time, Zone zone) {}
 
   private final String text;
   private int year = NONE;
@@ -34,7 +33,7 @@ final class DateStringParser {
   private boolean hasDate;
   private LocalTime time;
   private DayOfWeek weekday;
-  private ZoneId zone;
+  private Zone zone;
 
   private DateStringParser(String text) {
     this.text = text;
@@ -43,7 +42,7 @@ final class DateStringParser {
   /** Parses a date string, or fails with what is wrong in it. */
   static Reading read(String text) {
     try {
-      return new DateStringParser(text).read();
+      return new DateStringParser(text.replaceAll("^\\s+|\\s+$", "")).read();
     } catch (DateTimeException noSuchDate) {
       throw refused(text, "no such date or time");
     }
@@ -170,12 +169,12 @@ final class DateStringParser {
     set(inUtc.toLocalDate());
     time = inUtc.toLocalTime();
     hasDate = true;
-    setZone(ZoneOffset.UTC);
+    setZone(Zone.UTC);
   }
 
   private void takeZone(DateStringPattern.Found found) {
     String name = found.text("zone");
-    ZoneId named =
+    Zone named =
         name == null
             ? DateStringZones.offset(found.text("offset"))
             : DateStringZones.byAbbreviation(name);
@@ -185,7 +184,7 @@ final class DateStringParser {
     setZone(named);
   }
 
-  private void setZone(ZoneId named) {
+  private void setZone(Zone named) {
     if (zone != null) {
       throw refused(text, "double time zone specification");
     }

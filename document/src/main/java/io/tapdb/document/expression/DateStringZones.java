@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -20,27 +19,31 @@ final class DateStringZones {
       nzst 12 nzdt 13
       """;
 
-  private static final Map<String, ZoneOffset> ABBREVIATIONS = abbreviations();
+  private static final Map<String, Zone> ABBREVIATIONS = abbreviations();
 
   private DateStringZones() {}
 
-  private static Map<String, ZoneOffset> abbreviations() {
-    Map<String, ZoneOffset> zones = new HashMap<>();
+  private static Map<String, Zone> abbreviations() {
+    Map<String, Zone> zones = new HashMap<>();
     String[] words = TABLE.strip().split("\\s+");
     for (int i = 0; i < words.length; i += 2) {
-      zones.put(
-          words[i], ZoneOffset.ofTotalSeconds((int) (Double.parseDouble(words[i + 1]) * 3600)));
+      zones.put(words[i], Zone.ofMinutes((int) (Double.parseDouble(words[i + 1]) * 60)));
+    }
+    // the military zones
+    for (int hours = 1; hours <= 12; hours++) {
+      zones.put("abcdefghiklm".substring(hours - 1, hours), Zone.ofMinutes(60 * hours));
+      zones.put("nopqrstuvwxy".substring(hours - 1, hours), Zone.ofMinutes(-60 * hours));
     }
     return Map.copyOf(zones);
   }
 
   /** The time zone with this abbreviation, or null. */
-  static ZoneOffset byAbbreviation(String name) {
+  static Zone byAbbreviation(String name) {
     return ABBREVIATIONS.get(name.toLowerCase(Locale.ROOT));
   }
 
   /** The offset {@code +h}, {@code +hh}, {@code +hmm}, {@code +hhmm} or {@code +hh:mm}. */
-  static ZoneOffset offset(String signed) {
+  static Zone offset(String signed) {
     String digits = signed.substring(1);
     int colon = digits.indexOf(':');
     int hours = colon >= 0 ? colon : digits.length() <= 2 ? digits.length() : digits.length() - 2;
@@ -48,6 +51,6 @@ final class DateStringZones {
     int total =
         Integer.parseInt(digits.substring(0, hours)) * 60
             + (minutes.isEmpty() ? 0 : Integer.parseInt(minutes));
-    return ZoneOffset.ofTotalSeconds((signed.charAt(0) == '-' ? -total : total) * 60);
+    return Zone.ofMinutes(signed.charAt(0) == '-' ? -total : total);
   }
 }

@@ -6,9 +6,6 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +23,7 @@ final class DateStrings {
 
   /** The date in UTC, to the millisecond. */
   static String iso(long millis) {
-    ZonedDateTime date = Dates.at(millis, ZoneOffset.UTC);
+    LocalDateTime date = Zone.UTC.local(millis);
     return String.format(
         Locale.ROOT,
         "%04d-%02d-%02dT%02d:%02d:%02d.%03dZ",
@@ -45,7 +42,7 @@ final class DateStrings {
    * @param zone the time zone of a string that does not name one; a string may name one only if
    *     this is UTC
    */
-  static long parse(String text, ZoneId zone) {
+  static long parse(String text, Zone zone) {
     if (text.length() > LONGEST) {
       throw notADate(text);
     }
@@ -79,14 +76,14 @@ final class DateStrings {
    * @param named the time zone in the string, or null
    * @param given the time zone argument; one of the two must be the default
    */
-  static long millis(String text, LocalDateTime time, ZoneId named, ZoneId given) {
-    if (named != null && !given.equals(ZoneOffset.UTC)) {
+  static long millis(String text, LocalDateTime time, Zone named, Zone given) {
+    if (named != null && !given.equals(Zone.UTC)) {
       throw ValueConversion.failure(
           "you cannot pass in a date/time string with time zone information ('"
               + text
               + "') together with a timezone argument");
     }
-    return Dates.millis(time.atZone(named == null ? given : named));
+    return (named == null ? given : named).date(time);
   }
 
   private static int number(Matcher matcher, int group) {

@@ -8,8 +8,6 @@ import io.tapdb.document.bson.Value;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAdjusters;
 
 /**
@@ -18,6 +16,8 @@ import java.time.temporal.TemporalAdjusters;
  */
 final class DateTruncation {
   private static final LocalDate REFERENCE = LocalDate.of(2000, 1, 1);
+
+  private static final long LARGE_BIN = 100_000_000_000L;
 
   private DateTruncation() {}
 
@@ -29,24 +29,30 @@ final class DateTruncation {
             .optional("binSize")
             .optional("timezone")
             .optional("startOfWeek"),
-        (operands, variables) -> {
-          if (Dates.anyNullish(operands)) {
-            return Value.NULL;
-          }
-          long date = Dates.millis(operands[0], QueryErrorCode.DATE_TRUNC_OF_NON_DATE);
-          DateUnit unit = DateUnit.of(operands[1]);
-          long bin = binSize(operands[2]);
-          ZoneId zone = Dates.zone(operands[3]);
-          DayOfWeek startOfWeek = DateUnit.startOfWeek(operands[4]);
-          try {
-            return Value.date(
-                unit.isCalendar()
-                    ? calendar(Dates.at(date, zone), unit, bin, startOfWeek)
-                    : fixed(date, zone, Math.multiplyExact(bin, unit.millis())));
-          } catch (ArithmeticException | DateTimeException outOfRange) {
-            throw Dates.overflow();
-          }
-        });
+        (operands, variables) -> truncated(operands));
+  }
+
+  private static Value truncated(Value[] operands) {
+    if (Dates.anyNullish(operands[0], operands[1], operands[2], operands[3])) {
+      return Value.NULL;
+    }
+    long bin = binSize(operands[2]);
+    DateUnit unit = DateUnit.of(operands[1]);
+    DayOfWeek startOfWeek = unit.startOfWeek(operands[4]);
+    if (startOfWeek == null) {
+      return Value.NULL;
+    }
+    Zone zone = Zone.of(operands[3]);
+    long date = Dates.millis(operands[0], QueryErrorCode.DATE_TRUNC_OF_NON_DATE);
+    try {
+      return Value.date(
+          unit.isCalendar()
+              ? zone.startOf(firstDay(zone.local(date).toLocalDate(), unit, bin, startOfWeek))
+              : fixed(date, zone, Math.multiplyExact(bin, unit.millis())));
+    } catch (ArithmeticException | DateTimeException outOfRange) {
+      int ofCalendar = bin > LARGE_BIN ? 5439006 : 5976500;
+      throw Dates.overflow(unit.isCalendar() ? ofCalendar : 5439002);
+    }
   }
 
   private static long binSize(Value size) {
@@ -66,14 +72,13 @@ final class DateTruncation {
     return Numbers.toLong(size);
   }
 
-  private static long fixed(long date, ZoneId zone, long bin) {
-    long reference = Dates.millis(REFERENCE.atStartOfDay(zone));
+  private static long fixed(long date, Zone zone, long bin) {
+    long reference = zone.startOf(REFERENCE);
     long since = Math.subtractExact(date, reference);
-    return date - Math.floorMod(since, bin);
+    return Math.subtractExact(date, Math.floorMod(since, bin));
   }
 
-  private static long calendar(ZonedDateTime date, DateUnit unit, long bin, DayOfWeek startOfWeek) {
-    LocalDate day = date.toLocalDate();
+  private static LocalDate firstDay(LocalDate day, DateUnit unit, long bin, DayOfWeek startOfWeek) {
     LocalDate start;
     if (unit.months() > 0) {
       long size = Math.multiplyExact(bin, (long) unit.months());
@@ -88,6 +93,6 @@ final class DateTruncation {
       long days = day.toEpochDay() - first.toEpochDay();
       start = first.plusDays(Math.floorDiv(days, size) * size);
     }
-    return Dates.millis(start.atStartOfDay(date.getZone()));
+    return start;
   }
 }

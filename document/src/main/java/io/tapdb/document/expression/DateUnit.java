@@ -22,6 +22,8 @@ enum DateUnit {
   SECOND(0, 1000L),
   MILLISECOND(0, 1L);
 
+  private static final int YEARS_OF_ALL_DATES = 584_942_418;
+
   private final int months;
   private final long millis;
 
@@ -62,10 +64,19 @@ enum DateUnit {
     return months > 0 || millis >= DAY.millis;
   }
 
-  /** The first day of the week: Sunday unless given. */
-  static DayOfWeek startOfWeek(Value name) {
-    if (name == null) {
+  /** Whether so many units are longer than the range of dates, counted in years of 365 days. */
+  boolean exceedsAllDates(long amount) {
+    double years = months > 0 ? months / 12.0 : millis / (365.0 * DAY.millis);
+    return Math.abs((double) amount) * years >= YEARS_OF_ALL_DATES;
+  }
+
+  /** The first day of the week: Sunday unless given, null for null. Only weeks look at it. */
+  DayOfWeek startOfWeek(Value name) {
+    if (name == null || this != WEEK) {
       return DayOfWeek.SUNDAY;
+    }
+    if (name.isNullish()) {
+      return null;
     }
     if (!name.isString()) {
       throw new TapdbException(

@@ -26,7 +26,12 @@ final class DecimalPowers {
     if (!number.isFinite()) {
       return number;
     }
-    return Decimals.withSign(Decimals.of(Decimals.exact(number).sqrt(WORK)), number.isNegative());
+    BigDecimal square = Decimals.exact(number);
+    BigDecimal root = square.sqrt(WORK);
+    // an exact root has half the decimal places, rounded up
+    int scale = Math.max(root.scale(), Math.ceilDiv(square.scale(), 2));
+    return Decimals.withSign(
+        Decimals.of(root.setScale(scale, RoundingMode.UNNECESSARY)), number.isNegative());
   }
 
   static Decimal128 exp(Decimal128 number) {
@@ -38,7 +43,9 @@ final class DecimalPowers {
 
   private static Decimal128 exponential(BigDecimal exponent) {
     if (exponent.abs().compareTo(LARGEST_EXPONENT) > 0) {
-      return exponent.signum() > 0 ? Decimal128.POSITIVE_INFINITY : Decimal128.POSITIVE_ZERO;
+      return exponent.signum() > 0
+          ? Decimal128.POSITIVE_INFINITY
+          : Decimals.padded(Decimal128.POSITIVE_ZERO);
     }
     return Decimals.of(power(exponent));
   }

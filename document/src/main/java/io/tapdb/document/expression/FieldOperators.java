@@ -15,30 +15,68 @@ import io.tapdb.document.bson.Value;
  * of path, for names that contain dots or dollar signs.
  */
 final class FieldOperators {
+  private static final int WITHOUT_FIELD = 3041702;
   private static final NamedArguments GET =
-      NamedArguments.of("$getField", 3041700, 3041701).required("field", 3041702).optional("input");
+      NamedArguments.of("$getField", 3041700, 3041701)
+          .required("field", WITHOUT_FIELD)
+          .optional("input");
 
   private FieldOperators() {}
 
   static void register(OperatorRegistry registry) {
     registry.special("$getField", FieldOperators::get);
-    registry.named(
+    setter(
+        registry,
         NamedArguments.of("$setField", 4161100, 4161101)
             .required("field", 4161102)
-            .required("input", 4161109)
-            .required("value", 4161103),
-        (operands, variables) ->
-            set("$setField", operands[0], operands[1], operands[2], variables));
-    registry.named(
+            .required("value", 4161103)
+            .required("input", 4161109));
+    setter(
+        registry,
         NamedArguments.of("$unsetField", 4161100, 4161101)
             .required("field", 4161102)
-            .required("input", 4161109),
-        (operands, variables) ->
-            set("$unsetField", operands[0], operands[1], Value.MISSING, variables));
+            .required("input", 4161109));
+  }
+
+  private static void setter(OperatorRegistry registry, NamedArguments arguments) {
+    String operator = arguments.operator();
+    registry.special(
+        operator,
+        (argument, parser) -> {
+          Expression[] operands = arguments.parse(argument, parser);
+          AnyErrorCode notString = codeOfBadName(argument.doc().get("field"));
+          ValueFunction set =
+              (values, variables) ->
+                  set(
+                      operator,
+                      name(operator, values[0], notString),
+                      values[values.length - 1],
+                      values.length == 3 ? values[1] : Value.MISSING,
+                      variables);
+          return Call.of(set, operands, parser.context());
+        });
+  }
+
+  /** The code for a name that is no string tells whether it is a path, computed or a literal. */
+  private static AnyErrorCode codeOfBadName(Value text) {
+    if (text.isString()) {
+      return QueryErrorCode.SET_FIELD_NAME;
+    }
+    boolean computed =
+        text.isArray()
+            || (text.isDocument()
+                && !text.doc().isEmpty()
+                && !text.doc().has("$literal")
+                && !text.doc().has("$const"));
+    return AnyErrorCode.of(computed ? 4161106 : 4161107);
   }
 
   private static Expression get(Value argument, ExpressionParser parser) {
     boolean named = argument.isDocument() && argument.doc().has("field");
+    AnyErrorCode notString =
+        !named && NamedArguments.areIn(argument)
+            ? AnyErrorCode.of(WITHOUT_FIELD)
+            : QueryErrorCode.GET_FIELD_NAME;
     Expression[] operands =
         named ? GET.parse(argument, parser) : new Expression[] {parser.operand(argument), null};
     if (operands[1] == null) {
@@ -46,7 +84,7 @@ final class FieldOperators {
     }
     ValueFunction get =
         (values, variables) -> {
-          String name = name("$getField", values[0], QueryErrorCode.GET_FIELD_NAME);
+          String name = name("$getField", values[0], notString);
           Value input = values[1];
           if (input.isDocument()) {
             return input.doc().get(name);
@@ -61,8 +99,8 @@ final class FieldOperators {
   }
 
   private static Value set(
-      String operator, Value field, Value input, Value value, Variables variables) {
-    String name = name(operator, field, QueryErrorCode.SET_FIELD_NAME);
+      String operator, String name, Value input, Value value, Variables variables) {
+
     if (input.isNullish()) {
       return Value.NULL;
     }
@@ -75,9 +113,9 @@ final class FieldOperators {
     }
     if (name.indexOf('\0') >= 0) {
       throw new TapdbException(
-          QueryErrorCode.NUL_IN_PATH_PART, "'field' of " + operator + " may not contain '\\0'");
+          AnyErrorCode.of(9534700), "'field' of " + operator + " may not contain '\\0'");
     }
-    variables.hold((long) input.length() + field.length() + value.length());
+    variables.hold((long) input.length() + name.length() + value.length());
     return Value.of(replaced(input.doc(), name, ValueLimits.checkNesting(value)));
   }
 

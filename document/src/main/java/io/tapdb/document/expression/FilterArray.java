@@ -46,7 +46,7 @@ final class FilterArray extends ScopedExpression {
       return Value.NULL;
     }
     ArrayAccess.require(array, QueryErrorCode.FILTER_OF_NON_ARRAY, "input to $filter");
-    int wanted = limit(root, variables);
+    int wanted = array.doc().isEmpty() ? 0 : limit(root, variables);
     variables.countOperand(array);
     ArrayWriter kept = new ArrayWriter(variables);
     FieldCursor element = array.doc().fields();

@@ -2,6 +2,7 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.AnyErrorCode;
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -28,7 +29,8 @@ final class Let extends ScopedExpression {
     Value[] arguments = ARGUMENTS.values(argument);
     if (!arguments[0].isDocument()) {
       throw new TapdbException(
-          AnyErrorCode.of(10065), "invalid parameter: expected an object (vars)");
+          arguments[0].isArray() ? ErrorCode.FAILED_TO_PARSE : AnyErrorCode.of(10065),
+          "invalid parameter: expected an object (vars)");
     }
     List<Expression> values = new ArrayList<>();
     ExpressionParser inside = parser;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -17,8 +18,10 @@ final class Literal {
   }
 
   private static Expression random(Value argument, ExpressionParser parser) {
-    boolean empty = (argument.isDocument() || argument.isArray()) && argument.doc().isEmpty();
-    if (!empty) {
+    if (!argument.isDocument() && !argument.isArray()) {
+      throw new TapdbException(AnyErrorCode.of(10065), "the argument of $rand must be {}");
+    }
+    if (!argument.doc().isEmpty()) {
       throw new TapdbException(
           QueryErrorCode.RAND_WITH_ARGUMENTS, "$rand does not currently accept arguments");
     }

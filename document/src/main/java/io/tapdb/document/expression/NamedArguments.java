@@ -13,7 +13,7 @@ import java.util.List;
  * The named arguments of an operator in a fixed order, some of them required, with the error code
  * that MongoDB has for each mistake in them.
  */
-final class NamedArguments {
+public final class NamedArguments {
   private static final int OPTIONAL = 0;
 
   private record Argument(String name, int ifMissing) {}
@@ -35,11 +35,11 @@ final class NamedArguments {
    * @param ifNoObject the code for an operator that is given no object
    * @param ifUnknown the code for a name that is not declared
    */
-  static NamedArguments of(String operator, int ifNoObject, int ifUnknown) {
+  public static NamedArguments of(String operator, int ifNoObject, int ifUnknown) {
     return new NamedArguments(operator, ifNoObject, ifUnknown);
   }
 
-  NamedArguments required(String name, int ifMissing) {
+  public NamedArguments required(String name, int ifMissing) {
     arguments.add(new Argument(name, ifMissing));
     return this;
   }
@@ -48,12 +48,18 @@ final class NamedArguments {
     return required(name, OPTIONAL);
   }
 
+  /** Whether an argument is an object of named arguments, and not an expression. */
+  static boolean areIn(Value argument) {
+    return argument.isDocument()
+        && (argument.doc().isEmpty() || !argument.doc().firstName().startsWith("$"));
+  }
+
   String operator() {
     return operator;
   }
 
   /** The unparsed arguments in the order declared; null for omitted ones. */
-  Value[] values(Value argument) {
+  public Value[] values(Value argument) {
     if (!argument.isDocument()) {
       throw failed(
           ifNoObject,

@@ -10,6 +10,9 @@ import io.tapdb.document.bson.ValueSummary;
 
 /** Converts operands to numbers, and results to the type they are returned in. */
 final class Numeric {
+  /** The code for a double that is NaN or beyond 64 bits where an integer is needed. */
+  static final AnyErrorCode NO_INT64 = AnyErrorCode.of(31109);
+
   private Numeric() {}
 
   /** The number as an int64 when one of the operands was one, otherwise as narrow as it fits. */
@@ -60,8 +63,9 @@ final class Numeric {
    */
   static AnyErrorCode notWhole(Value number, int code) {
     boolean outOfRange =
-        number.type() == BsonTypes.DOUBLE && !(Math.abs(number.float64()) < 0x1p63);
-    return AnyErrorCode.of(outOfRange ? 31109 : code);
+        number.type() == BsonTypes.DOUBLE
+            && !(number.float64() >= -0x1p63 && number.float64() < 0x1p63);
+    return outOfRange ? NO_INT64 : AnyErrorCode.of(code);
   }
 
   private static TapdbException notIntegral(Value operand, AnyErrorCode code, String what) {

@@ -18,7 +18,7 @@ final class ObjectOperators {
         "$mergeObjects",
         (operands, variables) -> {
           MergedObject merged = new MergedObject(UnaryOperator.identity());
-          for (Value operand : operands) {
+          for (Value operand : Statistics.spread(operands, variables)) {
             long before = merged.heldBytes();
             variables.countBytes(operand.length());
             boolean large = operand.isDocument() && operand.length() > LARGE_BYTES;

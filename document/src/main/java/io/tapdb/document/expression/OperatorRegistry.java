@@ -105,6 +105,14 @@ final class OperatorRegistry {
         name, (argument, parser) -> Call.of(function, parser.operands(argument), parser.context()));
   }
 
+  /** The same for one that is null if an operand is; later operands are not evaluated then. */
+  void untilNull(String name, ValueFunction function) {
+    special(
+        name,
+        (argument, parser) ->
+            Call.untilNull(function, parser.operands(argument), parser.context()));
+  }
+
   /** An operator with named arguments. */
   void named(NamedArguments arguments, ValueFunction function) {
     special(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
@@ -68,6 +69,9 @@ public record ParseContext(
     ParseContext context = with(Map.of());
     FieldCursor field = let.fields();
     while (field.next()) {
+      if (field.nameIs("NOW") || field.nameIs("CLUSTER_TIME")) {
+        throw new TapdbException(AnyErrorCode.of(4738901), "'let' cannot set $$" + field.name());
+      }
       VariableNames.checkUser(field.name());
       Expression expression = ExpressionParser.parse(field.value(), context);
       Dependencies needed = new Dependencies();

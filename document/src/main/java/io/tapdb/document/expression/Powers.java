@@ -118,7 +118,8 @@ final class Powers {
           QueryErrorCode.POW_OF_ZERO, "$pow cannot take a base of 0 and a negative exponent");
     }
     if (Numeric.anyDecimal(base, exponent)) {
-      return Value.of(DecimalPowers.pow(Numbers.toDecimal(base), Numbers.toDecimal(exponent)));
+      return Value.of(
+          Decimals.padded(DecimalPowers.pow(Numbers.toDecimal(base), Numbers.toDecimal(exponent))));
     }
     if (Numeric.anyDouble(base, exponent)) {
       return Value.of(pow(Numbers.toDouble(base), Numbers.toDouble(exponent)));

@@ -92,6 +92,9 @@ final class RegexOperators extends ScopedExpression {
 
   /** An invalid pattern has other codes here than in a filter. */
   private static RegexProgram compiled(String pattern, String options, Variables variables) {
+    if (options.contains("\0")) {
+      throw new TapdbException(AnyErrorCode.of(51110), "'options' cannot contain a null byte");
+    }
     try {
       return RegexProgram.of(pattern, options, variables.operation());
     } catch (TapdbException invalid) {

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,10 +20,10 @@ final class SetOperators {
   private SetOperators() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$setUnion", ComparingFunction.of(SetOperators::union));
-    registry.variadic("$setIntersection", ComparingFunction.of(SetOperators::intersection));
+    registry.untilNull("$setUnion", ComparingFunction.of(SetOperators::union));
+    registry.untilNull("$setIntersection", ComparingFunction.of(SetOperators::intersection));
     registry.fixed("$setDifference", 2, ComparingFunction.of(SetOperators::difference));
-    registry.variadic("$setEquals", ComparingFunction.of(SetOperators::areEqual));
+    registry.special("$setEquals", SetOperators::parseEquals);
     registry.fixed("$setIsSubset", 2, ComparingFunction.of(SetOperators::isSubset));
     registry.unary(
         "$anyElementTrue", array -> any(array, true, QueryErrorCode.ANY_ELEMENT_OF_NON_ARRAY));
@@ -106,7 +107,21 @@ final class SetOperators {
     return ArrayBuilding.arrayOf(rest, variables);
   }
 
-  private static Value areEqual(Value[] operands, Variables variables, Collation collation) {
+  private static Expression parseEquals(Value argument, ExpressionParser parser) {
+    Expression[] operands = parser.operands(argument);
+    boolean badConstant =
+        Arrays.stream(operands)
+            .map(Expression::constant)
+            .anyMatch(value -> value != null && !value.isArray());
+    AnyErrorCode notArray =
+        badConstant ? AnyErrorCode.of(5887502) : QueryErrorCode.SET_EQUALS_OF_NON_ARRAY;
+    ComparingFunction equal =
+        (values, variables, collation) -> areEqual(values, notArray, variables, collation);
+    return Call.of(equal, operands, parser.context());
+  }
+
+  private static Value areEqual(
+      Value[] operands, AnyErrorCode notArray, Variables variables, Collation collation) {
     if (operands.length < 2) {
       throw new TapdbException(
           QueryErrorCode.SET_EQUALS_OPERANDS,
@@ -114,13 +129,7 @@ final class SetOperators {
     }
     Set<Value> first = null;
     for (Value operand : operands) {
-      Set<Value> set =
-          setOf(
-              operand,
-              QueryErrorCode.SET_EQUALS_OF_NON_ARRAY,
-              "All operands of $setEquals",
-              variables,
-              collation);
+      Set<Value> set = setOf(operand, notArray, "All operands of $setEquals", variables, collation);
       if (first == null) {
         first = set;
       } else if (first.size() != set.size() || !first.containsAll(set)) {

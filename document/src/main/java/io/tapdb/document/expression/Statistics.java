@@ -27,7 +27,8 @@ final class Statistics {
         "$stdDevSamp", (operands, variables) -> deviation(spread(operands, variables), true));
   }
 
-  private static List<Value> spread(Value[] operands, Variables variables) {
+  /** The operands, or the elements of the only one if that is an array. */
+  static List<Value> spread(Value[] operands, Variables variables) {
     if (operands.length != 1 || !operands[0].isArray()) {
       return List.of(operands);
     }

@@ -63,8 +63,15 @@ final class StringOperands {
   /** A double as {@code $toString} writes it: with the fewest digits that identify it. */
   static String converted(double number) {
     return Double.isFinite(number)
-        ? text(number, BigDecimal.valueOf(number), LONGEST_PLAIN)
+        ? text(number, shortest(number), LONGEST_PLAIN)
         : Double.toString(number);
+  }
+
+  /** Java writes at least two digits, although one identifies the smallest doubles. */
+  private static BigDecimal shortest(double number) {
+    BigDecimal digits = BigDecimal.valueOf(number);
+    BigDecimal first = digits.round(new MathContext(1));
+    return first.doubleValue() == number ? first : digits;
   }
 
   /** With an exponent if the number is small, or has more digits than that before the point. */

@@ -12,7 +12,7 @@ final class Strings {
   private Strings() {}
 
   static void register(OperatorRegistry registry) {
-    registry.variadic("$concat", Strings::concat);
+    registry.untilNull("$concat", Strings::concat);
     registry.copying("$toLower", text -> cased(StringOperands.of(text), 'A', 'Z', 'a' - 'A'));
     registry.copying("$toUpper", text -> cased(StringOperands.of(text), 'a', 'z', 'A' - 'a'));
     registry.fixed("$strcasecmp", 2, Strings::compareIgnoringCase);

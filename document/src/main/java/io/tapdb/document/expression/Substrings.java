@@ -27,7 +27,7 @@ final class Substrings {
     long count = number(operands[2], QueryErrorCode.SUBSTR_LENGTH_NOT_NUMBER, name + ": length");
     if (start < 0) {
       throw new TapdbException(
-          QueryErrorCode.SUBSTR_START_NEGATIVE,
+          Numeric.notWhole(operands[1], 50752),
           name + ": starting index must be non-negative (got: " + start + ")");
     }
     int length = Utf8.length(text);
@@ -55,7 +55,11 @@ final class Substrings {
           notNumber,
           what + " must be a numeric type (is BSON type " + BsonTypes.name(operand.type()) + ")");
     }
-    return Numbers.toLong(operand);
+    if (operand.type() == BsonTypes.DOUBLE && Numbers.isNaN(operand)) {
+      throw new TapdbException(Numeric.NO_INT64, what + " must not be NaN");
+    }
+    // a decimal NaN counts as negative
+    return Numbers.isNaN(operand) ? Long.MIN_VALUE : Numbers.toOption(operand);
   }
 
   private static Value characters(Value[] operands) {
@@ -115,9 +119,10 @@ final class Substrings {
     if (from >= to && (from > 0 || length > 0)) {
       return Value.of(-1);
     }
-    int at =
-        Utf8.indexOf(text, part, Utf8.positionOf(text, from), Utf8.positionOf(text, to), variables);
-    return Value.of(at < 0 ? -1 : Utf8.characters(Utf8.slice(text, 0, at)));
+    int at = Utf8.indexOf(text, part, Utf8.positionOf(text, from), Utf8.length(text), variables);
+    // unlike with bytes, only the start of the part must be before the end
+    int index = at < 0 ? -1 : Utf8.characters(Utf8.slice(text, 0, at));
+    return Value.of(index > 0 && index >= to ? -1 : index);
   }
 
   /**

@@ -9,14 +9,20 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bson.types.Decimal128;
 import org.bson.types.ObjectId;
 
 /** Converts values to other types; failures have the code ConversionFailure. */
 final class ValueConversion {
   private static final String PLAIN_NUMBER = "0123456789.+-eE";
+
+  /** As in C; MongoDB refuses it only if the text starts with {@code 0x}. */
+  private static final Pattern HEXADECIMAL =
+      Pattern.compile(
+          "(?!0x)[+-]?0[xX](?=\\.?\\p{XDigit})\\p{XDigit}*+\\.?\\p{XDigit}*+([pP][+-]?\\d++)?");
 
   private ValueConversion() {}
 
@@ -107,6 +113,15 @@ final class ValueConversion {
   }
 
   private static double parseDouble(Value text) {
+    Matcher hexadecimal = HEXADECIMAL.matcher(text.string());
+    if (hexadecimal.matches()) {
+      double number =
+          Double.parseDouble(text.string() + (hexadecimal.group(1) == null ? "p0" : ""));
+      if (Double.isInfinite(number)) {
+        throw failedToParse("number", text);
+      }
+      return number;
+    }
     double number = decimalOf(text).doubleValue();
     if (Double.isInfinite(number) && decimalOf(text).isFinite()) {
       throw failedToParse("number", text);
@@ -130,7 +145,7 @@ final class ValueConversion {
     boolean negative = number.startsWith("-");
     String unsigned = negative || number.startsWith("+") ? number.substring(1) : number;
     if (unsigned.equalsIgnoreCase("NaN")) {
-      return Decimal128.NaN;
+      return negative ? Decimal128.NEGATIVE_NaN : Decimal128.NaN;
     }
     if (unsigned.equalsIgnoreCase("Inf") || unsigned.equalsIgnoreCase("Infinity")) {
       return Decimals.withSign(Decimal128.POSITIVE_INFINITY, negative);
@@ -175,7 +190,7 @@ final class ValueConversion {
       case BsonTypes.INT64 -> Value.date(value.int64());
       case BsonTypes.DOUBLE, BsonTypes.DECIMAL128 -> Value.date(truncate(value));
       case BsonTypes.TIMESTAMP, BsonTypes.OBJECT_ID -> Value.date(Dates.millis(value));
-      case BsonTypes.STRING -> Value.date(DateStrings.parse(value.string(), ZoneOffset.UTC));
+      case BsonTypes.STRING -> Value.date(DateStrings.parse(value.string(), Zone.UTC));
       default -> throw unsupported(value, BsonTypes.DATE);
     };
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.projection;
 
-import io.tapdb.document.ErrorCode;
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryPaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -35,17 +35,28 @@ final class AddFieldsParser {
       context.operation().meter().count(prefix.length() + name.length() + 32L);
       context.cost().addRepeated(prefix, 1);
       FieldPath path = QueryPaths.parse(prefix + name);
-      if (path.size() > ProjectionParser.MAX_DEPTH) {
-        throw new TapdbException(
-            ErrorCode.OVERFLOW,
-            "fields are nested deeper than " + ProjectionParser.MAX_DEPTH + " levels");
-      }
+
       String first = value.isDocument() ? value.doc().firstName() : null;
       if (first == null || first.startsWith("$")) {
-        root.add(path, new ProjectionItem.Computed(ExpressionParser.parse(value, context)));
+        add(path, value);
       } else {
         fields(prefix + name + '.', value.doc());
       }
+    }
+  }
+
+  /** These mistakes have other codes here than in a projection. */
+  private void add(FieldPath path, Value value) {
+    if (value.isDocument() && value.doc().size() > 1) {
+      throw new TapdbException(
+          AnyErrorCode.of(40181),
+          "the expression of '" + path.text() + "' must have exactly one field");
+    }
+    ProjectionItem item = new ProjectionItem.Computed(ExpressionParser.parse(value, context));
+    try {
+      root.add(path, item);
+    } catch (TapdbException collision) {
+      throw new TapdbException(AnyErrorCode.of(40176), collision.getMessage());
     }
   }
 }

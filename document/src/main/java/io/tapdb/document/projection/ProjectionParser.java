@@ -23,7 +23,6 @@ import java.util.Locale;
 
 /** The parser of projections of find and of {@code $project}, which differ in a few operators. */
 final class ProjectionParser {
-  static final int MAX_DEPTH = 150;
 
   private final ParseContext context;
   private final Filter filter;
@@ -79,7 +78,8 @@ final class ProjectionParser {
   }
 
   private void element(String prefix, String name, Value value) {
-    boolean dollar = name.equals("$") || name.endsWith(".$") || name.contains(".$.");
+    boolean dollar =
+        (name.equals("$") && !prefix.isEmpty()) || name.endsWith(".$") || name.contains(".$.");
     if (dollar && !inFind) {
       throw new TapdbException(
           QueryErrorCode.POSITIONAL_IN_STAGE,
@@ -106,12 +106,7 @@ final class ProjectionParser {
   private FieldPath path(String prefix, String name) {
     context.cost().addRepeated(prefix, 1);
     context.operation().meter().count(prefix.length() + name.length() + 32L);
-    FieldPath path = QueryPaths.parse(prefix + name);
-    if (path.size() > MAX_DEPTH) {
-      throw new TapdbException(
-          ErrorCode.OVERFLOW, "projections are nested deeper than " + MAX_DEPTH + " levels");
-    }
-    return path;
+    return QueryPaths.parse(prefix + name);
   }
 
   private void flag(String prefix, String name, boolean include, boolean dollar) {
@@ -225,7 +220,7 @@ final class ProjectionParser {
           QueryErrorCode.ELEM_MATCH_WITH_POSITIONAL,
           "Cannot specify positional operator and $elemMatch.");
     }
-    if (!prefix.isEmpty() || name.indexOf('.') >= 0) {
+    if (!path(prefix, name).isLast()) {
       throw new TapdbException(
           QueryErrorCode.ELEM_MATCH_NESTED, "Cannot use $elemMatch projection on a nested field.");
     }

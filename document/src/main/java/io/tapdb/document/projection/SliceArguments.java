@@ -12,7 +12,7 @@ final class SliceArguments {
 
   /**
    * The number of elements to skip and to keep, or null when the argument is one of the expression
-   * {@code $slice}.
+   * {@code $slice}. Mistakes have the codes that the expression would give.
    */
   static long[] parse(Value argument) {
     if (argument.isNumber()) {
@@ -21,7 +21,7 @@ final class SliceArguments {
     }
     if (!argument.isArray()) {
       throw new TapdbException(
-          QueryErrorCode.SLICE_FORM,
+          QueryErrorCode.OPERAND_COUNT_OUT_OF_RANGE,
           "Invalid $slice syntax: $slice only supports numbers and [skip, limit] arrays");
     }
     Value skip = argument.doc().get("0");
@@ -31,7 +31,7 @@ final class SliceArguments {
     }
     if (clamped(limit) <= 0) {
       throw new TapdbException(
-          QueryErrorCode.FIND_SLICE_LIMIT, "$slice limit must be positive, got " + limit);
+          QueryErrorCode.SLICE_OF_NON_ARRAY, "$slice limit must be positive, got " + limit);
     }
     return new long[] {clamped(skip), clamped(limit)};
   }

@@ -53,6 +53,9 @@ final class Covariance extends ValueWindow {
     if (covariance == null) {
       return Value.NULL;
     }
+    if (moments.isSingle()) {
+      return Value.of(0.0);
+    }
     return notFinite.isEmpty()
         ? ValueMath.rounded(covariance, decimals > 0)
         : notFinite.sum(decimals > 0);

@@ -20,6 +20,10 @@ final class Moments {
     count += sign;
   }
 
+  boolean isSingle() {
+    return count == 1;
+  }
+
   /** The covariance, or null if there are too few pairs. */
   BigDecimal covariance(boolean sample) {
     long divisor = sample ? count - 1 : count;

@@ -41,6 +41,9 @@ final class SlidingDeviation extends ValueWindow {
   @Override
   Value result() {
     BigDecimal variance = notFinite > 0 ? null : moments.covariance(sample);
-    return variance == null ? Value.NULL : Value.of(Math.sqrt(variance.doubleValue()));
+    if (variance == null) {
+      return Value.NULL;
+    }
+    return moments.isSingle() ? Value.of(0) : Value.of(Math.sqrt(variance.doubleValue()));
   }
 }

@@ -131,10 +131,7 @@ public final class WindowFunctions {
     if (bounds.slides() && SLIDING.containsKey(name)) {
       return over(bounds, count ? Value.of(1) : argument, SLIDING.get(name));
     }
-    // here an array is one operand, while $group takes it as the list of operands
-    GroupFunction function =
-        accumulators.apply(
-            name, argument.isArray() ? DocWriter.array().add(argument).buildArray() : argument);
+    GroupFunction function = accumulators.apply(name, argument);
     Syntax.require(function != null, "unknown window function " + name);
     boolean continues = CONTINUING.contains(name);
     return new WindowFunction(

@@ -104,12 +104,14 @@ class GroupTest {
             {_id: null, a: {$sum: 1}, a: {$sum: 1}} | 2
             {_id: null, a: {$sum: [1, 2]}} | 40237
             {_id: null, a: {$count: 1}} | 14
-            {_id: null, a: {$firstN: 1}} | 9
-            {_id: null, a: {$firstN: {input: 1}}} | 9
+            {_id: null, a: {$firstN: 1}} | 5787801
+            {_id: null, a: {$firstN: {input: 1}}} | 5787906
             {_id: null, a: {$firstN: {input: 1, n: 0}}} | 5787908
-            {_id: null, a: {$firstN: {input: 1, n: "$b"}}} | 5787902
-            {_id: null, a: {$firstN: {input: 1, n: 1, foo: 1}}} | 9
-            {_id: null, a: {$top: {sortBy: 1, output: 1}}} | 5788604
+            {_id: null, a: {$firstN: {input: 1, n: "b"}}} | 5787902
+            {_id: null, a: {$firstN: {input: 1, n: 1, foo: 1}}} | 5787901
+            {_id: null, a: {$top: {sortBy: 1, output: 1}}} | 10065
+            {_id: null, a: {$top: {sortBy: {a: 1}}}} | 5788004
+            {_id: null, a: {$count: [{}]}} | 40237
             {_id: null, a: {$top: {sortBy: {a: 2}, output: 1}}} | 15975
             {_id: "$$nope"} | 17276
             {_id: {$foo: 1}} | 168
@@ -200,5 +202,14 @@ class GroupTest {
       }
       assertThat(fixture.heldBytes()).isZero();
     }
+  }
+
+  @Test
+  void theNumberOfValuesMayDependOnTheKey() {
+    fixture.gives(
+        """
+        {$group: {_id: {k: "$a"}, v: {$firstN: {input: "$b", n: "$k"}}}} | {a: 1, b: 5}, {a: 1, b: 6}, {a: 2, b: 7}, {a: 2, b: 8} | {_id: {k: 1}, v: [5]}, {_id: {k: 2}, v: [7, 8]}
+        {$group: {_id: {k: "$a"}, v: {$topN: {output: "$b", sortBy: {b: -1}, n: "$k"}}}} | {a: 1, b: 5}, {a: 1, b: 6} | {_id: {k: 1}, v: [6]}
+        """);
   }
 }

@@ -82,7 +82,7 @@ class WindowFunctionsTest {
         $sum: '$v', window: {documents: [-1, 0]} | 1, 2, 3 | 9223372036854775807, 1, 2 | 9223372036854775807, 9223372036854775808.0, 3
         $sum: '$v', window: {documents: [-1, 0]} | 1, 2, 3 | NumberDecimal('0.10'), 1, 2 | NumberDecimal('0.10'), NumberDecimal('1.10'), 3
         $avg: '$v', window: {documents: [0, 1]} | 1, 2, 3, 4 | NaN, 1, 2, 'x' | NaN, 1.5, 2.0, null
-        $stdDevPop: '$v', window: {documents: [0, 1]} | 1, 2, 3 | NaN, 1000000000001, 1000000000003 | null, 1.0, 0.0
+        $stdDevPop: '$v', window: {documents: [0, 1]} | 1, 2, 3 | NaN, 1000000000001, 1000000000003 | null, 1.0, 0
         $covariancePop: ['$t', '$v'], window: {documents: [0, 2]} | 1, 2, 3 | Infinity, 2, 6 | Infinity, 1.0, 0.0
         """);
   }

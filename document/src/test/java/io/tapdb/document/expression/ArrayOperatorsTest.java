@@ -215,7 +215,7 @@ class ArrayOperatorsTest {
         {$sortArray: {input: "$a"}} | 2942503
         {$sortArray: {input: "$a", sortBy: 2}} | 2942506
         {$sortArray: {input: "$i", sortBy: 1}} | 2942504
-        {$sortArray: {input: "$a", sortBy: {a: 2}}} | 15975
+        {$sortArray: {input: "$a", sortBy: {a: 2}}} | 2942505
         {$firstN: {input: "$a", n: 0}} | 5787908
         {$firstN: {input: "$a", n: 1.5}} | 5787903
         {$firstN: {input: "$i", n: 1}} | 5788200

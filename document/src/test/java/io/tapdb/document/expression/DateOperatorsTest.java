@@ -63,7 +63,7 @@ class DateOperatorsTest {
         {$year: {date: "$t", timezone: 5}} | 40533
         {$year: {date: "$t", timezone: "Mars"}} | 40485
         {$year: {date: "$t", timezone: "UTC+5"}} | 40485
-        {$year: {date: "$t", timezone: "+99:00"}} | 40485
+        {$year: {date: "$t", timezone: "+100:00"}} | 40485
         """);
   }
 
@@ -145,7 +145,7 @@ class DateOperatorsTest {
         {$dateFromParts: {year: 1.5}} | 40515
         {$dateFromParts: {year: 0}} | 40523
         {$dateFromParts: {year: 10000}} | 40523
-        {$dateFromParts: {year: 2021, day: 9223372036854775807}} | 15
+        {$dateFromParts: {year: 2021, day: 9223372036854775807}} | 31034
         """);
   }
 
@@ -176,8 +176,8 @@ class DateOperatorsTest {
         {$dateAdd: {startDate: "$t", unit: "day", amount: 1.5}} | 5166405
         {$dateAdd: {startDate: "$t", unit: "days", amount: 1}} | 9
         {$dateAdd: {startDate: "$t", unit: 5, amount: 1}} | 5439013
-        {$dateAdd: {startDate: "$t", unit: "year", amount: 9223372036854775807}} | 15
-        {$dateAdd: {startDate: "$t", unit: "second", amount: 9223372036854775807}} | 15
+        {$dateAdd: {startDate: "$t", unit: "year", amount: 9223372036854775807}} | 5976500
+        {$dateAdd: {startDate: "$t", unit: "second", amount: 9223372036854775807}} | 5976500
         """);
   }
 
@@ -258,15 +258,15 @@ class DateOperatorsTest {
         500,
         random -> {
           long millis = random.nextLong(-62_000_000_000_000L, 250_000_000_000_000L);
-          assertThat(DateStrings.parse(DateStrings.iso(millis), java.time.ZoneOffset.UTC))
-              .isEqualTo(millis);
+          assertThat(DateStrings.parse(DateStrings.iso(millis), Zone.UTC)).isEqualTo(millis);
           DateFormat format = DateFormat.of("%Y-%m-%d %H:%M:%S.%L %z");
           String text =
               format.format(
-                  Dates.at(millis, Dates.zone(Value.of("Asia/Kathmandu"))),
+                  millis,
+                  Zone.of(Value.of("Asia/Kathmandu")),
                   new Variables(Operation.UNSTOPPABLE));
           if (millis > 600_000_000_000L) {
-            assertThat(format.parse(text, java.time.ZoneOffset.UTC)).as(text).isEqualTo(millis);
+            assertThat(format.parse(text, Zone.UTC)).as(text).isEqualTo(millis);
           }
         });
   }

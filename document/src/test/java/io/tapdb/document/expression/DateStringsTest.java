@@ -10,14 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.testkit.Seeds;
-import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
 class DateStringsTest {
   private static final String DOCUMENT = "{t: ISODate('2023-08-05T12:30:00Z'), n: null}";
 
   private static String read(String text) {
-    return DateStrings.iso(DateStrings.parse(text, ZoneOffset.UTC));
+    return DateStrings.iso(DateStrings.parse(text, Zone.UTC));
   }
 
   @Test
@@ -136,7 +135,7 @@ class DateStringsTest {
             text.append(parts[random.nextInt(parts.length)]);
           }
           try {
-            DateStrings.parse(text.toString(), ZoneOffset.UTC);
+            DateStrings.parse(text.toString(), Zone.UTC);
           } catch (TapdbException refused) {
             assertThat(refused.code()).as("%s", text).isEqualTo(ErrorCode.CONVERSION_FAILURE);
           }

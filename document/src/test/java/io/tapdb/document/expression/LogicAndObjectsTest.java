@@ -122,9 +122,9 @@ class LogicAndObjectsTest {
         {$getField: {field: "x", foo: 1}} | 3041701
         {$setField: 5} | 4161100
         {$setField: {field: "a", input: 5, value: 1}} | 4161105
-        {$setField: {field: 5, input: {}, value: 1}} | 4161108
+        {$setField: {field: 5, input: {}, value: 1}} | 4161107
         {$setField: {field: "a", input: {}}} | 4161103
-        {$rand: 1} | 3040501
+        {$rand: [1]} | 3040501
         """);
   }
 

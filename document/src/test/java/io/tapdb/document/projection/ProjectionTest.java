@@ -193,8 +193,8 @@ class ProjectionTest {
             {"a.b": {$elemMatch: {x: 1}}} | 31275
             {a: {b: {$elemMatch: {x: 1}}}} | 31275
             {a: {$elemMatch: {$foo: 1}}} | 2
-            {a: {$slice: "x"}} | 31273
-            {a: {$slice: [1, 0]}} | 31259
+            {a: {$slice: "x"}} | 28667
+            {a: {$slice: [1, 0]}} | 28724
             {a: {$slice: ["$a"]}} | 28667
             {"a.$": 1} | 51050
             """)) {
@@ -226,9 +226,9 @@ class ProjectionTest {
             """)) {
       failsWith(Integer.parseInt(row[1]), row[0], () -> Projection.stage(doc(row[0]), context()));
     }
-    failsWith(31250, "twice", () -> Projection.addFields(doc("{a: 1, a: 2}"), context()));
-    failsWith(31249, "under", () -> Projection.addFields(doc("{a: 1, 'a.b': 2}"), context()));
-    String deep = "{" + "a: {".repeat(160) + "b: 1" + "}".repeat(161);
+    failsWith(40176, "twice", () -> Projection.addFields(doc("{a: 1, a: 2}"), context()));
+    failsWith(40176, "under", () -> Projection.addFields(doc("{a: 1, 'a.b': 2}"), context()));
+    String deep = "{" + "'a.a': {".repeat(100) + "b: 1" + "}".repeat(101);
     failsWith(15, "deep", () -> find(deep));
     failsWith(15, "deep", () -> Projection.addFields(doc(deep), context()));
   }
