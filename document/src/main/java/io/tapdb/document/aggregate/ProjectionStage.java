@@ -59,10 +59,14 @@ record ProjectionStage(String name, Value specification, Projection projection) 
             "$unset specification must be a string or an array with at least one field");
       }
     } else if (specification.isString()) {
-      paths.add(path(specification));
+      paths.add(specification.string());
     } else {
       throw new TapdbException(
           AnyErrorCode.of(31002), "$unset specification must be a string or an array");
+    }
+    if (paths.stream().anyMatch(path -> path.indexOf('\0') >= 0)) {
+      throw new TapdbException(
+          AnyErrorCode.of(9527900), "a path in $unset must not have a null character");
     }
     return new ProjectionStage(
         "$unset", specification, Projection.without(paths, context.expressions()));
@@ -74,10 +78,7 @@ record ProjectionStage(String name, Value specification, Projection projection) 
           QueryErrorCode.UNSET_NOT_STRING,
           "$unset specification must be an array that contains only strings");
     }
-    if (value.string().indexOf('\0') >= 0) {
-      throw new TapdbException(
-          AnyErrorCode.of(9527900), "a path in $unset must not have a null character");
-    }
+
     return value.string();
   }
 
