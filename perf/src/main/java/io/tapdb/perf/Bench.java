@@ -4,6 +4,7 @@ package io.tapdb.perf;
 import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.against.AgainstBenchmark;
 import io.tapdb.perf.backup.BackupBenchmark;
+import io.tapdb.perf.catalog.CollectionsBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.node.Leftovers;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
       StreamBenchmark.class,
       QueryBenchmark.class,
       GrowthBenchmark.class,
+      CollectionsBenchmark.class,
       WriteBenchmark.class,
       AgainstBenchmark.class,
       ReplicationBenchmark.class,
