@@ -16,6 +16,7 @@ import io.tapdb.replica.command.admin.CompactCommand;
 import io.tapdb.replica.command.admin.ConfigureFailPointCommand;
 import io.tapdb.replica.command.admin.ConnPoolStatsCommand;
 import io.tapdb.replica.command.admin.CurrentOpCommand;
+import io.tapdb.replica.command.admin.DropConnectionsCommand;
 import io.tapdb.replica.command.admin.FsyncCommand;
 import io.tapdb.replica.command.admin.FsyncUnlockCommand;
 import io.tapdb.replica.command.admin.GetCmdLineOptsCommand;
@@ -324,6 +325,7 @@ public final class Commands {
         new HostInfoCommand(node.process()),
         new WhatsMyUriCommand(),
         new ConnPoolStatsCommand(),
+        new DropConnectionsCommand(node.process()),
         new GetCmdLineOptsCommand(node.process()),
         new GetParameterCommand(node.parameters()),
         new SetParameterCommand(node.parameters(), node.log()),

@@ -113,6 +113,9 @@ public interface ProcessFacts {
     return TransportSecurity.NONE;
   }
 
+  /** Breaks the lasting connection to a member, if there is one; it is then opened again. */
+  default void reconnect(HostPort member) {}
+
   /** Shuts the process down cleanly, soon, with that exit code. */
   void shutDown(int exitCode);
 }

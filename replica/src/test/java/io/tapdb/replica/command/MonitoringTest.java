@@ -42,6 +42,8 @@ class MonitoringTest {
           admin | getClusterParameter: [1] | code | 14
           admin | setClusterParameter: {other: {}} | code | 4
           admin | autoCompact: true, freeSpaceTargetMB: 0 | code | 2
+          admin | dropConnections: 1, hostAndPort: [null, 'a:1'] | ok | 1.0
+          admin | dropConnections: 1, hostAndPort: [':1'] | code | 9
           admin | lockInfo: 1 | lockInfo | []
           admin | listCommands: 1, other: 1 | commands.find.apiVersions | ["1"]
           admin | serverStatus: 1 | catalogStats.views | 1

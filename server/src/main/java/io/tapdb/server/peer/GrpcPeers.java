@@ -81,6 +81,13 @@ final class GrpcPeers implements Peers, AutoCloseable {
     members.forEach(member -> link(member).keep());
   }
 
+  void reconnect(HostPort member) {
+    MemberLink link = links.get(member);
+    if (link != null) {
+      link.reconnect();
+    }
+  }
+
   /** Closes every connection, so that it is opened again. */
   void reconnect() {
     links.values().forEach(MemberLink::reconnect);

@@ -83,6 +83,11 @@ public final class PeerNetwork implements AutoCloseable {
     peers.reconnect();
   }
 
+  /** The same for the connection to one member, if there is one. */
+  public void reconnect(HostPort member) {
+    peers.reconnect(member);
+  }
+
   PeerThreads threads() {
     return threads;
   }

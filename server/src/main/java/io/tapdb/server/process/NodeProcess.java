@@ -110,8 +110,9 @@ public final class NodeProcess implements AutoCloseable {
             limits.workers(), limits.workerQueue(), Runtime.getRuntime().maxMemory(), this::fault);
     OplogSettings oplog = OplogSettings.ofSize(oplogBytes(options));
     this.port = new PortListener(portSettings(OpenFiles.ofProcess(), limits, oplog));
-    this.process = new RealProcess(options, addresses, arguments, log, port, security);
     this.network = new PeerNetwork(() -> boundPort, this::fault, security, log);
+    this.process =
+        new RealProcess(options, addresses, arguments, log, port, security, network::reconnect);
     this.otherSets = network.otherSets(ways);
     this.node =
         ReplicaNode.open(

@@ -25,7 +25,8 @@ final class ProcessMemory {
     Runtime runtime = Runtime.getRuntime();
     return new DocWriter()
         .put("bits", 64)
-        .put("resident", (int) (residentBytes("VmRSS") >> 20))
+        .put("resident", (int) (statusBytes("VmRSS") >> 20))
+        .put("virtual", (int) (statusBytes("VmSize") >> 20))
         .put("heapUsed", (int) ((runtime.totalMemory() - runtime.freeMemory()) >> 20))
         .put("heapMax", (int) (runtime.maxMemory() >> 20))
         .put("supported", true)
@@ -38,7 +39,7 @@ final class ProcessMemory {
     long planned = MemoryPlan.ofProcess().totalMegabytes() << 20;
     return new DocWriter()
         .open("resident")
-        .put("usedBytes", residentBytes("RssAnon", "RssShmem"))
+        .put("usedBytes", statusBytes("RssAnon", "RssShmem"))
         .put("limitBytes", planned > 0 ? planned : MachineMemory.totalBytes())
         .close()
         .open("heap")
@@ -62,7 +63,7 @@ final class ProcessMemory {
   }
 
   /** The sum of these figures of Linux; 0 on other systems. */
-  private static long residentBytes(String... figures) {
+  private static long statusBytes(String... figures) {
     try {
       return Files.readAllLines(Path.of("/proc/self/status")).stream()
           .filter(line -> List.of(figures).contains(line.split(":", 2)[0]))

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The process that a node runs in. */
@@ -29,6 +30,7 @@ final class RealProcess implements ProcessFacts {
   private final ServerLog log;
   private final PortListener port;
   private final TransportSecurity transport;
+  private final Consumer<HostPort> reconnect;
   private volatile int boundPort;
 
   /** Facts about this process; the port is set when it is known. */
@@ -38,13 +40,15 @@ final class RealProcess implements ProcessFacts {
       List<String> arguments,
       ServerLog log,
       PortListener port,
-      TransportSecurity transport) {
+      TransportSecurity transport,
+      Consumer<HostPort> reconnect) {
     this.options = options;
     this.addresses = addresses;
     this.arguments = arguments;
     this.log = log;
     this.port = port;
     this.transport = transport;
+    this.reconnect = reconnect;
     this.boundPort = options.port();
   }
 
@@ -55,6 +59,11 @@ final class RealProcess implements ProcessFacts {
   @Override
   public String version() {
     return Version.TEXT;
+  }
+
+  @Override
+  public void reconnect(HostPort member) {
+    reconnect.accept(member);
   }
 
   @Override
@@ -156,7 +165,9 @@ final class RealProcess implements ProcessFacts {
         .put("hostname", OwnAddress.machineName())
         .put("cpuAddrSize", 64)
         .put("memSizeMB", MachineMemory.totalBytes() >> 20)
+        .put("memLimitMB", MachineMemory.totalBytes() >> 20)
         .put("numCores", runtime.availableProcessors())
+        .put("numCoresAvailableToProcess", runtime.availableProcessors())
         .put("cpuArch", System.getProperty("os.arch"))
         .put("numaEnabled", false)
         .close()

@@ -58,6 +58,18 @@ class GrpcPeersTest extends PeersContract {
   }
 
   @Test
+  void aDroppedConnectionIsOpenedAgain() throws InterruptedException {
+    GrpcMember one = (GrpcMember) start();
+    GrpcMember two = (GrpcMember) start();
+    one.peers().retain(Set.of(two.address()));
+    awaitWatched(one, two);
+    long before = two.listener.acceptedConnections();
+    one.network.reconnect(two.address());
+    await(() -> two.listener.acceptedConnections() > before, "a new connection");
+    awaitWatched(one, two);
+  }
+
+  @Test
   void aOneWayPartitionStillDeliversRequests() throws InterruptedException {
     GrpcMember one = (GrpcMember) start();
     GrpcMember two = (GrpcMember) start();
