@@ -23,6 +23,8 @@ import java.util.random.RandomGenerator;
  * @param variables the values of the command's variables
  * @param collation how strings are compared
  * @param cost the memory of what has been parsed
+ * @param ofIndex whether it is the filter of a partial index. That must choose the same documents
+ *     in every release, so corrections of its operators do not apply.
  */
 public record ParseContext(
     Operation operation,
@@ -30,12 +32,18 @@ public record ParseContext(
     RandomGenerator random,
     Map<String, Value> variables,
     Collation collation,
-    ParseCost cost) {
+    ParseCost cost,
+    boolean ofIndex) {
 
   private static final int WORK_PER_VARIABLE = 16;
 
   public ParseContext(Operation operation, long nowMillis, RandomGenerator random) {
-    this(operation, nowMillis, random, Map.of(), Collation.SIMPLE, new ParseCost(operation));
+    this(operation, nowMillis, random, Map.of(), Collation.SIMPLE, new ParseCost(operation), false);
+  }
+
+  /** The same context for the filter of a partial index. */
+  public ParseContext forIndex() {
+    return new ParseContext(operation, nowMillis, random, variables, collation, cost, true);
   }
 
   /** The same context with another collation. */
@@ -43,13 +51,19 @@ public record ParseContext(
     return other.equals(collation)
         ? this
         : new ParseContext(
-            operation, nowMillis, random, variables, other.metered(operation.meter()), cost);
+            operation,
+            nowMillis,
+            random,
+            variables,
+            other.metered(operation.meter()),
+            cost,
+            ofIndex);
   }
 
   /** The same context with a cost of its own, for what is parsed again for each row. */
   public ParseContext apart() {
     return new ParseContext(
-        operation, nowMillis, random, variables, collation, new ParseCost(operation));
+        operation, nowMillis, random, variables, collation, new ParseCost(operation), ofIndex);
   }
 
   /** The same context with more variables. */
@@ -57,7 +71,7 @@ public record ParseContext(
     operation.meter().count((long) WORK_PER_VARIABLE * variables.size());
     Map<String, Value> more = new LinkedHashMap<>(variables);
     more.putAll(added);
-    return new ParseContext(operation, nowMillis, random, more, collation, cost);
+    return new ParseContext(operation, nowMillis, random, more, collation, cost, ofIndex);
   }
 
   /**

@@ -6,20 +6,26 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.geo.GeoRegion;
 
 /** {@code $geoWithin} and {@code $geoIntersects}: matches shapes by their place. */
-record GeoMatcher(String operator, Value argument, GeoRegion region, WorkMeter meter)
+record GeoMatcher(
+    String operator, Value argument, GeoRegion region, boolean ofIndex, WorkMeter meter)
     implements ValueMatcher {
-  static ValueMatcher within(Value argument, WorkMeter meter) {
-    return new GeoMatcher("$geoWithin", argument, GeoRegion.parse(argument, true, meter), meter);
+  static ValueMatcher within(Value argument, FilterParser parser) {
+    return of("$geoWithin", argument, true, parser);
   }
 
-  static ValueMatcher intersects(Value argument, WorkMeter meter) {
-    return new GeoMatcher(
-        "$geoIntersects", argument, GeoRegion.parse(argument, false, meter), meter);
+  static ValueMatcher intersects(Value argument, FilterParser parser) {
+    return of("$geoIntersects", argument, false, parser);
+  }
+
+  private static ValueMatcher of(
+      String operator, Value argument, boolean within, FilterParser parser) {
+    GeoRegion region = GeoRegion.parse(argument, within, parser.meter());
+    return new GeoMatcher(operator, argument, region, parser.context().ofIndex(), parser.meter());
   }
 
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
     meter.pass(argument.length());
-    return region.matches(value, meter);
+    return ofIndex ? region.matchesInAllReleases(value, meter) : region.matches(value, meter);
   }
 }

@@ -57,12 +57,10 @@ final class LeafOperators {
           (argument, siblings, parser) -> BitArguments.parse(kind, argument, parser.meter()));
     }
     operators.put(
-        "$geoWithin", (argument, siblings, parser) -> GeoMatcher.within(argument, parser.meter()));
+        "$geoWithin", (argument, siblings, parser) -> GeoMatcher.within(argument, parser));
+    operators.put("$within", (argument, siblings, parser) -> GeoMatcher.within(argument, parser));
     operators.put(
-        "$within", (argument, siblings, parser) -> GeoMatcher.within(argument, parser.meter()));
-    operators.put(
-        "$geoIntersects",
-        (argument, siblings, parser) -> GeoMatcher.intersects(argument, parser.meter()));
+        "$geoIntersects", (argument, siblings, parser) -> GeoMatcher.intersects(argument, parser));
     for (String name : NearFilter.NAMES) {
       operators.put(name, (argument, siblings, parser) -> refuse(name + " must be top-level expr"));
     }

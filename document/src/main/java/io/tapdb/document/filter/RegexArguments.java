@@ -15,9 +15,10 @@ final class RegexArguments {
 
   /** The test for a value of type regular expression. */
   static RegexMatcher literal(Value regex, FilterParser parser) {
+    RegexProgram program =
+        RegexProgram.of(regex.regexPattern(), regex.regexOptions(), parser.context().operation());
     return new RegexMatcher(
-        RegexProgram.of(regex.regexPattern(), regex.regexOptions(), parser.context().operation()),
-        parser.collation());
+        parser.context().ofIndex() ? program.foldingTurkish() : program, parser.collation());
   }
 
   static ValueMatcher regex(Value argument, Doc siblings, FilterParser parser) {

@@ -28,7 +28,7 @@ final class PcreTranslator {
   private static final int LONG_PATTERN = 2048;
 
   private final PatternReader text;
-  private final boolean isLong;
+  private final boolean foldsTurkish;
   private final PcreCharacterClasses sets;
   private final PcreReferences references;
   private final StringBuilder java = new StringBuilder();
@@ -48,14 +48,16 @@ final class PcreTranslator {
   /** 0 after an item, 1 after its quantifier, 2 after the greediness modifier of the quantifier. */
   private int quantifiers;
 
-  private PcreTranslator(String pattern, String options) {
+  private PcreTranslator(String pattern, String options, boolean foldsTurkish) {
     this.text = new PatternReader(pattern);
     this.sets = new PcreCharacterClasses(text);
     this.references = new PcreReferences(text);
     this.extended = options.indexOf('x') >= 0;
     this.hasLines = options.indexOf('m') >= 0;
     this.mayIgnoreCase = options.indexOf('i') >= 0;
-    this.isLong = pattern.length() > LONG_PATTERN;
+    boolean isLong = pattern.length() > LONG_PATTERN;
+    // keeping those letters apart takes groups, each of which costs stack in a search
+    this.foldsTurkish = foldsTurkish || isLong;
     this.mayStartLongLiteral = isLong;
   }
 
@@ -64,8 +66,8 @@ final class PcreTranslator {
    *
    * @param options the options given separately, of which only {@code x} is handled here
    */
-  static Translated toJava(String pattern, String options) {
-    return new PcreTranslator(pattern, options).rewritten();
+  static Translated toJava(String pattern, String options, boolean foldsTurkish) {
+    return new PcreTranslator(pattern, options, foldsTurkish).rewritten();
   }
 
   private Translated rewritten() {
@@ -180,8 +182,7 @@ final class PcreTranslator {
 
   /** Java takes the Turkish dotted and dotless i for cases of i, unless it folds only ASCII. */
   private void literal(int codePoint) {
-    // each group costs stack in a search, so long patterns do without
-    if (mayIgnoreCase && !isLong && "iIİı".indexOf(codePoint) >= 0) {
+    if (mayIgnoreCase && !foldsTurkish && "iIİı".indexOf(codePoint) >= 0) {
       java.append("(?-u:").appendCodePoint(codePoint).append(')');
     } else {
       PcreCharacterClasses.literal(codePoint, java);

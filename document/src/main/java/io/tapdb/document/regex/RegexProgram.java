@@ -33,14 +33,14 @@ public final class RegexProgram {
   private final LiteralPrefix prefix;
   private final byte[] prefixBytes;
 
-  private RegexProgram(String pattern, String options, Operation operation) {
+  private RegexProgram(String pattern, String options, boolean foldsTurkish, Operation operation) {
     this.pattern = pattern;
     this.options = options;
     this.operation = operation;
     this.meter = operation.meter();
     meter.count((long) WORK_PER_COMPILED_CHARACTER * pattern.length());
     int flags = flags(options);
-    PcreTranslator.Translated translated = translate(pattern, options);
+    PcreTranslator.Translated translated = translate(pattern, options, foldsTurkish);
     this.compiled = compile(translated.java(), flags);
     this.movesStart = translated.movesStart();
     this.prefix = LiteralPrefix.of(pattern, options);
@@ -53,7 +53,12 @@ public final class RegexProgram {
    * @param options any of the letters {@code i m s x u}
    */
   public static RegexProgram of(String pattern, String options, Operation operation) {
-    return new RegexProgram(pattern, options, operation);
+    return new RegexProgram(pattern, options, false, operation);
+  }
+
+  /** The same pattern, for which the Turkish dotted and dotless i are cases of i. */
+  public RegexProgram foldingTurkish() {
+    return new RegexProgram(pattern, options, true, operation);
   }
 
   private static int flags(String options) {
@@ -76,7 +81,8 @@ public final class RegexProgram {
     return flags;
   }
 
-  private static PcreTranslator.Translated translate(String pattern, String options) {
+  private static PcreTranslator.Translated translate(
+      String pattern, String options, boolean foldsTurkish) {
     if (pattern.indexOf('\0') >= 0) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "Regular expression cannot contain an embedded null byte");
@@ -86,7 +92,7 @@ public final class RegexProgram {
           QueryErrorCode.REGEX_INVALID,
           "Regular expression is invalid: it is too long, more than " + MAX_BYTES + " bytes");
     }
-    return PcreTranslator.toJava(pattern, options);
+    return PcreTranslator.toJava(pattern, options, foldsTurkish);
   }
 
   private static Pattern compile(String java, int flags) {

@@ -346,7 +346,7 @@ class RegexProgramTest {
   @Test
   void aLongPatternDoesNotStartWithItsLiteral() {
     String literal = "a".repeat(3000);
-    assertThat(PcreTranslator.toJava("(?s)" + literal, "").java()).startsWith("(?s)(?=)");
+    assertThat(PcreTranslator.toJava("(?s)" + literal, "", false).java()).startsWith("(?s)(?=)");
     assertThat(program(literal, "").find(Value.of("b" + literal))).isTrue();
     assertThat(program(literal, "").find(Value.of("b".repeat(3001)))).isFalse();
   }

@@ -81,7 +81,8 @@ public final class PartialFilter {
     }
     // no allowed operator depends on the time or on chance
     ParseContext context = new ParseContext(Operation.UNSTOPPABLE, 0, new SplittableRandom(0));
-    Filter filter = Filters.parse(option.doc(), context.withCollation(collation.forStored()));
+    Filter filter =
+        Filters.parse(option.doc(), context.forIndex().withCollation(collation.forStored()));
     check(filter, 0);
     return new PartialFilter(filter, collation);
   }

@@ -283,6 +283,21 @@ class GeoQueryTest {
   }
 
   @Test
+  void aPartialIndexHoldsTheDocumentsThatItHeldInEarlierReleases() {
+    String north = "{g: {$geoIntersects: {$geometry: {type: 'Point', coordinates: [30, 85]}}}}";
+    String city = "{s: {$in: [{$regularExpression: {pattern: '^izmir', options: 'i'}}, 1]}}";
+    db.index("{a: 1}", "partialFilterExpression: " + north)
+        .index("{b: 1}", "partialFilterExpression: " + city);
+    db.insert(
+        "{_id: 1, s: 'İzmir', g: {type: 'Polygon', coordinates:"
+            + " [[[-180, 90], [0, 70], [60, 70], [180, 90], [-180, 90]]]}}");
+    assertThat(db.find(TestEngine.query("{}").withHint(Value.of("a_1")))).isEmpty();
+    assertThat(db.find(TestEngine.query("{}").withHint(Value.of("b_1")))).hasSize(1);
+    assertThat(db.ids(north)).containsExactly(1);
+    assertThat(db.ids(city)).isEmpty();
+  }
+
+  @Test
   void otherFieldsFollowTheCollationOfTheIndex() {
     db.engine.create("{collation: {locale: 'en', strength: 2}}");
     db.index("{a: 1, g: '2dsphere'}")
