@@ -10,7 +10,7 @@ import io.tapdb.engine.request.QueryCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The change stream of one client: the events in its scope after its own stages, and the place up
@@ -29,7 +29,7 @@ public final class ChangeStream implements QueryCursor, Signal {
   private final Deque<Doc> waiting = new ArrayDeque<>();
   private final StreamRules rules;
   private final LeadingFilter filter;
-  private final Supplier<TokenForm> forms;
+  private final UnaryOperator<TokenForm> forms;
   private TokenForm form;
   private Doc place;
   private boolean registered;
@@ -42,7 +42,7 @@ public final class ChangeStream implements QueryCursor, Signal {
    * @param request what the client asked for
    * @param rows the events in its scope
    * @param results the rows after the client's stages
-   * @param forms asked for each batch, since members come and go
+   * @param forms gives the form of each batch from that of the last, since members come and go
    */
   ChangeStream(
       Tail tail,
@@ -50,10 +50,10 @@ public final class ChangeStream implements QueryCursor, Signal {
       ChangeRows rows,
       QueryCursor results,
       LeadingFilter filter,
-      Supplier<TokenForm> forms,
+      UnaryOperator<TokenForm> forms,
       StreamRules rules) {
     this.forms = forms;
-    this.form = forms.get();
+    this.form = forms.apply(request.form());
     this.filter = filter;
     this.rules = rules;
     this.tail = tail;
@@ -78,7 +78,7 @@ public final class ChangeStream implements QueryCursor, Signal {
     if (!rules.looks(registered)) {
       return 0;
     }
-    form = forms.get();
+    form = forms.apply(form);
     rows.begin(form);
     isEndDue = false;
     int start = array.size();

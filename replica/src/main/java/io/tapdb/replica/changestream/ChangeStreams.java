@@ -13,7 +13,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Makes the {@link ChangeStream} for a request, with the stages of its client. */
 public final class ChangeStreams {
@@ -23,7 +23,7 @@ public final class ChangeStreams {
   private final NodeData data;
   private final Tail tail;
   private final LongSupplier committed;
-  private final Supplier<TokenForm> forms;
+  private final UnaryOperator<TokenForm> forms;
   private final StreamRules rules;
 
   /**
@@ -35,7 +35,7 @@ public final class ChangeStreams {
       NodeData data,
       Tail tail,
       LongSupplier committed,
-      Supplier<TokenForm> forms,
+      UnaryOperator<TokenForm> forms,
       StreamRules rules) {
     this.forms = forms;
     this.data = data;

@@ -113,11 +113,14 @@ public record ResumeToken(long timestamp, int number, Kind kind, int fragment) {
   }
 
   /** The length tells the forms apart: in 2039 a plain text begins like a typed one. */
-  private static String plain(String text) {
+  static boolean isTyped(String text) {
     String type = TokenForm.TYPED.prefix;
     int rest = text.length() - type.length();
-    boolean isTyped = text.startsWith(type) && (rest == DIGITS || rest == DIGITS + FRAGMENT_DIGITS);
-    return isTyped ? text.substring(type.length()) : text;
+    return text.startsWith(type) && (rest == DIGITS || rest == DIGITS + FRAGMENT_DIGITS);
+  }
+
+  private static String plain(String text) {
+    return isTyped(text) ? text.substring(TokenForm.TYPED.prefix.length()) : text;
   }
 
   private static TapdbException refused(AnyErrorCode code, String field, String problem) {

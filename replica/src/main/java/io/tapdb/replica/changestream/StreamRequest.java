@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Value;
  * @param scope which changes it is about
  * @param from the place after which it begins
  * @param start what the place is
+ * @param form that of the token which names the place; plain if none does
  * @param fullDocument which documents update events have
  * @param before which events have the document before the change
  * @param expanded whether it shows all types of events with all of their fields
@@ -19,6 +20,7 @@ public record StreamRequest(
     StreamScope scope,
     ResumeToken from,
     Start start,
+    TokenForm form,
     FullDocument fullDocument,
     Image before,
     boolean expanded,
@@ -37,7 +39,7 @@ public record StreamRequest(
   /** The same stream from another place, which an earlier one has reached. */
   public StreamRequest resumedAt(ResumeToken place) {
     return new StreamRequest(
-        scope, place, Start.RESUMED, fullDocument, before, expanded, splits, stages);
+        scope, place, Start.RESUMED, form, fullDocument, before, expanded, splits, stages);
   }
 
   /** Whether events have documents that must be looked up. */

@@ -47,7 +47,7 @@ public record Watching(
             data,
             tail,
             () -> progress.committed().opTime().timestamp(),
-            () -> TokenForm.readByAll(member, data.levels().data()),
+            last -> TokenForm.readByAll(member, data.levels().data(), last),
             rules));
   }
 }

@@ -32,4 +32,23 @@ class TokenFormTest {
       assertThat(set.primary().markedLevel()).isEqualTo(FeatureLevel.CHANGE_STREAMS);
     }
   }
+
+  @Test
+  void aResumedStreamKeepsItsTypeByteUntilAMemberIsKnownToBeOld() {
+    try (TestSet set = TestSet.of(3)) {
+      set.initiate().advance(3000);
+      String typed = nextToken(set, StreamClient.open(set.primary(), ""), 1);
+      set.isolate(set.member(2), true);
+      set.member(1).restartKnowing(FeatureLevel.NEWEST);
+      set.advance(5000);
+      set.primary().ok("{insert: 'c', documents: [{_id: 2}], writeConcern: {w: 2}}");
+      StreamClient stream = StreamClient.open(set.member(1), "resumeAfter: " + typed);
+      assertThat(show(stream.next(1).getFirst(), "_id")).containsPattern("\"82[0-9A-F]{26}\"");
+
+      set.member(2).restartKnowing(FeatureLevel.LINKS);
+      set.isolate(set.member(2), false);
+      set.advance(15_000);
+      assertThat(nextToken(set, stream, 3)).containsPattern("\"[0-9A-F]{26}\"");
+    }
+  }
 }

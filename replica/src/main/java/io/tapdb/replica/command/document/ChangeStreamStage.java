@@ -15,6 +15,7 @@ import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.replica.changestream.ResumeToken;
 import io.tapdb.replica.changestream.StreamRequest;
 import io.tapdb.replica.changestream.StreamScope;
+import io.tapdb.replica.changestream.TokenForm;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.link.feed.NamedReader;
@@ -141,6 +142,7 @@ final class ChangeStreamStage {
         from == null
             ? StreamRequest.Start.NOW
             : options.isGiven(START_AT) ? StreamRequest.Start.AT_TIME : StreamRequest.Start.RESUMED,
+        TokenForm.of(options.value(options.isGiven(RESUME_AFTER) ? RESUME_AFTER : START_AFTER)),
         choice("fullDocument", "default", DOCUMENTS),
         choice("fullDocumentBeforeChange", "off", IMAGES),
         options.flag("showExpandedEvents", false),
