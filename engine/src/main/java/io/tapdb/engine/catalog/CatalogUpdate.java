@@ -58,6 +58,22 @@ public final class CatalogUpdate {
     return new CatalogUpdate(before, database, uuid, command, timestamp).apply();
   }
 
+  /** Whether a logged command stores an option that releases before 0.7.0 do not know. */
+  public static boolean needsNewFormat(Doc command) {
+    List<Value> definitions =
+        switch (command.firstName()) {
+          case "create", "createIndexes" -> List.of(Value.of(command));
+          case "collMod" -> List.of(command.get("options"), command.get("index"));
+          case "startIndexBuild" -> command.get("indexes").doc().values();
+          default -> List.of();
+        };
+    return definitions.stream()
+        .filter(Value::isDocument)
+        .map(Value::doc)
+        .anyMatch(
+            each -> each.has(CollectionEntry.ENGINE) || each.has(CollectionEntry.INDEX_DEFAULTS));
+  }
+
   private Outcome apply() {
     String name = command.firstName();
     return switch (name) {

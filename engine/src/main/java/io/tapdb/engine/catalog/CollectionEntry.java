@@ -45,6 +45,12 @@ public record CollectionEntry(
   /** The option that says where the documents are; stored only with the value {@link #MEMORY}. */
   public static final String STORAGE = "storage";
 
+  /** The option of a collection or an index that tunes MongoDB's storage engine. */
+  public static final String ENGINE = "storageEngine";
+
+  /** The option that does so for all indexes of a collection. */
+  public static final String INDEX_DEFAULTS = "indexOptionDefaults";
+
   public static final String MEMORY = "memory";
 
   /** The options that declare links. */

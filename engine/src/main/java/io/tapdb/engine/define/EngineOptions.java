@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
 import java.util.Set;
 
 /**
@@ -14,10 +15,10 @@ import java.util.Set;
  */
 public final class EngineOptions {
   /** The option of a collection or an index. */
-  public static final String OWN = "storageEngine";
+  public static final String OWN = CollectionEntry.ENGINE;
 
   /** The option of a collection for its indexes. */
-  public static final String OF_INDEXES = "indexOptionDefaults";
+  public static final String OF_INDEXES = CollectionEntry.INDEX_DEFAULTS;
 
   private static final String ENGINE = "wiredTiger";
   private static final String SETTINGS = "configString";

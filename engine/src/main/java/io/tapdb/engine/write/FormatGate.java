@@ -4,8 +4,9 @@ package io.tapdb.engine.write;
 import java.util.function.Consumer;
 
 /**
- * Says whether documents may be indexed that releases before 0.7.0 refuse: these could not apply
- * such a write. Only its plan shows that, so no command can ask beforehand. Thread-safe.
+ * Says whether a write may store what releases before 0.7.0 refuse: some values in geospatial
+ * indexes, and options that come with the definitions of another set. Only its plan shows that, so
+ * no command can ask beforehand. Thread-safe.
  */
 public interface FormatGate {
   /** For data that no earlier release reads. */

@@ -3,6 +3,7 @@ package io.tapdb.engine.write;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionHead;
@@ -114,7 +115,10 @@ public final class WritePlan {
   void add(Step step) {
     steps.add(step);
     bytes += step.entry() == null ? 0 : step.entry().length + FRAME_BYTES;
-    definitions |= step instanceof DefinitionStep;
+    if (step instanceof DefinitionStep definition) {
+      definitions = true;
+      newFormat |= CatalogUpdate.needsNewFormat(definition.command());
+    }
     if (step instanceof DocumentStep document) {
       handled += document.write().handledBytes();
       keyBytes += document.write().keyBytes();

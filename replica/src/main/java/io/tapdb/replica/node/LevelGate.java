@@ -22,6 +22,10 @@ public record LevelGate(FeatureLevels levels, NodeClock clock) implements Format
     RunningOperation own =
         new RunningOperation(0, new Connection(0, "feature level"), "admin", Doc.EMPTY, clock);
     levels.require(
-        FeatureLevel.GEO_VALUES, "such values in a geospatial index", own, then, refused);
+        FeatureLevel.GEO_VALUES,
+        "such geospatial values or storage engine options",
+        own,
+        then,
+        refused);
   }
 }

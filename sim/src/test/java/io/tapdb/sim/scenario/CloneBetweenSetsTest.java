@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.replica.level.FeatureLevel;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.bson.json.JsonMode;
@@ -232,5 +233,19 @@ class CloneBetweenSetsTest {
     restore(first);
 
     assertThat(first.documents("db1", "one")).hasSize(1);
+  }
+
+  @Test
+  void anOptionThatCameWithACopyNeedsItsFeatureLevel() {
+    a.ok("db1", "{create: 'tuned', storageEngine: {wiredTiger: {}}}");
+    String tuned = "{cloneCollection: 'db1.tuned', from: '" + a.uri() + "'}";
+    TestMember old = b.member(b.primary() == b.member(0) ? 1 : 0);
+    old.restartKnowing(FeatureLevel.LINKS);
+    b.advance(5000);
+    assertThat(b.primary().run("admin", tuned).toString()).contains("\"code\": 238", "0.7.0");
+    old.restartKnowing(FeatureLevel.NEWEST);
+    b.advance(5000);
+    b.ok("admin", tuned);
+    assertThat(b.primary().markedLevel()).isEqualTo(FeatureLevel.CARRIED_OPTIONS);
   }
 }

@@ -109,6 +109,17 @@ class LinkAuthorsInClustersTest {
   }
 
   @Test
+  void aReplicaAlsoRaisesItsLevelForTheOptionsOfAnIndex() {
+    follow(b, a);
+    a.ok(
+        "shop",
+        "{createIndexes: 'pay', indexes: [{key: {n: 1}, storageEngine: {wiredTiger: {}}}]}");
+    world.advance(10_000);
+    assertThat(b.ok("shop", "{listIndexes: 'pay'}").toString()).contains("wiredTiger");
+    assertThat(b.primary().markedLevel()).isEqualTo(FeatureLevel.CARRIED_OPTIONS);
+  }
+
+  @Test
   void aReplicaFollowsDuringItsUpgradeAndThenLearnsOfTheAuthors() {
     TestMember old = b.member(b.primary() == b.member(0) ? 1 : 0);
     old.restartKnowing(FeatureLevel.LINKS);
