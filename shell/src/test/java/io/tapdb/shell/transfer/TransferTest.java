@@ -275,7 +275,7 @@ class TransferTest {
   void aDocumentThatSpoilsItsBatchCostsOnlyItself() throws IOException {
     StringBuilder lines = new StringBuilder();
     for (int i = 1; i <= 2500; i++) {
-      String value = i % 1000 == 7 ? "{\"a\":".repeat(150) + "1" + "}".repeat(150) : "1";
+      String value = i % 1000 == 7 ? "{\"a\":".repeat(230) + "1" + "}".repeat(230) : "1";
       lines.append("{\"_id\":").append(i).append(",\"v\":").append(value).append("}\n");
     }
     lines.append("{\"_id\":0,\"v\":\"").append("x".repeat(17 << 20)).append("\"}\n{\"_id\":-1}\n");
