@@ -104,8 +104,8 @@ record IndexChange(
       answer.put("expireAfterSeconds_new", seconds);
       spec = new DocWriter().copyAllBut(spec, EXPIRY).put(EXPIRY, seconds).build();
     }
-    if (!hidden.isMissing() && KeyPatterns.isSet(hidden) != index.hidden()) {
-      answer.put("hidden_old", index.hidden()).put("hidden_new", !index.hidden());
+    if (!hidden.isMissing()) {
+      answer.put("hidden_old", index.hidden()).put("hidden_new", KeyPatterns.isSet(hidden));
       spec = new DocWriter().copyAllBut(spec, HIDDEN).put(HIDDEN, hidden).build();
     }
     return IndexSpecs.check(spec);

@@ -130,7 +130,8 @@ class CollectionCommandsTest {
     node.ok("{insert: 'a', documents: [{_id: 1}]}");
     node.ok("{insert: 'b.c', documents: [{_id: 1}]}");
     node.ok("test2", "{insert: 'a', documents: [{_id: 1}]}");
-    assertThat(node.ok("{dropDatabase: 1}").toString()).isEqualTo("{\"ok\": 1.0}");
+    assertThat(node.ok("{dropDatabase: 1}").toString())
+        .isEqualTo("{\"dropped\": \"test\", \"ok\": 1.0}");
     assertThat(collections()).isEmpty();
     assertThat(show(node.ok("test2", "{count: 'a'}"), "n")).isEqualTo("1");
     assertThat(node.ok("{dropDatabase: 1}").toString()).isEqualTo("{\"ok\": 1.0}");
@@ -156,7 +157,7 @@ class CollectionCommandsTest {
     node.ok("{profile: 2}");
     node.ok("{count: 'a'}");
     assertThat(collections()).contains("a", "system.profile");
-    node.ok("{dropDatabase: 1}");
+    assertThat(node.ok("{dropDatabase: 1}").has("dropped")).isTrue();
     assertThat(databases()).doesNotContain("test");
     assertThat(show(node.ok("{profile: -1}"), "was")).as("recording ends, too").isEqualTo("0");
     node.ok("{count: 'a'}");
@@ -165,9 +166,9 @@ class CollectionCommandsTest {
     node.ok("{profile: 1}");
     node.ok("{profile: 0}");
     assertThat(databases()).as("one that has only records").contains("test");
-    node.ok("{dropDatabase: 1}");
+    assertThat(node.ok("{dropDatabase: 1}").has("dropped")).isTrue();
     assertThat(databases()).doesNotContain("test");
-    node.ok("{dropDatabase: 1}");
+    assertThat(node.ok("{dropDatabase: 1}").has("dropped")).isFalse();
   }
 
   @Test

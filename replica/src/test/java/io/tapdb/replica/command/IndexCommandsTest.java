@@ -49,7 +49,7 @@ class IndexCommandsTest {
     assertThat(show(again, "note")).isEqualTo("\"all indexes already exist\"");
     assertThat(show(again, "numIndexesBefore")).isEqualTo("2");
     assertThat(show(again, "numIndexesAfter")).isEqualTo("2");
-    assertThat(again.has("createdCollectionAutomatically")).isFalse();
+    assertThat(show(again, "createdCollectionAutomatically")).isEqualTo("false");
   }
 
   @Test

@@ -55,7 +55,8 @@ class ListCommandsTest {
     assertThat(
             names(
                 "test",
-                "{listCollections: 1, filter: {'options.capped': true}, authorizedCollections: true}"))
+                "{listCollections: 1, filter: {'options.capped': true}, nameOnly: true,"
+                    + " authorizedCollections: true}"))
         .containsExactly("b");
     node.fails(2, "{listCollections: 1, filter: {$foo: 1}}");
     node.fails(14, "{listCollections: 1, filter: 5}");

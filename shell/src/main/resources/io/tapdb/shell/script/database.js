@@ -109,7 +109,7 @@
       return this.runCommand({ create: name, viewOn: source, pipeline, ...options });
     }
     dropDatabase(options = {}) {
-      return { dropped: this.getName(), ...this.runCommand({ dropDatabase: 1, ...options }) };
+      return this.runCommand({ dropDatabase: 1, ...options });
     }
     getCollectionInfos(filter = {}, options = {}) {
       return this._drain({ listCollections: 1, filter, cursor: {}, ...options });

@@ -103,10 +103,8 @@ public final class CreateIndexesCommand extends Command {
     DocWriter reply =
         new DocWriter(128)
             .put("numIndexesBefore", created.before())
-            .put("numIndexesAfter", created.after());
-    if (created.createdCollection() || created.after() > created.before()) {
-      reply.put("createdCollectionAutomatically", created.createdCollection());
-    }
+            .put("numIndexesAfter", created.after())
+            .put("createdCollectionAutomatically", created.createdCollection());
     return created.before() == created.after()
         ? reply.put("note", "all indexes already exist")
         : reply;

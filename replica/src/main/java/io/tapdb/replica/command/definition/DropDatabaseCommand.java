@@ -55,13 +55,14 @@ public final class DropDatabaseCommand extends Command {
         .dropDatabase(
             database,
             invocation.operation(),
-            acknowledgement.listener(invocation, concern, existed -> reply(database)));
+            acknowledgement.listener(invocation, concern, existed -> reply(database, existed)));
   }
 
   /** Profiling ends with the database. */
-  private DocWriter reply(String database) {
+  private DocWriter reply(String database, boolean existed) {
     slow.profiles().level(database, Profiles.OFF);
     slow.uses().forget(each -> each.database().equals(database));
-    return new DocWriter(16);
+    DocWriter reply = new DocWriter(64);
+    return existed ? reply.put("dropped", database) : reply;
   }
 }

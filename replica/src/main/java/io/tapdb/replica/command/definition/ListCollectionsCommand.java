@@ -75,8 +75,8 @@ public final class ListCollectionsCommand extends Command {
         row -> {
           operation.checkForInterrupt();
           Doc seen = visible.apply(row);
-          Doc shown = seen != null && nameOnly ? nameOf(seen) : seen;
-          if (shown != null && filter.test(shown)) {
+          if (seen != null && filter.test(seen)) {
+            Doc shown = nameOnly ? nameOf(seen) : seen;
             operation.memory().grow((long) ROW_BYTES + shown.length(), "the list of collections");
             found.add(shown.detached());
           }

@@ -22,6 +22,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.report.NodeStages;
+import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.OpenCursor;
 import java.util.Set;
@@ -105,10 +106,6 @@ public final class AggregateCommand extends Command {
       checkTransactional(request.pipeline());
     }
     if (arguments.flag("explain", false)) {
-      if (arguments.has("writeConcern") && !WritingAggregation.isAsked(invocation.command())) {
-        throw new TapdbException(
-            ErrorCode.FAILED_TO_PARSE, "an explained aggregation takes no writeConcern");
-      }
       VirtualCollections.refuse(request.namespace(), "explain");
       Doc plan = reads.explain(request, Verbosity.QUERY_PLANNER, invocation.operation());
       explanations.send(invocation, invocation.command(), plan);
@@ -120,9 +117,8 @@ public final class AggregateCommand extends Command {
       writing.run(invocation, nodeStages.replace(request, invocation));
       return;
     }
-    if (arguments.has("writeConcern")) {
-      writing.checkConcern(invocation);
-    }
+    // checked only for its form: nothing is written
+    var unused = WriteConcern.parse(arguments.value("writeConcern"), WriteConcern.DEFAULT);
     if (ChangeStreamStage.begins(request)) {
       streams.open(invocation, request, (int) Math.min(batchSize, Integer.MAX_VALUE));
       return;

@@ -75,11 +75,6 @@ public final class WritingAggregation {
             services.acknowledgement().listener(invocation, concern, done -> reply));
   }
 
-  /** Refuses a malformed write concern, also where nothing is written. */
-  void checkConcern(Invocation invocation) {
-    services.acknowledgement().concern(invocation);
-  }
-
   private static void checkReadConcern(Value concern, String stage) {
     Value level = concern.isDocument() ? concern.doc().get("level") : Value.MISSING;
     if (level.isString() && level.string().equals("linearizable")) {

@@ -107,7 +107,7 @@ class DefinitionAnswersTest {
             "{collMod: 'c', index: {name: 't', hidden: 0, expireAfterSeconds: {$numberDecimal: '7.5'}}}");
 
     assertThat(reply.get("expireAfterSeconds_new").sameBytes(Value.of(8L))).isTrue();
-    assertThat(reply.has("hidden_new")).isFalse();
+    assertThat(show(reply, "hidden_new")).isEqualTo("false");
   }
 
   @Test
@@ -171,8 +171,6 @@ class DefinitionAnswersTest {
                 node.ok("admin", "{listDatabases: 1, filter: {name: 'local'}}"),
                 "databases.0.empty"))
         .isEqualTo("false");
-    assertThat(node.find("{listCollections: 1, nameOnly: true, filter: {'idIndex.v': 2}}"))
-        .isEmpty();
     assertThat(node.find("{listIndexes: 'c', includeIndexBuildInfo: true}"))
         .map(row -> show(row, "spec.name"))
         .containsExactly("\"_id_\"", "\"t\"");

@@ -115,4 +115,10 @@ class AggregateCommandTest {
     assertThat(node.fails(40415, "{aggregate: 'c', pipeline: [], cursor: {}, fromMongos: true}"))
         .isEqualTo("BSON field 'aggregate.fromMongos' is an unknown field.");
   }
+
+  @Test
+  void aWriteConcernIsIdleWhereNothingIsWritten() {
+    node.ok("{aggregate: 'c', pipeline: [], cursor: {}, writeConcern: {w: 2}}");
+    node.ok("{aggregate: 'c', pipeline: [], explain: true, writeConcern: {w: 1}}");
+  }
 }
