@@ -97,11 +97,8 @@ record IndexChange(
   Doc apply(IndexEntry index, DocWriter answer) {
     Doc spec = index.spec().without(UniqueConversion.PREPARE);
     if (!expiry.isMissing()) {
-      long seconds = seconds(index);
-      if (spec.has(EXPIRY)) {
-        answer.put("expireAfterSeconds_old", Numbers.toLong(spec.get(EXPIRY)));
-      }
-      answer.put("expireAfterSeconds_new", seconds);
+      int seconds = seconds(index);
+      answer.put("expireAfterSeconds_old", spec.get(EXPIRY)).put("expireAfterSeconds_new", seconds);
       spec = new DocWriter().copyAllBut(spec, EXPIRY).put(EXPIRY, seconds).build();
     }
     if (!hidden.isMissing()) {
@@ -112,14 +109,14 @@ record IndexChange(
   }
 
   /** Neither NaN nor a negative fraction is taken for 0, by which everything would expire. */
-  private long seconds(IndexEntry index) {
+  private int seconds(IndexEntry index) {
     if (!(Numbers.toDouble(expiry) >= 0)) {
       throw invalid("'" + EXPIRY + "' must be 0 or more, not " + expiry);
     }
     if (index.keyPattern().size() != 1) {
       throw invalid("TTL indexes are single-field indexes; this one is on " + index.keyPattern());
     }
-    return Math.min(Numbers.toOption(expiry), Integer.MAX_VALUE);
+    return Math.clamp(Numbers.toOption(expiry), 0, Integer.MAX_VALUE);
   }
 
   private static TapdbException invalid(String message) {

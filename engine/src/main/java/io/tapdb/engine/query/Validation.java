@@ -264,16 +264,16 @@ public final class Validation {
                 + " keys, but the documents have "
                 + expected[i].count());
       }
-      keysPerIndex.putCount(index.name(), keys);
+      keysPerIndex.put(index.name(), keys);
       details.open(index.name()).put("valid", equal).close();
     }
     DocWriter report =
         new DocWriter()
             .put("ns", collection.namespace().toString())
             .put("uuid", collection.uuidValue())
-            .putCount("nInvalidDocuments", invalid)
-            .putCount("nNonCompliantDocuments", nonCompliant)
-            .putCount("nrecords", records)
+            .put("nInvalidDocuments", invalid)
+            .put("nNonCompliantDocuments", nonCompliant)
+            .put("nrecords", records)
             .put("dataSize", bytes)
             .put("nIndexes", collection.indexes().size())
             .put("keysPerIndex", keysPerIndex.build())

@@ -49,7 +49,7 @@ class DamagedIndexTest {
     scene.insert("{_id: 2, a: [4, 3]}");
     Doc report = validate();
     assertThat(report.get("valid").bool()).as("%s", report).isTrue();
-    assertThat(report.get("keysPerIndex").doc().get("a_1").int32()).isEqualTo(5);
+    assertThat(report.get("keysPerIndex").doc().get("a_1").int64()).isEqualTo(5);
   }
 
   @Test

@@ -104,7 +104,7 @@ class SizeCommandsTest {
     Doc stats = node.ok("{dbStats: 1}");
     assertThat(show(stats, "db")).isEqualTo("\"test\"");
     assertThat(show(stats, "collections")).isEqualTo("2");
-    assertThat(at(stats, "objects").type()).isEqualTo(BsonTypes.INT64);
+    assertThat(at(stats, "objects").type()).isEqualTo(BsonTypes.INT32);
     assertThat(show(stats, "objects")).isEqualTo("150");
     assertThat(show(stats, "indexes")).isEqualTo("3");
     assertThat(at(stats, "dataSize").float64()).isEqualTo(100 * 21 + 50 * 14);

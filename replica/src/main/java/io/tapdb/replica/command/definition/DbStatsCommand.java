@@ -39,9 +39,9 @@ public final class DbStatsCommand extends Command {
     DocWriter reply =
         new DocWriter()
             .put("db", invocation.database())
-            .put("collections", size.collections())
-            .put("views", (long) data.engine().listings().viewCount(invocation.database()))
-            .put("objects", size.documents())
+            .putCount("collections", size.collections())
+            .put("views", data.engine().listings().viewCount(invocation.database()))
+            .putCount("objects", size.documents())
             .put("avgObjSize", average(size))
             .put("dataSize", scaled(size.bytes(), scale))
             .put("storageSize", scaled(size.storageBytes(), scale));
@@ -49,7 +49,7 @@ public final class DbStatsCommand extends Command {
       // files of the store are immutable, so there is no free space inside them
       reply.put("freeStorageSize", 0.0);
     }
-    reply.put("indexes", size.indexes()).put("indexSize", scaled(size.indexBytes(), scale));
+    reply.putCount("indexes", size.indexes()).put("indexSize", scaled(size.indexBytes(), scale));
     if (free) {
       reply.put("indexFreeStorageSize", 0.0);
     }
@@ -60,7 +60,7 @@ public final class DbStatsCommand extends Command {
     ProcessFacts.Disk disk = process.disk();
     invocation.reply(
         reply
-            .put("scaleFactor", (long) scale)
+            .put("scaleFactor", scale)
             .put("fsUsedSize", scaled(disk.usedBytes(), scale))
             .put("fsTotalSize", scaled(disk.totalBytes(), scale))
             .put(

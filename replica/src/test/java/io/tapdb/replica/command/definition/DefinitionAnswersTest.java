@@ -106,7 +106,7 @@ class DefinitionAnswersTest {
         node.ok(
             "{collMod: 'c', index: {name: 't', hidden: 0, expireAfterSeconds: {$numberDecimal: '7.5'}}}");
 
-    assertThat(reply.get("expireAfterSeconds_new").sameBytes(Value.of(8L))).isTrue();
+    assertThat(reply.get("expireAfterSeconds_new").sameBytes(Value.of(8))).isTrue();
     assertThat(show(reply, "hidden_new")).isEqualTo("false");
   }
 

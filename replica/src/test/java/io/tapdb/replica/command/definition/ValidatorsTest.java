@@ -105,7 +105,7 @@ class ValidatorsTest {
             "{'validator': {'m': 1}, 'validationLevel': 'strict', 'validationAction': 'error'}");
     node.ok("{insert: 'c', documents: [{m: 1, n: -1}]}");
     Doc report = node.ok("{validate: 'c'}");
-    assertThat(report.get("nNonCompliantDocuments").int32()).isEqualTo(3);
+    assertThat(report.get("nNonCompliantDocuments").int64()).isEqualTo(3);
     assertThat(report.get("valid").bool()).isTrue();
     assertThat(report.get("warnings").toString()).contains("_id 1, 2, 3");
     node.ok("{delete: 'c', deletes: [{q: {_id: 1}, limit: 1}]}");

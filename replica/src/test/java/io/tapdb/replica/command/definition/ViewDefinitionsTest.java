@@ -40,7 +40,7 @@ class ViewDefinitionsTest {
         .map(each -> each.get("name").string())
         .containsExactly("c", "system.views", "v");
     assertThat(node.find("{listIndexes: 'system.views'}")).isEmpty();
-    assertThat(node.ok("{dbStats: 1}").get("views").int64()).isEqualTo(1);
+    assertThat(node.ok("{dbStats: 1}").get("views").int32()).isEqualTo(1);
     node.ok("{aggregate: 'v', pipeline: [{$collStats: {latencyStats: {}}}], cursor: {}}");
   }
 
