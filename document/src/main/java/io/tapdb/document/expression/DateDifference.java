@@ -12,7 +12,8 @@ final class DateDifference {
   private DateDifference() {}
 
   static void register(OperatorRegistry registry) {
-    registry.named(
+    Dates.registerWithStartOfWeek(
+        registry,
         NamedArguments.of("$dateDiff", 5166301, 5166302)
             .required("startDate", 5166303)
             .required("endDate", 5166304)

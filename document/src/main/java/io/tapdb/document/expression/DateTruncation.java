@@ -22,7 +22,8 @@ final class DateTruncation {
   private DateTruncation() {}
 
   static void register(OperatorRegistry registry) {
-    registry.named(
+    Dates.registerWithStartOfWeek(
+        registry,
         NamedArguments.of("$dateTrunc", 5439007, 5439008)
             .required("date", 5439009)
             .required("unit", 5439010)

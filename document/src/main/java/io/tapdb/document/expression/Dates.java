@@ -7,7 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
 
-/** Converts operands to dates. */
+/** What the date operators share. */
 final class Dates {
 
   /** The code for more milliseconds than a date has room for. */
@@ -43,5 +43,22 @@ final class Dates {
       }
     }
     return false;
+  }
+
+  /**
+   * Registers an operator whose last argument is {@code startOfWeek}. As in MongoDB, a constant
+   * null there gives null for every unit, unless all operands are constant.
+   */
+  static void registerWithStartOfWeek(
+      OperatorRegistry registry, NamedArguments arguments, ValueFunction function) {
+    registry.special(
+        arguments.operator(),
+        (argument, parser) -> {
+          Expression[] operands = arguments.parse(argument, parser);
+          Expression call = Call.of(function, operands, parser.context());
+          Expression startOfWeek = operands[operands.length - 1];
+          boolean isNull = startOfWeek != null && anyNullish(startOfWeek.constant());
+          return isNull && call.constant() == null ? Constant.NULL : call;
+        });
   }
 }

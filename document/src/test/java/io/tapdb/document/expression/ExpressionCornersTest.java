@@ -34,7 +34,8 @@ class ExpressionCornersTest {
         {$concat: ["$none", {$divide: [1, "$zero"]}]} | null
         {$dateToString: {date: "$at", format: "%Y", onNull: {$divide: [1, "$zero"]}}} | "2020"
         {$dateFromString: {dateString: "2020-05-05", onError: {$divide: [1, "$zero"]}}} | ISODate("2020-05-05T00:00:00Z")
-        {$dateDiff: {startDate: "$at", endDate: "$at", unit: "day", startOfWeek: null}} | NumberLong("0")
+        {$dateDiff: {startDate: "$at", endDate: "$at", unit: "day", startOfWeek: "$none"}} | NumberLong("0")
+        {$dateTrunc: {date: "$at", unit: "day", startOfWeek: null}} | null
         {$dateTrunc: {date: "$at", unit: "day", startOfWeek: 7}} | ISODate("2020-05-05T00:00:00Z")
         {$filter: {input: [], cond: true, limit: -1}} | []
         """);
