@@ -16,6 +16,8 @@ import java.util.function.BooleanSupplier;
  * @param isOn whether {@code redactClientLogData} is set
  */
 public record RedactingLog(NodeLog to, BooleanSupplier isOn) implements NodeLog {
+  private static final Set<String> COMMANDS = Set.of("command", "originatingCommand");
+
   /** The attributes that hold or quote documents, in any event. */
   private static final Set<String> DATA =
       Set.of("document", "documentId", "_id", "errInfo", "errMsg", "filter", "keyValue");
@@ -36,7 +38,7 @@ public record RedactingLog(NodeLog to, BooleanSupplier isOn) implements NodeLog 
     FieldCursor field = event.attributes().fields();
     while (field.next()) {
       String name = field.name();
-      if (name.equals("command") && field.value().isDocument()) {
+      if (COMMANDS.contains(name) && field.value().isDocument()) {
         shown.put(name, Secrets.withoutValues(field.value().doc()));
       } else if (DATA.contains(name)
           || (name.equals("error") && QUOTING.contains(event.component()))) {

@@ -51,6 +51,7 @@ class SecretsTest {
       node.ok("admin", "{setParameter: 1, redactClientLogData: true}");
       node.ok("{profile: 2, slowms: -1}");
       node.ok("{find: 'c', filter: {card: {$in: ['private']}, pin: 987654}}");
+      assertThat(node.find("{find: 'c', filter: {card: 'private'}, batchSize: 1}")).hasSize(2);
       node.fails(
           11000, "{createIndexes: 'c', indexes: [{key: {card: 1}, name: 'i', unique: true}]}");
       assertThat(log(node))
