@@ -48,11 +48,13 @@ public final class IndexFilters {
     return allowed != null && allowed.ofFilter();
   }
 
+  /** A view passes a sort in the natural order on as a hint. */
   private static boolean hasOnePlan(FindRequest request) {
     return request.isById()
         || request.options().tailable()
         || request.options().keys().isBounded()
-        || request.sort().has("$natural");
+        || request.sort().has("$natural")
+        || (request.hint().isDocument() && request.hint().doc().has("$natural"));
   }
 
   /**

@@ -75,6 +75,17 @@ class SteeredPlansTest {
     assertThat(examined(FIND)).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"find: 'c', sort", "find: 'v', sort", "find: 'c', hint"})
+  void theNaturalOrderIsKept(String start) {
+    String newest = start + ": {$natural: -1}, filter: {b: 1}, limit: 1";
+    node.ok("{create: 'v', viewOn: 'c', pipeline: []}");
+    node.ok("{planCacheSetFilter: 'c', query: {b: 1}, indexes: ['b']}");
+    assertThat(show(node.find("{" + newest + "}").getFirst(), "a")).isEqualTo("50");
+    set(newest, only("'b'"));
+    assertThat(show(node.find("{" + newest + "}").getFirst(), "a")).isEqualTo("50");
+  }
+
   @Test
   void filtersEndWithTheirCollection() {
     node.ok("{planCacheSetFilter: 'c', query: {a: 1, b: 1}, indexes: ['b']}");
