@@ -163,10 +163,10 @@ public sealed class Doc permits AnnotatedDoc, OptionsDoc, PatchedDoc {
     return bytes.length / 2 > length ? detached() : this;
   }
 
-  /** The document as relaxed Extended JSON. */
+  /** The document as relaxed Extended JSON, for messages; only the beginning of a very long one. */
   @Override
   public String toString() {
-    return Json.write(this);
+    return Value.of(this).toString();
   }
 
   /** The offset of the next zero byte, searched eight bytes at a time. */

@@ -32,7 +32,9 @@ class JsonTest {
 
   @Test
   void aMessageGetsOnlyTheBeginningOfAHugeValue() {
-    assertThat(Value.of("\1".repeat(1 << 20)).toString()).hasSize(1 << 18);
+    Value huge = Value.of("\1".repeat(1 << 20));
+    assertThat(huge.toString().length()).isEqualTo(1 << 18);
+    assertThat(new DocWriter().put("a", huge).build().toString().length()).isEqualTo(1 << 18);
   }
 
   @Test
