@@ -175,6 +175,35 @@ class BoundsTest {
     }
   }
 
+  @Test
+  void definitionsAreNoDeeperThanDocuments() {
+    try (TestNode node = filled(1)) {
+      String filter = "{a: ".repeat(180) + "1" + "}".repeat(180);
+      node.fails(15, "{create: 'd', validator: %s}".formatted(filter));
+      node.fails(15, "{collMod: 'c', validator: %s}".formatted(filter));
+      node.fails(15, "{create: 'v', viewOn: 'c', pipeline: [{$match: %s}]}".formatted(filter));
+      node.fails(
+          15,
+          "{createIndexes: 'c', indexes: [{key: {b: 1}, partialFilterExpression: %s}]}"
+              .formatted(filter));
+      node.ok("{create: 'd', validator: " + "{a: ".repeat(179) + "1" + "}".repeat(180));
+    }
+  }
+
+  @Test
+  void theSearchForReportsInJoinsObeysTheTimeLimit() {
+    try (TestNode node = filled(1)) {
+      String pipeline =
+          "[{$unionWith: {coll: 'c', pipeline: ".repeat(40)
+              + "[{$collStats: 'never reached'}"
+              + ", {$skip: 1}".repeat(5000)
+              + "]"
+              + "}}]".repeat(40);
+      node.clock().passPerReading(10_000_000);
+      node.fails(50, "{aggregate: 'c', cursor: {}, maxTimeMS: 500, pipeline: " + pipeline + "}");
+    }
+  }
+
   private static int code(TestNode node, byte[] bytes) {
     return node.begin(node.connection(), "test", bytes).reply().get("code").int32();
   }

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.definition;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Nesting;
+import io.tapdb.document.update.DocumentLimits;
 import io.tapdb.engine.define.CreateView;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.replica.command.Invocation;
@@ -47,6 +51,7 @@ final class DefinitionGate {
       String feature,
       Runnable trial,
       Runnable command) {
+    checkDepth(invocation.command());
     if (feature == null || levels.isSettled(level)) {
       command.run();
       return;
@@ -85,6 +90,17 @@ final class DefinitionGate {
           command);
     } else {
       pass(levels, FeatureLevel.DEFINITIONS, invocation, feature, trial, command);
+    }
+  }
+
+  /**
+   * Links and backups get definitions inside of replies, which have room for a document's depth.
+   */
+  private static void checkDepth(Doc command) {
+    int most = DocumentLimits.DEFAULT.maxDepth();
+    if (Nesting.of(command) > most) {
+      throw new TapdbException(
+          ErrorCode.OVERFLOW, "a definition may be nested at most " + most + " levels deep");
     }
   }
 }

@@ -4,6 +4,7 @@ package io.tapdb.replica.command.report;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -20,7 +21,7 @@ import java.util.function.Function;
  * malformed is left to the parser.
  */
 public final class NodeStages {
-  /** How many copies of the rows exist while a pipeline is put together. */
+  /** How many copies of its stages and rows exist while a pipeline is put together. */
   private static final int COPIES = 3;
 
   private final Map<String, Function<ReportRequest, List<Doc>>> reports;
@@ -50,9 +51,13 @@ public final class NodeStages {
    * The request with the results of such stages in their places, also in the pipelines of joins.
    */
   public AggregateRequest replace(AggregateRequest request, Invocation invocation) {
-    if (!hasReport(request.pipeline())) {
+    if (!hasReport(request.pipeline(), invocation.operation().meter())) {
       return request;
     }
+    invocation
+        .operation()
+        .memory()
+        .grow((long) COPIES * request.pipeline().length(), "a pipeline with reports");
     Namespace source = request.namespace();
     DocWriter pipeline = DocWriter.array();
     new Replacement(invocation, pipeline).stages(source, request.pipeline());
@@ -69,13 +74,14 @@ public final class NodeStages {
     return first.next() && reports.containsKey(nameOf(first.value()));
   }
 
-  private boolean hasReport(Value pipeline) {
+  private boolean hasReport(Value pipeline, WorkMeter meter) {
     if (!pipeline.isArray()) {
       return false;
     }
     FieldCursor stage = pipeline.doc().fields();
     while (stage.next()) {
-      if (hasReport(joined(stage.value()))) {
+      meter.pass(stage.value().length());
+      if (hasReport(joined(stage.value()), meter)) {
         return true;
       }
     }
@@ -125,7 +131,7 @@ public final class NodeStages {
         String name = nameOf(stage);
         if (first && reports.containsKey(name)) {
           report(new ReportRequest(name, stage.doc().get(name), source, invocation));
-        } else if (hasReport(joined(stage))) {
+        } else if (hasReport(joined(stage), invocation.operation().meter())) {
           join(source, name, stage.doc().get(name).doc());
         } else {
           into.add(stage);
