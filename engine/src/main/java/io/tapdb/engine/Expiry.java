@@ -113,13 +113,16 @@ public final class Expiry {
         .sum();
   }
 
-  /** How many documents expiry does delete at that time, in the collections where it is on. */
+  /**
+   * How many documents expiry does delete at that time, in the collections where it is on. A block
+   * of writes only puts that off.
+   */
   public long countDue(long nowMillis, Operation operation) {
     Catalog catalog = replicated.catalogs().newest();
     return Stream.of(replicated, local)
         .flatMap(set -> set.catalogs().newest().having(Trait.EXPIRING).stream())
         .filter(Expiry::isOn)
-        .filter(each -> catalog.expiresIn(each.namespace().database()))
+        .filter(each -> !catalog.cluster().isReadOnly(each.namespace().database()))
         .mapToLong(each -> countExpiredIn(each.namespace(), nowMillis, operation))
         .sum();
   }

@@ -32,6 +32,18 @@ import java.util.function.Consumer;
  * thread of the restore, on which its writes complete at once.
  */
 public final class RestoredData {
+  /** The backup may have been taken while the writes of users were blocked. */
+  private static final Operation UNBLOCKED =
+      new Operation() {
+        @Override
+        public void checkForInterrupt() {}
+
+        @Override
+        public boolean bypassesWriteBlock() {
+          return true;
+        }
+      };
+
   private final Engine engine;
   private final NodeClock clock;
 
@@ -90,8 +102,7 @@ public final class RestoredData {
     }
     Doc off = new DocWriter().put("expiry", false).build();
     for (Namespace each : expiring) {
-      this.<Doc>write(
-          done -> engine.catalogChanges().modify(each, off, Operation.UNSTOPPABLE, done));
+      this.<Doc>write(done -> engine.catalogChanges().modify(each, off, UNBLOCKED, done));
     }
     return expiring;
   }
