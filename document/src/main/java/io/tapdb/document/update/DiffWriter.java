@@ -21,8 +21,11 @@ import java.util.Set;
  * compactly.
  */
 final class DiffWriter {
-  /** The size of {@code {$v: 2, diff: …}} around the diff. */
-  private static final int WRAPPING = 19;
+  /**
+   * What MongoDB counts for {@code {$v: 2, diff: …}} around the diff. It decides whether streams
+   * show an update or a replacement.
+   */
+  private static final int WRAPPING = 15;
 
   private static final char REPLACEMENT_CHARACTER = 0xFFFD;
 

@@ -117,6 +117,21 @@ class DocDiffTest {
   }
 
   @Test
+  void aDifferenceIsPreferredFromTheSameSizeAsInMongoDb() {
+    String name = "p".repeat(12);
+    assertThat(
+            DocDiff.between(
+                doc("{_id: 1, c: 1, " + name + ": null}"),
+                doc("{_id: 1, c: 2, " + name + ": null}")))
+        .isNull();
+    assertThat(
+            DocDiff.between(
+                doc("{_id: 1, c: 1, p" + name + ": null}"),
+                doc("{_id: 1, c: 2, p" + name + ": null}")))
+        .isNotNull();
+  }
+
+  @Test
   void thereIsNoDifferenceWhenTheWholeDocumentIsNoLarger() {
     assertThat(DocDiff.between(doc("{a: 1}"), doc("{a: 2}"))).isNull();
     assertThat(DocDiff.between(doc("{" + PAD + "}"), doc("{a: 1}"))).isNull();
