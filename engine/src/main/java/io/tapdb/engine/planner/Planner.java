@@ -187,7 +187,7 @@ public final class Planner {
   private Access between(KeyRequest keys) {
     if (hint.index() == null) {
       throw new TapdbException(
-          ErrorCode.KEY_BOUNDS_WITHOUT_HINT,
+          ErrorCode.NO_QUERY_EXECUTION_PLANS,
           "When using min()/max() a hint of which index to use must be provided");
     }
     WorkMeter meter = paths.scope().reader().operation().meter();

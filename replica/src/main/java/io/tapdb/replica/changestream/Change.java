@@ -287,9 +287,9 @@ final class Change {
         }
       }
       case "rename" -> {
-        event.open("operationDescription").put("dropTarget", command.get("dropTarget"));
+        event.open("operationDescription");
         writeNamespace("to", target(), event);
-        event.close();
+        event.put("dropTarget", command.get("dropTarget")).close();
       }
       default -> {}
     }

@@ -36,6 +36,16 @@ class DefinitionEventsTest {
   }
 
   @Test
+  void aRenameNamesItsTargetBeforeWhatItHasDropped() {
+    member.node.ok("{insert: 'c', documents: [{}]}");
+    member.node.ok("{create: 'old'}");
+    WatchedNode.Client stream = member.watch("showExpandedEvents: true");
+    member.node.ok("admin", "{renameCollection: 'test.c', to: 'test.old', dropTarget: true}");
+    assertThat(show(stream.next(1).getFirst(), "operationDescription"))
+        .containsSubsequence("\"to\"", "\"dropTarget\"");
+  }
+
+  @Test
   void aModifyNamesWhatHasChanged() {
     member.node.ok("{createIndexes: 'c', indexes: [{key: {a: 1}, name: 'a'}]}");
     WatchedNode.Client stream = member.watch("showExpandedEvents: true");

@@ -68,8 +68,8 @@ class FindByKeysTest {
 
   @Test
   void refusesKeysThatTheIndexCannotHave() {
-    node.fails(51173, "{find: 'c', min: {a: 1, b: 1}}");
-    node.fails(51173, "{find: 'c', hint: {$natural: 1}, max: {a: 1, b: 1}}");
+    node.fails(291, "{find: 'c', min: {a: 1, b: 1}}");
+    node.fails(291, "{find: 'c', hint: {$natural: 1}, max: {a: 1, b: 1}}");
     node.fails(51174, "{find: 'c', hint: 'ab', min: {a: 1}}");
     node.fails(51174, "{find: 'c', hint: 'ab', min: {b: 1, a: 1}}");
     node.fails(51174, "{find: 'c', hint: 'ab', max: {a: 1, b: 1, c: 1}}");

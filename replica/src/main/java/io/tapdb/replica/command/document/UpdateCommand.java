@@ -85,6 +85,11 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
               + BsonTypes.name(update.type()));
     }
 
+    if (update.isArray()) {
+      // a stage that is no document fails the whole request, not only its statement
+      var unused = statement.documentsIfGiven(names.update());
+    }
+
     boolean multi = statement.flag("multi", false);
     if (multi && statement.isGiven("sort")) {
       throw new TapdbException(ErrorCode.FAILED_TO_PARSE, "Cannot specify sort with multi=true");

@@ -190,6 +190,10 @@ class UpdateCommandTest {
         "q: {}, u: {}, arrayFilters: {}",
         "BSON field 'update.updates.arrayFilters' is the wrong type 'object', expected type"
             + " 'array'");
+    fails(
+        14,
+        "q: {}, u: [5]",
+        "BSON field 'update.updates.u.0' is the wrong type 'int', expected type 'object'");
     fails(9, "q: {}, u: 5", "Update argument must be either an object or an array, not int");
     fails(9, "q: {}, u: {}, hint: 5", "Hint must be a string or an object, not 5");
     fails(
