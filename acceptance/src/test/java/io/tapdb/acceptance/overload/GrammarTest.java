@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class GrammarTest {
   private static final Map<String, List<String>> RULES =
-      Grammar.REQUESTS.reachableFrom("SCENE", "REQUEST");
+      Recipe.REQUESTS.reachableFrom("SCENE", "REQUEST");
 
   /** All words that a request can have. */
   static Set<String> words() {
@@ -79,14 +79,14 @@ class GrammarTest {
 
   @Test
   void everyRuleIsUsed() {
-    assertThat(RULES.keySet()).containsAll(Grammar.REQUESTS.names());
+    assertThat(RULES.keySet()).containsAll(Recipe.REQUESTS.names());
   }
 
   @Test
   void aSeedAlwaysGivesTheSameWellFormedCommands() {
     for (long seed = 0; seed < 100; seed++) {
-      assertThat(Grammar.REQUESTS.draw("REQUEST", Seeds.random(seed), 5000).recipe())
-          .isEqualTo(Grammar.REQUESTS.draw("REQUEST", Seeds.random(seed), 5000).recipe());
+      assertThat(Recipe.draw("REQUEST", Seeds.random(seed), 5000).recipe())
+          .isEqualTo(Recipe.draw("REQUEST", Seeds.random(seed), 5000).recipe());
     }
   }
 

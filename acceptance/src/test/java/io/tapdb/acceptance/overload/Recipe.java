@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.overload;
 
+import io.tapdb.acceptance.Grammar;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * Commands in a form that is short enough to read: JSON documents, separated by commas, with
@@ -17,10 +19,33 @@ import java.util.List;
  * }</pre>
  */
 record Recipe(String text) {
+  static final Grammar REQUESTS = Grammar.load("/overload/requests.txt", 7);
+
+  private static final int MAX_DRAWN_LENGTH = 900;
+
+  /** A recipe with the commands that it stands for. */
+  record Drawn(Recipe recipe, List<Doc> commands) {}
+
   /** The text of the commands would exceed the limit. */
   static final class TooLong extends RuntimeException {
     TooLong() {
       super("the commands are too long", null, false, false);
+    }
+  }
+
+  /** Draws until the recipe is short, and its commands have at most that many characters. */
+  static Drawn draw(String rule, RandomGenerator random, int maxLength) {
+    while (true) {
+      Recipe recipe = new Recipe(REQUESTS.draw(rule, random));
+      try {
+        if (recipe.text().length() <= MAX_DRAWN_LENGTH) {
+          return new Drawn(recipe, recipe.commands(maxLength));
+        }
+      } catch (TooLong tooLong) {
+        // the next draw may be shorter
+      } catch (RuntimeException malformed) {
+        throw new IllegalStateException("the grammar has a mistake: " + recipe, malformed);
+      }
     }
   }
 

@@ -3,9 +3,9 @@ package io.tapdb.acceptance.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.acceptance.overload.Grammar.Drawn;
 import io.tapdb.acceptance.overload.Manner.Protocol;
 import io.tapdb.acceptance.overload.Manner.Reading;
+import io.tapdb.acceptance.overload.Recipe.Drawn;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.testkit.Delays;
@@ -93,7 +93,7 @@ final class Round {
 
   /** Returns when all clients have disconnected. */
   void run() {
-    Drawn scene = Grammar.REQUESTS.draw("SCENE", random, MAX_REQUEST_LENGTH);
+    Drawn scene = Recipe.draw("SCENE", random, MAX_REQUEST_LENGTH);
     visit(new Plan(primary, Manner.PLAIN, Ending.NOTHING, MAX_PATIENCE_MILLIS, scene));
     List<Future<?>> clients = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -118,7 +118,7 @@ final class Round {
   private Plan plan(RandomGenerator own) {
     boolean ofPrimary = own.nextInt(6) > 0;
     int member = ofPrimary ? primary : (primary + own.nextInt(1, members.size())) % members.size();
-    Drawn drawn = Grammar.REQUESTS.draw(ofPrimary ? "REQUEST" : "READ", own, MAX_REQUEST_LENGTH);
+    Drawn drawn = Recipe.draw(ofPrimary ? "REQUEST" : "READ", own, MAX_REQUEST_LENGTH);
     int all = drawn.commands().stream().mapToInt(Doc::length).sum();
     int connections = Math.min(oneOf(own, 1, 1, 1, 1, 4, 20), 1 + MAX_BYTES_PER_VISIT / all);
     int room = MAX_BYTES_PER_VISIT / connections / drawn.commands().getLast().length();

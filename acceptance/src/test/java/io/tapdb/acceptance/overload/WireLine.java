@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A line that speaks the MongoDB wire protocol. */
-final class WireLine implements Line {
+public final class WireLine implements Line {
   private static final int OP_MSG = 2013;
 
   /** The header, the flags and the kind of the only section. */
@@ -29,7 +29,7 @@ final class WireLine implements Line {
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
 
-  WireLine(int port) throws IOException {
+  public WireLine(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -37,7 +37,7 @@ final class WireLine implements Line {
   }
 
   /** Sends a command and waits for its reply. */
-  Doc run(Doc command) throws IOException {
+  public Doc run(Doc command) throws IOException {
     write(command);
     return read();
   }

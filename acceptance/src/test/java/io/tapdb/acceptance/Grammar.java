@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.acceptance.overload;
+package io.tapdb.acceptance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tapdb.document.bson.Doc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,30 +15,35 @@ import java.util.random.RandomGenerator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Draws recipes from the rules in {@code overload/requests.txt}. A rule is a name in capitals with
- * its alternatives: words after a colon, or indented lines. In an alternative, {@code NAME} stands
- * for a draw of that rule, {@code &NAME} for the same draw throughout the recipe, and {@code 1~500}
- * for a number in that range. Deep in a recipe, rules with lines take their first alternative, so
- * that must not lead back to them.
+ * Draws texts from a file of rules. A rule is a name in capitals with its alternatives: words after
+ * a colon, or indented lines. Deep in a text, rules with lines take their first alternative, so
+ * that must not lead back to them. An alternative can contain:
+ *
+ * <pre>{@code
+ * NAME        a draw of that rule
+ * &NAME       the same draw throughout the text
+ * NAME?       a draw in one of three cases, else nothing
+ * NAME*3      three draws, separated by commas; NAME*0~3 for up to three
+ * 1~500       a number in that range
+ * }</pre>
  */
-final class Grammar {
-  static final Grammar REQUESTS = load("/overload/requests.txt");
-
+public final class Grammar {
   private static final Pattern PLACEHOLDER =
-      Pattern.compile("(?<!\\$\\$)(&?)(?<![A-Z_])([A-Z][A-Z_]+)\\b|(\\d+)~(\\d+)");
-  private static final int MAX_DEPTH = 7;
-  private static final int MAX_RECIPE_LENGTH = 900;
+      Pattern.compile(
+          "(?<!\\$\\$)(?<same>&?)(?<![A-Z_])(?<name>[A-Z][A-Z_]+)\\b"
+              + "(?:(?<optional>\\?)|\\*(?<count>\\d+(?:~\\d+)?))?|\\d+~\\d+");
 
   private record Rule(List<String> alternatives, boolean hasLines) {}
 
-  /** A recipe with the commands that it stands for. */
-  record Drawn(Recipe recipe, List<Doc> commands) {}
-
   private final Map<String, Rule> rules = new LinkedHashMap<>();
+  private final int maxDepth;
 
-  private Grammar(List<String> lines) {
+  private Grammar(List<String> lines, int maxDepth) {
+    this.maxDepth = maxDepth;
     Rule last = null;
     for (String line : lines) {
       if (line.startsWith(" ")) {
@@ -54,32 +58,21 @@ final class Grammar {
     }
   }
 
-  private static Grammar load(String resource) {
+  /** Reads rules that choose freely until they are nested so deep. */
+  public static Grammar load(String resource, int maxDepth) {
     try (InputStream text = Grammar.class.getResourceAsStream(resource)) {
-      return new Grammar(new String(text.readAllBytes(), UTF_8).lines().toList());
+      return new Grammar(new String(text.readAllBytes(), UTF_8).lines().toList(), maxDepth);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
   }
 
-  /** Draws until the recipe is short, and its commands have at most that many characters. */
-  Drawn draw(String rule, RandomGenerator random, int maxLength) {
-    while (true) {
-      Recipe recipe = new Recipe(new Drawing(random).of(rule, 0));
-      try {
-        if (recipe.text().length() <= MAX_RECIPE_LENGTH) {
-          return new Drawn(recipe, recipe.commands(maxLength));
-        }
-      } catch (Recipe.TooLong tooLong) {
-        // the next draw may be shorter
-      } catch (RuntimeException malformed) {
-        throw new IllegalStateException("the grammar has a mistake: " + recipe, malformed);
-      }
-    }
+  public String draw(String rule, RandomGenerator random) {
+    return new Drawing(random).of(rule, 0);
   }
 
   /** The alternatives of all rules that a draw of these can use, by the names of their rules. */
-  Map<String, List<String>> reachableFrom(String... names) {
+  public Map<String, List<String>> reachableFrom(String... names) {
     Map<String, List<String>> reached = new HashMap<>();
     List<String> open = new ArrayList<>(List.of(names));
     while (!open.isEmpty()) {
@@ -88,17 +81,17 @@ final class Grammar {
         PLACEHOLDER
             .matcher(String.join(" ", reached.get(name)))
             .results()
-            .forEach(found -> open.add(found.group(2)));
+            .forEach(found -> open.add(found.group("name")));
       }
     }
     return reached;
   }
 
-  List<String> names() {
+  public List<String> names() {
     return List.copyOf(rules.keySet());
   }
 
-  /** The making of one recipe. */
+  /** The making of one text. */
   private final class Drawing {
     private final RandomGenerator random;
     private final Map<String, String> bound = new HashMap<>();
@@ -109,7 +102,7 @@ final class Grammar {
 
     String of(String name, int depth) {
       Rule rule = rules.get(name);
-      boolean ends = rule.hasLines() && depth > MAX_DEPTH;
+      boolean ends = rule.hasLines() && depth > maxDepth;
       String chosen =
           rule.alternatives().get(ends ? 0 : random.nextInt(rule.alternatives().size()));
       int below = rule.hasLines() ? depth + 1 : depth;
@@ -119,15 +112,23 @@ final class Grammar {
     }
 
     private String filled(MatchResult placeholder, int depth) {
-      String name = placeholder.group(2);
+      String name = placeholder.group("name");
       if (name == null) {
-        return Long.toString(
-            number(Long.parseLong(placeholder.group(3)), Long.parseLong(placeholder.group(4))));
+        return Long.toString(number(placeholder.group()));
       }
       if (!rules.containsKey(name)) {
         return placeholder.group();
       }
-      if (placeholder.group(1).isEmpty()) {
+      if (placeholder.group("optional") != null && random.nextInt(3) > 0) {
+        return "";
+      }
+      if (placeholder.group("count") != null) {
+        return Stream.generate(() -> of(name, depth))
+            .limit(number(placeholder.group("count")))
+            .filter(drawn -> !drawn.isEmpty())
+            .collect(Collectors.joining(", "));
+      }
+      if (placeholder.group("same").isEmpty()) {
         return of(name, depth);
       }
       if (!bound.containsKey(name)) {
@@ -137,7 +138,10 @@ final class Grammar {
     }
 
     /** Every order of magnitude occurs, the higher ones more often. */
-    private long number(long min, long max) {
+    private long number(String range) {
+      String[] ends = range.split("~");
+      long min = Long.parseLong(ends[0]);
+      long max = Long.parseLong(ends[ends.length - 1]);
       double share = Math.sqrt(random.nextDouble());
       return Math.min(max, min - 1 + (long) StrictMath.pow(max - min + 2.0, share));
     }

@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.differential;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonNumber;
+import org.bson.BsonString;
+import org.bson.BsonValue;
+
+/**
+ * All the ways in which answers may differ. Each quotes its line under "What differs" in {@code
+ * docs/compatibility.md}, or in a section that is linked there.
+ *
+ * @param commands found in the text of the commands that it applies to
+ */
+record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
+  /** This and the next two need {@link SecondOpinions}. */
+  static final String OTHER_PLAN = "depends on its engine, its optimizer or an index";
+
+  static final String SEVERAL_MISTAKES = "with several mistakes";
+  static final String AFTER_NULL = "evaluate the operands after a null one";
+
+  private static final int INTERNAL_ERROR = 1;
+  private static final String TWO_CONDITIONS =
+      "(filter|q): \\{[^{]*\\{(\\$all|\\$not: \\{\\$(n|exists)|[^{]*, \\$)";
+
+  private static final List<Tolerance> OF_WRITES =
+      List.of(
+          of(
+              "never counts in `nModified`",
+              "^\\{update.*(\\$each|u: (\\[|\\{[^$]))",
+              Tolerance::modifiesFewer),
+          of(
+              "from the filter as it is written",
+              "q: .*(\\$not: \\{\\$n|\\$(in|all): \\[]|\\$in: \\[(.+), \\3]).*upsert: true",
+              replies ->
+                  replies.mongod().containsKey("upserted")
+                      || replies.tapdb().containsKey("upserted")),
+          of(
+              "`$setOnInsert` is ignored",
+              "\\$setOnInsert: \\{\"a\\.\\$",
+              refusedWith("positional operator|array updates")),
+          of("`$not` in `$pull`", "\\$pull", refusedWith("unknown top level operator: \\$not")),
+          of(
+              "`$all: []` in an array filter",
+              "\\$all: \\[]",
+              refusedWith("without a top-level field name")),
+          of(
+              "names each path that `$[]` or `$[name]` has changed",
+              "^\\{getMore",
+              replies ->
+                  inScript(replies, "\\.(\\$\\[|1\")")
+                      && replies.agreeWith(inField("updateDescription", Tolerance::changedFields))),
+          of(
+              "`errInfo` names the values",
+              "",
+              replies ->
+                  inScript(replies, "validator: .*\"[abc]\\.")
+                      && replies.mongod().toString().contains("field was missing")
+                      && replies.agreeWith(without("details"))),
+          of(
+              "`limit` of a delete",
+              "^\\{delete",
+              replies ->
+                  Answers.message(replies.tapdb()).contains("must be 0 or 1")
+                      && !Values.text(replies.command()).matches(".*limit: [01][,}].*")),
+          of(
+              "sets them in the order of their names",
+              "upsert: true",
+              replies ->
+                  replies.mongod().containsKey("upserted")
+                      && replies.agreeWith(Values::withSortedFields)),
+          of(
+              "sets them in the order of their names",
+              "^\\{getMore",
+              replies ->
+                  inScript(replies, "update: \"d\".*upsert: true")
+                      && replies.agreeWith(
+                          inField(
+                              "fullDocument",
+                              made -> Values.rewritten(made, Values::withSortedFields)))),
+          of(
+              "invalid `collation` in one statement",
+              "^\\{(update|delete).*collation",
+              codes(40415, 40415)));
+
+  private static final List<Tolerance> OF_DEFINITIONS =
+      List.of(
+          of("reports no `commitQuorum`", "^\\{createIndexes", apartFrom(without("commitQuorum"))),
+          of(
+              "an existing index with another `hidden`",
+              "^\\{createIndexes",
+              refusedWith("different options.*hidden: true")),
+          of(
+              "Replies keep what programs may read",
+              "^\\{createIndexes",
+              replies ->
+                  replies.mongod().containsKey("note")
+                      && replies.agreeWith(
+                          without("commitQuorum", "createdCollectionAutomatically"))),
+          of(
+              "Replies keep what programs may read",
+              "^\\{collMod.*hidden",
+              replies ->
+                  !replies.mongod().containsKey("hidden_old")
+                      && replies.agreeWith(without("hidden_old", "hidden_new"))),
+          of("MongoDB uses ICU 57.1", "^\\{listIndexes", apartFrom(without("version"))),
+          of(
+              "has the rules of any other for `_id`",
+              "^\\{insert",
+              replies ->
+                  inScript(replies, "clusteredIndex") && replies.agreeWith(without("code"))));
+
+  private static final List<Tolerance> OF_OPTIONS =
+      List.of(
+          of(
+              "a number or null for a boolean",
+              "",
+              refusedWith(
+                  "should be a boolean value|expected type 'bool'|bypassDocumentValidation' is the wrong")),
+          of(
+              "a `limit` of `count` that is not whole",
+              "^\\{count.*limit",
+              refusedWith("integer|not a valid number")
+                  .and(replies -> Answers.code(replies.tapdb()) == 0)),
+          of(
+              "a null filter",
+              "(filter|projection|min|max|collation|readConcern): (null|undefined)",
+              refusedWith("to be of type object|Expected object")),
+          of(
+              "an empty `collation` or `hint`",
+              "hint: \"\"",
+              refusedWith("hint provided does not")));
+
+  private static final List<Tolerance> OF_QUERIES =
+      List.of(
+          of(
+              "Fields can be in another order",
+              "\\$(set|addFields|unset|project|replaceWith|lookup|unwind)\\b.*\\$(set|addFields|project|lookup|unwind|fill)\\b",
+              apartFrom(Values::withSortedFields)),
+          of("Several conditions on arrays", "(?=.*\\.\\$\")" + TWO_CONDITIONS, replies -> true),
+          of(
+              "a join with an invalid name",
+              "\\$unionWith: \"\"",
+              refusedWith("not a valid collection name")),
+          of(
+              "a `$slice` inside an excluded field",
+              "\\$slice.*: false",
+              refusedWith("Path collision")),
+          of(
+              "`$graphLookup` takes a regular expression for a value",
+              "\\$graphLookup",
+              replies -> inScript(replies, "/a/") && replies.agreeWith(without("bag"))),
+          of(
+              "Fields can be in another order",
+              "^\\{find.*projection",
+              replies ->
+                  inScript(replies, "^\\{createIndexes")
+                      && replies.agreeWith(Values::withSortedFields)),
+          of(
+              "A few malformed paths, patterns and projections",
+              "projection.*\\$slice",
+              codes(31250, 31249)),
+          of(
+              "`distinct` on a view is sorted",
+              "^\\{distinct",
+              replies ->
+                  inScript(replies, "viewOn")
+                      && replies.agreeWith(inField("values", Values::withSortedElements))));
+
+  private static final List<Tolerance> OF_EXPRESSIONS =
+      List.of(
+          of(
+              "Last digits and trailing zeros can differ",
+              "\\$(pow|exp|ln|log|sqrt|a?(sin|cos|tan)|stdDev|setWindowFields)",
+              apartFrom(Tolerance::lastDigits)),
+          of(
+              "Which of equal values or rows is kept",
+              "^\\{aggregate.*\\$(min|max|sortArray)",
+              apartFrom(Answers::withoutNumberType)),
+          of(
+              "`$dateAdd` loses no second before 1970",
+              "\\$date(Add|Subtract)",
+              replies ->
+                  Values.text(replies.mongod()).contains(":58.99") && inScript(replies, "1969-")),
+          of(
+              "`$ceil` and `$floor` keep the value of huge",
+              "\\$(ceil|floor)",
+              replies ->
+                  Values.text(replies.mongod()).contains("NaN") && inScript(replies, "1E\\+40")),
+          of(
+              "splits no character",
+              "\\$replaceAll",
+              replies -> Values.text(replies.mongod()).contains("\ufffd")),
+          of(
+              "missing or huge positions in strings and arrays",
+              "\\$indexOf",
+              refusedWith("requires an integral.*MISSING")),
+          of(
+              "huge parts, bins and years of dates",
+              "\\$dateFromParts",
+              refusedWith("must evaluate to a value in the range")),
+          of(
+              "A constant that fails does so only when it is evaluated",
+              "^\\{aggregate",
+              refusedWith("^Failed to optimize")),
+          of(
+              "an error does not depend on an optimizer",
+              "\\$(setIsSubset|indexOfArray)",
+              codes(17310, 17046).or(codes(17311, 17042)).or(codes(50809, 40090))),
+          of(
+              "A null operand gives null even if another is invalid",
+              "^\\{aggregate",
+              replies ->
+                  Answers.code(replies.mongod()) != 0 && Answers.isNullValue(replies.tapdb())),
+          of(
+              "a decimal in `$expMovingAvg`",
+              "partitionBy.*\\$expMovingAvg",
+              apartFrom(value -> lastDigits(Answers.withoutNumberType(value)))));
+
+  static final List<Tolerance> ALL =
+      Stream.of(OF_WRITES, OF_DEFINITIONS, OF_OPTIONS, OF_QUERIES, OF_EXPRESSIONS)
+          .flatMap(List::stream)
+          .toList();
+
+  private static Tolerance of(String quote, String commands, Predicate<Replies> test) {
+    return new Tolerance(quote, Pattern.compile(commands), test);
+  }
+
+  /** The quote that covers a difference. None covers a bug that TapDB has noticed itself. */
+  static Optional<String> covering(Replies replies) {
+    if (Answers.code(replies.tapdb()) == INTERNAL_ERROR) {
+      return Optional.empty();
+    }
+    String command = Values.text(replies.command());
+    return ALL.stream()
+        .filter(each -> each.commands.matcher(command).find() && each.test.test(replies))
+        .map(Tolerance::quote)
+        .findFirst();
+  }
+
+  private static Predicate<Replies> apartFrom(UnaryOperator<BsonValue> blur) {
+    return replies -> replies.agreeWith(blur);
+  }
+
+  /** MongoDB stops with such a message where TapDB goes on, to a result or to a further mistake. */
+  private static Predicate<Replies> refusedWith(String message) {
+    Predicate<String> matches = Pattern.compile(message).asPredicate();
+    return replies -> Answers.messages(replies.mongod()).anyMatch(matches);
+  }
+
+  private static Predicate<Replies> codes(int mongod, int tapdb) {
+    return replies ->
+        Answers.code(replies.mongod()) == mongod && Answers.code(replies.tapdb()) == tapdb;
+  }
+
+  private static BsonValue lastDigits(BsonValue value) {
+    return value.isDouble() || value.isDecimal128()
+        ? new BsonString(
+            String.format(
+                Locale.ROOT, "%s %.11e", value.getBsonType(), ((BsonNumber) value).doubleValue()))
+        : value;
+  }
+
+  /** The first parts of the paths that an event updates or removes. */
+  private static BsonValue changedFields(BsonValue description) {
+    Stream<String> updated =
+        description.asDocument().getDocument("updatedFields").keySet().stream();
+    Stream<String> removed =
+        description.asDocument().getArray("removedFields").stream()
+            .map(path -> path.asString().getValue());
+    return new BsonArray(
+        Stream.concat(updated, removed)
+            .map(path -> new BsonString(path.split("\\.")[0]))
+            .distinct()
+            .sorted()
+            .toList());
+  }
+
+  private static UnaryOperator<BsonValue> inField(String name, UnaryOperator<BsonValue> blur) {
+    return value -> {
+      if (value instanceof BsonDocument document) {
+        document.computeIfPresent(name, (unused, field) -> blur.apply(field));
+      }
+      return value;
+    };
+  }
+
+  private static UnaryOperator<BsonValue> without(String... names) {
+    return value -> {
+      if (value instanceof BsonDocument document) {
+        document.keySet().removeAll(Set.of(names));
+      }
+      return value;
+    };
+  }
+
+  private static boolean modifiesFewer(Replies replies) {
+    return Answers.modified(replies.tapdb()) < Answers.modified(replies.mongod())
+        && replies.agreeWith(without("nModified"));
+  }
+
+  private static boolean inScript(Replies replies, String pattern) {
+    return replies.script().stream()
+        .map(Values::text)
+        .anyMatch(Pattern.compile(pattern).asPredicate());
+  }
+}
