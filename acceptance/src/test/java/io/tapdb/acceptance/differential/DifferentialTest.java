@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DifferentialTest {
   private static final String MONGOD = System.getenv("TAPDB_MONGOD");
-  private static final int SEEDS = 500;
+  private static final int SEEDS = 1000;
 
   @TempDir private Path directory;
 

@@ -10,7 +10,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
+import org.bson.BsonDateTime;
 import org.bson.BsonDocument;
+import org.bson.BsonDouble;
 import org.bson.BsonNumber;
 import org.bson.BsonString;
 import org.bson.BsonValue;
@@ -34,6 +36,10 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
 
   private static final List<Tolerance> OF_WRITES =
       List.of(
+          of(
+              "A `required` image that is missing",
+              "^\\{getMore",
+              codes(0, 47).and(replies -> inScript(replies, "required.*\\$match"))),
           of(
               "never counts in `nModified`",
               "^\\{update.*(\\$each|u: (\\[|\\{[^$]))",
@@ -64,7 +70,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "",
               replies ->
                   inScript(replies, "validator: .*\"[abc]\\.")
-                      && replies.mongod().toString().contains("field was missing")
+                      && Values.text(replies.tapdb()).contains("consideredValue")
                       && replies.agreeWith(without("details"))),
           of(
               "`limit` of a delete",
@@ -143,6 +149,25 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   private static final List<Tolerance> OF_QUERIES =
       List.of(
           of(
+              "A sort by an array position",
+              "sort: \\{[^}]*\\.[01]",
+              codes(2, 0)
+                  .or(codes(0, 2))
+                  .or(
+                      replies ->
+                          inScript(replies, "\\[\\[|, \\[")
+                              && replies.agreeWith(Values::withSortedElements))),
+          of(
+              "NaN is in no range",
+              "_id: .*\\$[gl]t",
+              codes(0, 0)
+                  .and(replies -> inScript(replies, "clusteredIndex") && inScript(replies, "NaN"))),
+          of(
+              "keep keys of any type as they are",
+              "",
+              apartFrom(
+                  value -> value instanceof BsonDocument wrapper ? wrapper.get("", value) : value)),
+          of(
               "Fields can be in another order",
               "\\$(set|addFields|unset|project|replaceWith|lookup|unwind)\\b.*\\$(set|addFields|project|lookup|unwind|fill)\\b",
               apartFrom(Values::withSortedFields)),
@@ -179,6 +204,14 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   private static final List<Tolerance> OF_EXPRESSIONS =
       List.of(
           of(
+              "the sign of a zero",
+              "\\$multiply",
+              apartFrom(value -> value.equals(new BsonDouble(-0.0)) ? new BsonDouble(0) : value)),
+          of(
+              "the decimal -0 is no negative exponent",
+              "\\$pow",
+              codes(28764, 0).and(replies -> inScript(replies, "\"-0\""))),
+          of(
               "Last digits and trailing zeros can differ",
               "\\$(pow|exp|ln|log|sqrt|a?(sin|cos|tan)|stdDev|setWindowFields)",
               apartFrom(Tolerance::lastDigits)),
@@ -189,8 +222,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
           of(
               "`$dateAdd` loses no second before 1970",
               "\\$date(Add|Subtract)",
-              replies ->
-                  Values.text(replies.mongod()).contains(":58.99") && inScript(replies, "1969-")),
+              replies -> inScript(replies, "1969-") && isASecondLater(replies)),
           of(
               "`$ceil` and `$floor` keep the value of huge",
               "\\$(ceil|floor)",
@@ -301,6 +333,17 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
       }
       return value;
     };
+  }
+
+  private static boolean isASecondLater(Replies replies) {
+    BsonValue earlier =
+        Values.rewritten(
+            replies.tapdb(),
+            value ->
+                value instanceof BsonDateTime date
+                    ? new BsonDateTime(date.getValue() - 1000)
+                    : value);
+    return new Replies(replies.script(), replies.mongod(), earlier.asDocument()).agree();
   }
 
   private static boolean modifiesFewer(Replies replies) {
