@@ -44,7 +44,40 @@ public final class CaffeineCache implements RecordCache {
   /** Not synchronized, since lost updates only shift the sample. */
   private int cheapValues;
 
-  private record Key(int table, byte[] bytes) {
+  private sealed interface Key {
+    static Key of(int table, byte[] bytes) {
+      return bytes.length == Long.BYTES
+          ? new WordKey(table, Tables.recordId(bytes))
+          : new BytesKey(table, bytes);
+    }
+
+    int length();
+  }
+
+  /** A record id, without an array: to compare that would be one more miss in the CPU's cache. */
+  private record WordKey(int table, long word) implements Key {
+    @Override
+    public int length() {
+      return Long.BYTES;
+    }
+
+    @Override
+    public int hashCode() {
+      return KeyHash.of(word) + table * 0x9E3779B9;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof WordKey key && table == key.table && word == key.word;
+    }
+  }
+
+  private record BytesKey(int table, byte[] bytes) implements Key {
+    @Override
+    public int length() {
+      return bytes.length;
+    }
+
     @Override
     public int hashCode() {
       return KeyHash.of(bytes) + table * 0x9E3779B9;
@@ -52,7 +85,7 @@ public final class CaffeineCache implements RecordCache {
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Key key && table == key.table && Arrays.equals(bytes, key.bytes);
+      return other instanceof BytesKey key && table == key.table && Arrays.equals(bytes, key.bytes);
     }
   }
 
@@ -71,12 +104,12 @@ public final class CaffeineCache implements RecordCache {
   }
 
   private static int weight(Key key, Cached value) {
-    return ENTRY_BYTES + key.bytes().length + value.value().length;
+    return ENTRY_BYTES + key.length() + value.value().length;
   }
 
   @Override
   public Cached get(int table, byte[] key) {
-    return cache.asMap().get(new Key(table, key));
+    return cache.asMap().get(Key.of(table, key));
   }
 
   @Override
@@ -101,8 +134,7 @@ public final class CaffeineCache implements RecordCache {
     }
     cache
         .asMap()
-        .compute(
-            new Key(table, key), (k, present) -> stillCurrent.getAsBoolean() ? value : present);
+        .compute(Key.of(table, key), (k, present) -> stillCurrent.getAsBoolean() ? value : present);
   }
 
   @Override
@@ -136,12 +168,12 @@ public final class CaffeineCache implements RecordCache {
   @Override
   public void replace(int table, byte[] key, Cached value) {
     // computeIfPresent would not wait for a fill of the key that is in progress
-    cache.asMap().compute(new Key(table, key), (k, present) -> present == null ? null : value);
+    cache.asMap().compute(Key.of(table, key), (k, present) -> present == null ? null : value);
   }
 
   @Override
   public void remove(int table, byte[] key) {
-    cache.invalidate(new Key(table, key));
+    cache.invalidate(Key.of(table, key));
   }
 
   @Override

@@ -29,7 +29,10 @@ final class KeyHash {
     for (; at < key.length; at++) {
       rest = (rest << 8) | (key[at] & 0xFF);
     }
-    hash = (hash ^ rest) * MIX;
-    return (int) (hash ^ (hash >>> 32));
+    return of(hash ^ rest);
+  }
+
+  static int of(long word) {
+    return Long.hashCode(word * MIX);
   }
 }
