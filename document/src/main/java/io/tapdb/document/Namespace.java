@@ -49,7 +49,7 @@ public record Namespace(String database, String collection) {
   public static void checkDatabase(String database) {
     boolean banned =
         database.isEmpty()
-            || database.getBytes(StandardCharsets.UTF_8).length > MAX_DATABASE_BYTES
+            || utf8Length(database) > MAX_DATABASE_BYTES
             || hasBannedCharacter(database);
     if (banned) {
       throw new TapdbException(
@@ -63,10 +63,20 @@ public record Namespace(String database, String collection) {
     }
   }
 
+  /** Every request has its names checked, so those in ASCII are not encoded for it. */
+  private static int utf8Length(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      if (name.charAt(i) > Byte.MAX_VALUE) {
+        return name.getBytes(StandardCharsets.UTF_8).length;
+      }
+    }
+    return name.length();
+  }
+
   private static boolean hasBannedCharacter(String database) {
     for (int i = 0; i < database.length(); i++) {
       char c = database.charAt(i);
-      if (c == 0 || BANNED_IN_DATABASE.indexOf(c) >= 0) {
+      if (!Character.isLetter(c) && (c == 0 || BANNED_IN_DATABASE.indexOf(c) >= 0)) {
         return true;
       }
     }
@@ -103,7 +113,7 @@ public record Namespace(String database, String collection) {
     if (collection.indexOf('$') >= 0 || collection.indexOf('\0') >= 0) {
       return "a collection name must not contain '$' or a null character";
     }
-    int bytes = (database + "." + collection).getBytes(StandardCharsets.UTF_8).length;
+    int bytes = utf8Length(database) + 1 + utf8Length(collection);
     return bytes > MAX_BYTES ? "it is " + bytes + " bytes long, the maximum is " + MAX_BYTES : null;
   }
 
