@@ -5,7 +5,6 @@ import static io.tapdb.document.QueryFixture.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Operation;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.TestEngine;
@@ -339,7 +338,6 @@ class WritesTest {
         10334,
         "grown",
         () -> engine.update("{_id: 50}", "{$set: {t: '" + text + "'}}", false, false));
-    Doc still = Json.parse(one(50));
-    assertThat(still.has("t")).isFalse();
+    assertThat(engine.find("{_id: 50, t: {$exists: false}}")).hasSize(1);
   }
 }

@@ -197,6 +197,8 @@ class LongWorkTest {
 
   @Test
   void aCursorThatWasOpenedInAMomentMayTakeLongAfterwards() {
+    // only the first query has to load the query settings on a worker
+    node.ok("{find: 'c', limit: 1}");
     Doc first = begin("{find: 'c', filter: {_id: 'small', s: /a!/}, batchSize: 0}").reply();
     long id = TestNode.at(first, "cursor.id").int64();
     String more = "{getMore: {$numberLong: '" + id + "'}, collection: 'c'}";

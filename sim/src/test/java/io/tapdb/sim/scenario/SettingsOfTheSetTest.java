@@ -3,7 +3,6 @@ package io.tapdb.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.Test;
 
 /** Query settings and the block of writes hold on every member. */
@@ -61,8 +60,8 @@ class SettingsOfTheSetTest {
       set.advance(30_000);
 
       first.ok("{find: 'c', $readPreference: {mode: 'nearest'}}");
-      assertThat(TestNode.show(first.ok("{serverStatus: 1}"), "repl.userWriteBlockMode"))
-          .isEqualTo("1");
+      assertThat(first.ok("{serverStatus: 1}").get("repl").doc().get("userWriteBlockMode"))
+          .hasToString("1");
     }
   }
 }

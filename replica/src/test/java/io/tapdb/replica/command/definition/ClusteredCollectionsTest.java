@@ -71,6 +71,8 @@ class ClusteredCollectionsTest {
 
   @Test
   void aWriteOfManyDocumentsIsNotEndedByANewOneInItsWay() {
+    // only the first query has to load the query settings on a worker
+    node.ok("{find: 'c', limit: 1}");
     Pending update =
         node.begin("test", "{update: 'c', updates: [{q: {}, u: {$set: {seen: 1}}, multi: true}]}");
     while (node.begin("test", "{find: 'c', filter: {_id: 1, seen: 1}}")

@@ -16,12 +16,13 @@ class ErrorBudgetTest {
   void laterErrorsLoseTheirMessagesAndWithoutRoomTheirDetails() {
     String large = "x".repeat(1_000_000);
     TapdbException error =
-        new TapdbException(ErrorCode.DUPLICATE_KEY, large, new DocWriter().put("v", large).build());
+        new TapdbException(
+            ErrorCode.DUPLICATE_KEY, "x".repeat(30_000), new DocWriter().put("v", large).build());
     ErrorBudget budget = new ErrorBudget(MemoryAccount.root("operations", 19_000_000).open());
     List<TapdbException> kept = Stream.generate(() -> budget.trimmed(error)).limit(100).toList();
 
     assertThat(kept).allMatch(each -> each.code() == ErrorCode.DUPLICATE_KEY);
-    assertThat(kept.stream().filter(each -> !each.getMessage().isEmpty()).count()).isEqualTo(2);
+    assertThat(kept.stream().filter(each -> !each.getMessage().isEmpty()).count()).isEqualTo(35);
     assertThat(kept.stream().filter(each -> !each.details().isEmpty()).count()).isEqualTo(9);
   }
 }
