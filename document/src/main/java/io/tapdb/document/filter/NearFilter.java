@@ -42,10 +42,12 @@ public record NearFilter(FieldPath path, NearQuery query, Doc operators, WorkMet
   }
 
   private static NearQuery query(String operator, Value argument, Doc siblings) {
-    Range range = new Range();
+    boolean geoJson = argument.isDocument() && argument.doc().has("$geometry");
+    // only the older form, with the limits next to the operator, has codes of its own
+    Range range = new Range(geoJson ? number -> ErrorCode.BAD_VALUE : AnyErrorCode::of);
     range.read(siblings, operator);
     Value point = argument;
-    if (argument.isDocument() && argument.doc().has("$geometry")) {
+    if (geoJson) {
       range.read(argument.doc(), "$geometry");
       point = argument.doc().get("$geometry");
       if (!point.isDocument() || !point.doc().has("coordinates")) {
@@ -64,13 +66,15 @@ public record NearFilter(FieldPath path, NearQuery query, Doc operators, WorkMet
 
   /** The limits of the distance, which stand next to the point. */
   private static final class Range {
+    private final IntFunction<AnyErrorCode> code;
     private double min;
     private double max = Double.POSITIVE_INFINITY;
 
+    Range(IntFunction<AnyErrorCode> code) {
+      this.code = code;
+    }
+
     void read(Doc options, String point) {
-      // only the older form, with the limits next to the operator, has codes of its own
-      IntFunction<AnyErrorCode> code =
-          NAMES.contains(point) ? AnyErrorCode::of : number -> ErrorCode.BAD_VALUE;
       FieldCursor field = options.fields();
       while (field.next()) {
         if (field.nameIs("$minDistance")) {
