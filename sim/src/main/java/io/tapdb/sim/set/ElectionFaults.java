@@ -138,7 +138,7 @@ final class ElectionFaults {
   }
 
   /** Makes a member run for election, and soon the former primary, which clients may not notice. */
-  private boolean replaceForAMoment() {
+  boolean replaceForAMoment() {
     SimMember primary = set.primary();
     SimMember rival = anySecondary();
     if (primary == null || rival == null) {

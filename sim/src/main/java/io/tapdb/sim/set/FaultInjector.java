@@ -27,6 +27,10 @@ final class FaultInjector {
       faults.add(elections::replaceUnnoticed);
       return;
     }
+    if (settings.has(SetSimulation.Feature.RETURNING_PRIMARY)) {
+      faults.add(elections::replaceForAMoment);
+      return;
+    }
     faults.addAll(networks.all());
     faults.addAll(processes.all());
     faults.addAll(elections.all());

@@ -48,7 +48,9 @@ public final class SetSimulation {
     /** A host that takes backups, which are restored. */
     BACKUPS,
     /** Every fault replaces the primary without its noticing, which is otherwise rare. */
-    TWO_PRIMARIES
+    TWO_PRIMARIES,
+    /** Every fault replaces the primary for less time than a transaction may take. */
+    RETURNING_PRIMARY
   }
 
   /**

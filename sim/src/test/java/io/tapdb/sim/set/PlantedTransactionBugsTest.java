@@ -89,7 +89,7 @@ class PlantedTransactionBugsTest {
           }
         };
     PlantedBugsTest.assertFound(
-        8,
+        13,
         settings ->
             settings
                 .with(SetSimulation.Feature.TWO_PRIMARIES)
@@ -99,14 +99,19 @@ class PlantedTransactionBugsTest {
 
   @Test
   void committingInALaterTermIsFound() {
-    assertFound(
-        10,
+    TransactionRules lasting =
         new TransactionRules() {
           @Override
           public boolean commitsInItsTerm() {
             return false;
           }
-        },
+        };
+    PlantedBugsTest.assertFound(
+        15,
+        settings ->
+            settings
+                .with(SetSimulation.Feature.RETURNING_PRIMARY)
+                .withStrategies(Strategies.HONEST.transacting(reader -> lasting)),
         "Snapshots",
         "Linearizability",
         "Fault",

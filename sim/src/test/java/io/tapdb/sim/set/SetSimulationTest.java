@@ -18,6 +18,8 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Goal: a set keeps its guarantees under all faults, and recovers when they are healed. Method:
@@ -59,10 +61,12 @@ class SetSimulationTest {
     return total;
   }
 
-  @Test
-  void aSetKeepsThemWhileItsPrimaryIsReplacedAgainAndAgain() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"TWO_PRIMARIES", "RETURNING_PRIMARY"})
+  void aSetKeepsThemWhileItsPrimaryIsReplacedAgainAndAgain(SetSimulation.Feature how)
+      throws Exception {
     LongFunction<SetSimulation.Settings> replacing =
-        seed -> SetSimulation.Settings.of(seed).with(SetSimulation.Feature.TWO_PRIMARIES);
+        seed -> SetSimulation.Settings.of(seed).with(how);
     assertThat(run(List.of(1L, 2L, 3L, 4L), replacing))
         .allSatisfy(outcome -> assertThat(outcome.faults()).isGreaterThanOrEqualTo(MIN_FAULTS));
   }
