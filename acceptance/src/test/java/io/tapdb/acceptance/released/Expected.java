@@ -123,9 +123,25 @@ final class Expected {
   void checkChangeStream(TapClient member) {
     for (BsonDocument stream : list("changeStream")) {
       List<BsonValue> wanted = stream.getArray("events");
-      assertThat(events(member, text(stream, "ns"), stream.getDocument("options"), wanted.size()))
+      String namespace = text(stream, "ns");
+      assertThat(events(member, namespace, stream.getDocument("options"), wanted.size()))
+          .map(Expected::withoutAdditions)
           .isEqualTo(wanted);
+      BsonDocument resume =
+          new BsonDocument("resumeAfter", wanted.getFirst().asDocument().get("_id"));
+      assertThat(events(member, namespace, resume, 1))
+          .map(event -> withoutAdditions(event).get("_id"))
+          .containsExactly(wanted.get(1).asDocument().get("_id"));
     }
+  }
+
+  /** An event without what 0.6.0 lacked of MongoDB's form: the token's prefix and the user. */
+  private static BsonDocument withoutAdditions(BsonValue event) {
+    BsonDocument older = event.asDocument().clone();
+    BsonDocument token = older.getDocument("_id");
+    token.put("_data", new BsonString(text(token, "_data").replaceFirst("^82", "")));
+    older.getDocument("lsid", new BsonDocument()).remove("uid");
+    return older;
   }
 
   /** Reading acknowledges, so this holds once. */

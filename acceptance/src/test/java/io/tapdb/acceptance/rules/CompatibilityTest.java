@@ -35,8 +35,12 @@ class CompatibilityTest {
   private static final Path PAGE = ROOT.resolve("docs/compatibility.md");
   private static final Pattern ROW = Pattern.compile("\\| `(.+?)` \\| (.+?) \\| `(.+)` \\|");
 
-  /** Named without a sample: one ends the node, and a link takes a minute to stop at a task. */
-  private static final Set<String> NOT_TRIED = Set.of("shutdown", "skipReplicationTask");
+  /**
+   * Named without a sample: one ends the node, one needs an index build in progress, and a link
+   * takes a minute to stop at a task.
+   */
+  private static final Set<String> NOT_TRIED =
+      Set.of("shutdown", "setIndexCommitQuorum", "skipReplicationTask");
 
   @TempDir private static Path directory;
 

@@ -64,7 +64,7 @@ class PlanLimitsTest {
     String filter =
         "{$and: %s, $or: %s}"
             .formatted(list(1500, i -> "{f" + i + ": null}"), list(60, i -> inner));
-    assertThat(engine.explain(TestEngine.query(filter)).toString().split("f1499").length)
+    assertThat(Json.write(engine.explain(TestEngine.query(filter))).split("f1499").length)
         .isBetween(60, 200);
     assertThat(engine.find(filter)).hasSize(5);
   }
@@ -77,7 +77,7 @@ class PlanLimitsTest {
         byTime(
             "{a: {$in: %s}, $or: %s}"
                 .formatted(list(20, i -> "" + i), list(20, i -> "{b: " + i + "}")));
-    assertThat(engine.explain(request).toString()).doesNotContain("SORT_MERGE");
+    assertThat(Json.write(engine.explain(request))).doesNotContain("SORT_MERGE");
     assertThat(engine.find(request)).isEqualTo(engine.find("{}"));
   }
 
