@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -58,9 +59,16 @@ public final class Arguments {
   private final String name;
   private final Doc command;
 
-  private Arguments(String name, Doc command) {
+  /**
+   * Has the {@link #bit} of every name in the command, or all bits. Most options are missing, and
+   * this spares a search for each.
+   */
+  private long names;
+
+  private Arguments(String name, Doc command, long names) {
     this.name = name;
     this.command = command;
+    this.names = names;
   }
 
   /**
@@ -69,7 +77,8 @@ public final class Arguments {
    * @throws TapdbException for an unknown or repeated field
    */
   public static Arguments strict(Doc command, Set<String> allowed) {
-    Arguments arguments = lenient(command);
+    String name = command.firstName();
+    Arguments arguments = new Arguments(name, command, bit(name));
     FieldCursor field = command.fields();
     field.next();
     List<String> seen = new ArrayList<>();
@@ -90,18 +99,23 @@ public final class Arguments {
           "BSON field '" + name + "." + field + "' is a duplicate field");
     }
     seen.add(field);
+    names |= bit(field);
+  }
+
+  private static long bit(String field) {
+    return 1L << Objects.hashCode(field);
   }
 
   /** Reads a command that may have any fields. */
   public static Arguments lenient(Doc command) {
-    return new Arguments(command.firstName(), command);
+    return new Arguments(command.firstName(), command, -1L);
   }
 
   /**
    * Reads a nested document; error messages call it by that name, such as {@code update.updates}.
    */
   public static Arguments part(String name, Doc document, Set<String> allowed) {
-    Arguments arguments = new Arguments(name, document);
+    Arguments arguments = new Arguments(name, document, 0);
     FieldCursor field = document.fields();
     List<String> seen = new ArrayList<>();
     while (field.next()) {
@@ -129,17 +143,17 @@ public final class Arguments {
   }
 
   public boolean has(String field) {
-    return command.has(field);
+    return !value(field).isMissing();
   }
 
   /** Whether an option is there, and neither null nor undefined. */
   public boolean isGiven(String field) {
-    return !command.get(field).isNullish();
+    return !value(field).isNullish();
   }
 
   /** The value as it is, or a missing one. */
   public Value value(String field) {
-    return command.get(field);
+    return (names & bit(field)) == 0 ? Value.MISSING : command.get(field);
   }
 
   /** The value of the command's first field. */
@@ -150,7 +164,7 @@ public final class Arguments {
   }
 
   public Doc document(String field, Doc otherwise) {
-    Value value = command.get(field);
+    Value value = value(field);
     if (value.isNullish()) {
       return otherwise;
     }
@@ -188,7 +202,7 @@ public final class Arguments {
 
   /** A required array. */
   public Doc array(String field) {
-    Value value = command.get(field);
+    Value value = value(field);
     if (value.isMissing() || (value.isNullish() && !NEVER_NULL.contains(field))) {
       throw missing(field);
     }
@@ -200,7 +214,7 @@ public final class Arguments {
 
   /** The number of elements of an array, at least 1; also 1 for any other value. */
   public long size(String field) {
-    Value value = command.get(field);
+    Value value = value(field);
     if (!value.isArray()) {
       return 1;
     }
@@ -213,7 +227,7 @@ public final class Arguments {
   }
 
   public String string(String field, String otherwise) {
-    Value value = command.get(field);
+    Value value = value(field);
     if (value.isNullish()) {
       return otherwise;
     }
@@ -232,7 +246,7 @@ public final class Arguments {
   }
 
   public boolean flag(String field, boolean otherwise) {
-    Value value = command.get(field);
+    Value value = value(field);
     return switch (value.type()) {
       case BsonTypes.MISSING, BsonTypes.NULL, BsonTypes.UNDEFINED -> otherwise;
       case BsonTypes.BOOLEAN -> value.bool();
@@ -244,7 +258,7 @@ public final class Arguments {
 
   /** A whole number; a double is truncated, a decimal rounded. */
   public long number(String field, long otherwise) {
-    Value value = command.get(field);
+    Value value = value(field);
     if (value.isNullish()) {
       return otherwise;
     }
@@ -289,7 +303,7 @@ public final class Arguments {
 
   /** A value of any type that is {@linkplain #isGiven given}. */
   public Value required(String field) {
-    Value value = command.get(field);
+    Value value = value(field);
     if (value.isNullish()) {
       throw missing(field);
     }
@@ -311,7 +325,7 @@ public final class Arguments {
 
   /** A flag for which neither a number nor null will do. */
   public boolean bool(String field, boolean otherwise) {
-    Value value = command.get(field);
+    Value value = value(field);
     if (!value.isMissing() && value.type() != BsonTypes.BOOLEAN) {
       throw wrongType(field, value, "bool");
     }
