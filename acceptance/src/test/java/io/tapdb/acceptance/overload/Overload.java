@@ -53,6 +53,13 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
                   new Manner(Protocol.WIRE, Reading.AT_ONCE, 8, 1),
                   new Recipe(counted("c", "{$match: {$or: [<list 100000|{a: #}>]}}")))),
           of(
+              "8 large $or at once that are no $in",
+              THOUSAND,
+              new Client(
+                  new Manner(Protocol.WIRE, Reading.AT_ONCE, 8, 1),
+                  new Recipe(
+                      counted("c", "{$match: {$or: [{a: {$lt: 0}}, <list 100000|{a: #}>]}}")))),
+          of(
               "views that branch",
               """
               {insert: 'v0', documents: [{}]},

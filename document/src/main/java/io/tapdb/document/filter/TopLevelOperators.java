@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Numbers;
@@ -32,9 +33,7 @@ final class TopLevelOperators {
     operators.put(
         "$and",
         (argument, parser) -> LogicalFilter.and(filters("$and", argument, parser), parser.meter()));
-    operators.put(
-        "$or",
-        (argument, parser) -> LogicalFilter.or(filters("$or", argument, parser), parser.meter()));
+    operators.put("$or", TopLevelOperators::or);
     operators.put(
         "$nor", (argument, parser) -> new Nor(filters("$nor", argument, parser), parser.meter()));
     operators.put("$expr", TopLevelOperators::expression);
@@ -56,6 +55,13 @@ final class TopLevelOperators {
   private static Filter refuse(String name) {
     throw new TapdbException(
         ErrorCode.BAD_VALUE, name + " is not supported" + LeftOut.because(name));
+  }
+
+  private static Filter or(Value argument, FilterParser parser) {
+    Doc in = LongOr.asIn(argument);
+    return in == null
+        ? LogicalFilter.or(filters("$or", argument, parser), parser.meter())
+        : parser.document(in);
   }
 
   private static List<Filter> filters(String name, Value argument, FilterParser parser) {

@@ -97,7 +97,7 @@ class BoundedWorkTest {
         List.of(
             "{$match: {a: {$all: [" + NUMBERS + "]}}}",
             "{$match: {" + FIELDS + "}}",
-            "{$match: {$or: [" + each(N, i -> "{'d.k': -1}") + "]}}",
+            "{$match: {$or: [" + each(N, i -> "{'d.k': {$lt: -1}}") + "]}}",
             "{$match: {a: {$bitsAnySet: [" + each(N, i -> "40") + "]}}}",
             "{$match: {d: {$elemMatch: {$or: [" + each(N, i -> "{$alwaysFalse: 1}") + "]}}}}",
             "{$match: {$or: [" + each(N, i -> "{$expr: '$none'}") + "]}}",
@@ -128,7 +128,7 @@ class BoundedWorkTest {
         List.of(
             "{$set: {" + each(N, i -> "'a.$[].f" + i + "': 1") + "}}",
             "{$rename: {" + each(N, i -> "'w.f" + i + "': 'g" + i + "'") + "}}",
-            "{$pull: {a: {$or: [" + each(N, i -> "{k: -1}") + "]}}}",
+            "{$pull: {a: {$or: [" + each(N, i -> "{k: {$lt: -1}}") + "]}}}",
             "{$push: {a: {$each: [], $sort: {" + each(N, i -> "f" + i + ": 1") + "}}}}",
             "{$set: {'a.100000': 1}}")) {
       CountingOperation operation = new CountingOperation();
@@ -142,7 +142,7 @@ class BoundedWorkTest {
   void parsingStops() {
     for (String stage :
         List.of(
-            "{$match: {$or: [" + each(5 * N, i -> "{a: 1}") + "]}}",
+            "{$match: {$or: [" + each(5 * N, i -> "{a: {$eq: 1}}") + "]}}",
             "{$match: {a: {$in: [" + each(5 * N, Integer::toString) + "]}}}",
             "{$project: {v: [" + each(5 * N, i -> "'$a'") + "]}}",
             "{$project: {v: {$size: {$range: [0, 100000]}}}}",

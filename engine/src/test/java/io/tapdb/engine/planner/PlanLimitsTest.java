@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -53,6 +54,25 @@ class PlanLimitsTest {
         .first()
         .asString()
         .contains("8");
+  }
+
+  @Test
+  void aLongOrOfValuesForOnePathIsOneScan() {
+    fill(10, "");
+    engine.insert("{_id: 10}", "{_id: 11, b: 'xy'}", "{_id: 12, b: [1, 3]}");
+    engine.createIndex("{key: {b: 1}}");
+    for (String odd : List.of("{b: null}", "{b: /y/}", "{b: [1, 3]}")) {
+      String filter = evenOr(odd);
+      assertThat(engine.plan(TestEngine.query(filter))).isEqualTo("FETCH < IXSCAN b_1");
+      assertThat(engine.find(filter)).as(odd).hasSize(6);
+    }
+    for (String odd : List.of("{b: {$gt: 8}}", "{t: 1}", "{b: 1, t: 1}")) {
+      assertThat(engine.find(evenOr(odd))).as(odd).hasSize(6);
+    }
+  }
+
+  private static String evenOr(String last) {
+    return "{$or: " + list(2001, i -> i < 2000 ? "{b: " + 2 * i + "}" : last) + "}";
   }
 
   @Test

@@ -61,7 +61,7 @@ class QueryChargesTest {
           {$match: {a: {$in: [1, 2, @]}}} | {x: #, y: 1, z: 2} | 20000
           {$match: {a: {$nin: [@]}}} | 1# | 40000
           {$match: {b: {$all: [@]}}} | # | 20000
-          {$match: {$or: [@]}} | {a: #} | 10000
+          {$match: {$or: [{a: {$lt: 0}}, @]}} | {a: #} | 10000
           {$match: {$or: [@]}} | {a: {$gt: #}, b: 1} | 5000
           {$match: {@}} | 'f#.b.c.d.e': null | 5000
           {$match: {$or: [@]}} | {s: {$regex: 'w[0-9a-f]+(x.y)?\\\\d#'}} | 2000
