@@ -4,6 +4,7 @@ package io.tapdb.engine;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.ObjectIds;
 import io.tapdb.document.Operation;
+import io.tapdb.document.Timestamps;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
@@ -43,6 +44,7 @@ public final class Writes {
   private final Aggregations aggregations;
   private final EnginePorts ports;
   private final ObjectIds ids;
+  private final Timestamps timestamps;
   private final Validators validators;
 
   Writes(
@@ -55,6 +57,7 @@ public final class Writes {
     this.aggregations = aggregations;
     this.ports = ports;
     this.validators = new Validators(queries);
+    this.timestamps = new Timestamps(ports.clock());
     this.ids = new ObjectIds(ports.clock(), ports.random());
   }
 
@@ -103,6 +106,7 @@ public final class Writes {
         queries,
         call.operation(),
         ids,
+        timestamps,
         () -> Uuids.random(ports.random()),
         ports.clock(),
         aggregations::transformation,

@@ -43,7 +43,7 @@ final class CurrentDate extends Modifier {
   @Override
   Value apply(Value old, UpdateRun run) {
     return timestamp
-        ? Value.timestamp(run.context().timestamp())
+        ? Value.timestamp(run.context().timestamps().getAsLong())
         : Value.date(run.context().nowMillis());
   }
 }

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.bson.types.ObjectId;
 
@@ -27,10 +28,10 @@ public final class DocumentRules {
    * returned as it is.
    *
    * @param freshId called only if the document has no {@code _id}
-   * @param timestamp the cluster time that replaces {@code Timestamp(0, 0)}
+   * @param timestamps called for each {@code Timestamp(0, 0)}
    */
   public static Doc forInsert(
-      Doc document, Supplier<ObjectId> freshId, long timestamp, DocumentLimits limits) {
+      Doc document, Supplier<ObjectId> freshId, LongSupplier timestamps, DocumentLimits limits) {
     checkSize(document, limits);
     DocumentShape shape = DocumentShape.of(document);
     if (shape.depth() > limits.maxDepth()) {
@@ -47,7 +48,7 @@ public final class DocumentRules {
       return document;
     }
     Value id = shape.ids() == 0 ? Value.of(freshId.get()) : shape.id();
-    Doc ready = DocumentShape.withIdFirst(document, id, timestamp);
+    Doc ready = DocumentShape.withIdFirst(document, id, timestamps);
     // a generated _id makes the document larger
     checkSize(ready, limits);
     return ready;

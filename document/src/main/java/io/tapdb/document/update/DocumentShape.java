@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Nesting;
 import io.tapdb.document.bson.Value;
+import java.util.function.LongSupplier;
 
 /**
  * Facts about a document, collected in one pass over its top level.
@@ -51,7 +52,7 @@ record DocumentShape(Value id, int ids, boolean hasIdFirst, boolean hasEmptyTime
    * A copy of the document that begins with this {@code _id} instead of its own, and has its empty
    * timestamps replaced. If the {@code _id} is missing, the copy has none.
    */
-  static Doc withIdFirst(Doc document, Value id, long timestamp) {
+  static Doc withIdFirst(Doc document, Value id, LongSupplier timestamps) {
     DocWriter writer = new DocWriter(document.length() + id.length() + 6);
     writer.put(DocumentRules.ID, id);
     FieldCursor field = document.fields();
@@ -60,7 +61,7 @@ record DocumentShape(Value id, int ids, boolean hasIdFirst, boolean hasEmptyTime
         continue;
       }
       if (isEmptyTimestamp(field)) {
-        writer.putTimestamp(field.name(), timestamp);
+        writer.putTimestamp(field.name(), timestamps.getAsLong());
       } else {
         writer.copy(field);
       }

@@ -45,7 +45,7 @@ record Replacement(Doc document) implements Update {
         !shape.hasEmptyTimestamp()
             && (id.isMissing() || (shape.hasIdFirst() && id.sameBytes(shape.id())));
     Doc result =
-        ready ? replacement : DocumentShape.withIdFirst(replacement, id, context.timestamp());
+        ready ? replacement : DocumentShape.withIdFirst(replacement, id, context.timestamps());
     if (result.sameBytes(old)) {
       return old;
     }

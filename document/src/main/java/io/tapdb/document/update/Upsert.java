@@ -48,7 +48,7 @@ public final class Upsert {
     Doc ready = changed;
     if (!shape.hasIdFirst()) {
       Value id = shape.id().isMissing() ? Value.of(freshId.get()) : shape.id();
-      ready = DocumentShape.withIdFirst(changed, id, 0);
+      ready = DocumentShape.withIdFirst(changed, id, () -> 0);
     }
     if (ready.length() > inserting.limits().maxBytes()) {
       throw UpdateRun.tooLarge(inserting);

@@ -134,7 +134,8 @@ class BoundedWorkTest {
       CountingOperation operation = new CountingOperation();
       Update update = update(text, operation);
       operation.stop();
-      failsWith(11601, text.substring(0, 20), () -> update.apply(old, UpdateContext.at(0, 0)));
+      failsWith(
+          11601, text.substring(0, 20), () -> update.apply(old, UpdateContext.at(0, () -> 0)));
     }
   }
 
@@ -170,7 +171,7 @@ class BoundedWorkTest {
     CountingOperation operation = new CountingOperation();
     Doc row = doc("a: [1, 2, 3], s: '" + "x".repeat(10_000) + "'");
     run("{$match: {a: 2, s: {$gt: ''}}}, {$project: {n: {$size: '$a'}}}", List.of(row), operation);
-    update("{$inc: {n: 1}, $push: {a: 4}}", operation).apply(row, UpdateContext.at(0, 0));
+    update("{$inc: {n: 1}, $push: {a: 4}}", operation).apply(row, UpdateContext.at(0, () -> 0));
     assertThat(operation.checks()).isZero();
   }
 
@@ -327,7 +328,7 @@ class BoundedWorkTest {
     failsWith(
         146,
         "padding",
-        () -> update.apply(doc(each(20, i -> "f" + i + ": []")), UpdateContext.at(0, 0)));
+        () -> update.apply(doc(each(20, i -> "f" + i + ": []")), UpdateContext.at(0, () -> 0)));
     assertThat(operation.memory().bytes()).isZero();
   }
 
@@ -353,6 +354,7 @@ class BoundedWorkTest {
     Update sort =
         update(
             "{$push: {a: {$each: [1, 2], $sort: {" + each(20_000, i -> "f: 1") + "}}}}", operation);
-    assertThat(sort.apply(Doc.EMPTY, UpdateContext.at(0, 0)).get("a").doc().size()).isEqualTo(2);
+    assertThat(sort.apply(Doc.EMPTY, UpdateContext.at(0, () -> 0)).get("a").doc().size())
+        .isEqualTo(2);
   }
 }

@@ -19,7 +19,7 @@ class DocumentRulesTest {
   private static final long TIME = Updates.CLUSTER_TIME;
 
   private static Doc ready(Doc document) {
-    return DocumentRules.forInsert(document, () -> FRESH, TIME, DocumentLimits.DEFAULT);
+    return DocumentRules.forInsert(document, () -> FRESH, () -> TIME, DocumentLimits.DEFAULT);
   }
 
   private static void fails(String document, int code, String text) {
@@ -96,14 +96,14 @@ class DocumentRulesTest {
     DocumentLimits limits = new DocumentLimits(40, 100);
     Doc fits = doc("{_id: 1, a: '" + "x".repeat(18) + "'}");
     assertThat(fits.length()).isEqualTo(40);
-    assertThat(DocumentRules.forInsert(fits, () -> FRESH, TIME, limits)).isSameAs(fits);
+    assertThat(DocumentRules.forInsert(fits, () -> FRESH, () -> TIME, limits)).isSameAs(fits);
     Doc larger = doc("{_id: 1, a: '" + "x".repeat(19) + "'}");
     TapdbException failure =
-        failure(() -> DocumentRules.forInsert(larger, () -> FRESH, TIME, limits));
+        failure(() -> DocumentRules.forInsert(larger, () -> FRESH, () -> TIME, limits));
     assertThat(failure).hasMessage("object to insert too large. size in bytes: 41, max size: 40");
     assertThat(failure.code().code()).isEqualTo(10334);
     Doc withoutId = doc("{a: '" + "x".repeat(18) + "'}");
-    assertThat(failure(() -> DocumentRules.forInsert(withoutId, () -> FRESH, TIME, limits)))
+    assertThat(failure(() -> DocumentRules.forInsert(withoutId, () -> FRESH, () -> TIME, limits)))
         .hasMessageContaining("too large");
   }
 

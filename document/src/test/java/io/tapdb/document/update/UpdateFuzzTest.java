@@ -161,9 +161,9 @@ class UpdateFuzzTest {
           try {
             Doc ready =
                 DocumentRules.forInsert(
-                    writer.build(), () -> new ObjectId(1, 2), 5, DocumentLimits.DEFAULT);
+                    writer.build(), () -> new ObjectId(1, 2), () -> 5, DocumentLimits.DEFAULT);
             assertThat(ready.firstName()).isEqualTo("_id");
-            assertThat(DocumentRules.forInsert(ready, () -> null, 6, DocumentLimits.DEFAULT))
+            assertThat(DocumentRules.forInsert(ready, () -> null, () -> 6, DocumentLimits.DEFAULT))
                 .isSameAs(ready);
           } catch (TapdbException refused) {
             assertThat(refused.getMessage()).isNotEmpty();

@@ -17,7 +17,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 final class Updates {
   static final long NOW = 1_700_000_000_000L;
   static final long CLUSTER_TIME = 1_700_000_000L << 32 | 3;
-  static final UpdateContext CONTEXT = UpdateContext.at(NOW, CLUSTER_TIME);
+  static final UpdateContext CONTEXT = UpdateContext.at(NOW, () -> CLUSTER_TIME);
 
   private Updates() {}
 

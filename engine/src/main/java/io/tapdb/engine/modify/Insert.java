@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * Inserts documents, creating the collection if necessary. They are committed in parts, so that no
@@ -50,7 +51,7 @@ public final class Insert {
   private final List<Doc> given;
   private final boolean ordered;
   private final WriteContext context;
-  private final long timestamp;
+  private final LongSupplier timestamps;
   private final WriteListener<InsertResult> listener;
   private final List<WriteError> errors = new ArrayList<>();
   private final List<Integer> repeated = new ArrayList<>();
@@ -81,8 +82,7 @@ public final class Insert {
     this.context = context;
     this.environment = environment;
     this.listener = listener;
-    this.timestamp =
-        context.validation().keepsEmptyTimestamps() ? 0 : context.updating().timestamp();
+    this.timestamps = context.validation().keepsEmptyTimestamps() ? () -> 0 : context.timestamps();
   }
 
   /** Plans the first part on this thread; see {@link Writer#submit}. */
@@ -240,7 +240,7 @@ public final class Insert {
         prepared.set(
             index - first,
             DocumentRules.forInsert(
-                given.get(index), context.ids(), timestamp, WriteContext.LIMITS));
+                given.get(index), context.ids(), timestamps, WriteContext.LIMITS));
       }
       return prepared.get(index - first);
     }

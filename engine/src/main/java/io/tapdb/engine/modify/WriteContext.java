@@ -26,6 +26,7 @@ import io.tapdb.engine.write.PlanBuilder;
 import java.time.InstantSource;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -37,6 +38,7 @@ import org.bson.types.ObjectId;
  * @param queries finds the documents
  * @param operation checked for having been killed
  * @param ids creates {@code _id} values
+ * @param timestamps creates the timestamps in documents
  * @param uuids creates UUIDs of collections
  * @param clock time for {@code $currentDate}
  * @param pipelines compiles the stages of a pipeline into a function
@@ -48,6 +50,7 @@ public record WriteContext(
     Queries queries,
     Operation operation,
     Supplier<ObjectId> ids,
+    LongSupplier timestamps,
     Supplier<UUID> uuids,
     InstantSource clock,
     BiFunction<Value, ParseContext, UnaryOperator<Doc>> pipelines,
@@ -128,8 +131,7 @@ public record WriteContext(
 
   /** What the result of an update depends on besides the document. */
   public UpdateContext updating() {
-    long millis = clock.millis();
-    return UpdateContext.at(millis, ((millis / 1000) << 32) | 1);
+    return UpdateContext.at(clock.millis(), timestamps);
   }
 
   /** Refuses {@code $expr} at any depth of a filter that has been parsed. */

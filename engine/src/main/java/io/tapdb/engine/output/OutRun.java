@@ -30,7 +30,6 @@ public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
   private final UUID uuid;
   private final WriteContext context;
   private final UnfinishedOutputs unfinished;
-  private final long timestamp;
   private TargetDefinition definition;
 
   /**
@@ -51,7 +50,6 @@ public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
     this.collected = Namespace.unfinishedOutput(target.database(), uuid);
     this.context = context;
     this.unfinished = unfinished;
-    this.timestamp = context.updating().timestamp();
   }
 
   @Override
@@ -86,7 +84,7 @@ public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
 
   @Override
   Doc prepare(Doc row) {
-    return DocumentRules.forInsert(row, context.ids(), timestamp, WriteContext.LIMITS);
+    return DocumentRules.forInsert(row, context.ids(), context.timestamps(), WriteContext.LIMITS);
   }
 
   @Override

@@ -187,7 +187,7 @@ final class RowMerger {
           Upsert.document(row.on(), row.update(), row::freshId, context.updating());
       case REPLACE, PIPELINE, FAIL ->
           DocumentRules.forInsert(
-              row.document(), row::freshId, context.updating().timestamp(), WriteContext.LIMITS);
+              row.document(), row::freshId, context.timestamps(), WriteContext.LIMITS);
     };
   }
 

@@ -3,6 +3,7 @@ package io.tapdb.perf.jmh;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
+import io.tapdb.document.Timestamps;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -110,6 +111,7 @@ public class PointUpdatePlan {
         new Queries(clock, random, () -> null),
         Operation.UNSTOPPABLE,
         ObjectId::new,
+        new Timestamps(clock),
         UUID::randomUUID,
         clock,
         (stages, parsing) -> {
