@@ -76,10 +76,14 @@ public abstract sealed class GeoRegion permits PlaneRegion, SphereCircle, Sphere
 
   abstract boolean matches(Geometry shape, WorkMeter meter);
 
-  /** Whether the value meets the condition, and is a valid shape also before 0.7.0. */
+  /** Whether the value is a valid shape that meets the condition by the rules before 0.7.0. */
   public final boolean matchesInAllReleases(Value value, WorkMeter meter) {
     Geometry shape = Geometry.storedOrNull(value, meter);
-    return shape != null && !shape.needsNewFormat() && matches(shape, meter);
+    return shape != null && matchesInAllReleases(shape, meter);
+  }
+
+  boolean matchesInAllReleases(Geometry shape, WorkMeter meter) {
+    return !shape.needsNewFormat() && matches(shape, meter);
   }
 
   /** Whether releases before 0.7.0 cannot parse it. */

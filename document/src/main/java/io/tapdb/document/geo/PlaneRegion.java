@@ -6,13 +6,16 @@ import io.tapdb.document.bson.Value;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** {@code $box}, {@code $center} and {@code $polygon}: the points in an area or on its edge. */
+/** {@code $box}, {@code $center} and {@code $polygon}: the points in an area. */
 final class PlaneRegion extends GeoRegion {
   private final Predicate<Position> contains;
+  private final Predicate<Position> containsForIndex;
   private final Predicate<Box> mayTouch;
 
-  private PlaneRegion(Predicate<Position> contains, Predicate<Box> mayTouch) {
+  private PlaneRegion(
+      Predicate<Position> contains, Predicate<Position> containsForIndex, Predicate<Box> mayTouch) {
     this.contains = contains;
+    this.containsForIndex = containsForIndex;
     this.mayTouch = mayTouch;
   }
 
@@ -21,12 +24,14 @@ final class PlaneRegion extends GeoRegion {
       throw GeoJson.invalid("a $box is an array of two opposite corners");
     }
     Box box = Box.around(positions(corners));
-    return new PlaneRegion(box::contains, box::intersects);
+    return new PlaneRegion(box::contains, box::contains, box::intersects);
   }
 
   static PlaneRegion circle(Position centre, double radius) {
     return new PlaneRegion(
-        point -> isWithin(centre, point, radius), box -> box.nearest(centre) <= radius);
+        point -> isWithin(centre, point, radius),
+        point -> centre.distanceInPlane(point) <= radius,
+        box -> box.nearest(centre) <= radius);
   }
 
   /** Along an axis the radius is added, so that 20.3 lies within 0.3 of 20 despite rounding. */
@@ -45,39 +50,26 @@ final class PlaneRegion extends GeoRegion {
       throw GeoJson.invalid("Polygon must have at least 3 points, instead got " + corners.size());
     }
     List<Position> ring = positions(corners);
+    PlanePolygon polygon = new PlanePolygon(ring);
     Box bounds = Box.around(ring);
     return new PlaneRegion(
-        point -> bounds.contains(point) && encloses(ring, point), bounds::intersects);
+        point -> bounds.contains(point) && polygon.contains(point),
+        point -> bounds.contains(point) && polygon.containsOrTouches(point),
+        bounds::intersects);
   }
 
   private static List<Position> positions(List<Value> pairs) {
     return pairs.stream().map(pair -> Position.parse(pair, false)).toList();
   }
 
-  /** Whether the point is on an edge, or a ray from it to the right crosses an odd number. */
-  private static boolean encloses(List<Position> ring, Position point) {
-    boolean inside = false;
-    Position from = ring.getLast();
-    for (Position to : ring) {
-      double fromX = from.x() - point.x();
-      double fromY = from.y() - point.y();
-      double toX = to.x() - point.x();
-      double toY = to.y() - point.y();
-      double turn = fromX * toY - fromY * toX;
-      if (turn == 0 && fromX * toX + fromY * toY <= 0) {
-        return true;
-      }
-      if ((fromY > 0) != (toY > 0) && (turn > 0) == (toY > fromY)) {
-        inside = !inside;
-      }
-      from = to;
-    }
-    return inside;
-  }
-
   @Override
   boolean matches(Geometry shape, WorkMeter meter) {
     return shape.position() != null && contains.test(shape.position());
+  }
+
+  @Override
+  boolean matchesInAllReleases(Geometry shape, WorkMeter meter) {
+    return shape.position() != null && containsForIndex.test(shape.position());
   }
 
   @Override

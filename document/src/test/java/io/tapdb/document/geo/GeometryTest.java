@@ -172,6 +172,22 @@ class GeometryTest {
   }
 
   @Test
+  void aSlantedEdgeBelongsToTheAreaOnItsLeftExceptInAPartialIndex() {
+    GeoRegion roof = region("$polygon", "[[0, 0], [3, 3], [6, 0]]", true);
+    for (String inside : new String[] {"[5, 1]", "[3, 3]", "[0, 0]", "[2, 0]"}) {
+      assertThat(roof.matches(value(inside), WorkMeter.NONE)).as(inside).isTrue();
+    }
+    assertThat(roof.matches(value("[1, 1]"), WorkMeter.NONE)).isFalse();
+    assertThat(roof.matchesInAllReleases(value("[1, 1]"), WorkMeter.NONE)).isTrue();
+  }
+
+  @Test
+  void aPartialIndexKeepsItsRoundingAtTheEdgeOfACircle() {
+    GeoRegion circle = region("$center", "[[5, 30], 0.1]", true);
+    assertThat(circle.matchesInAllReleases(value("[5, 30.1]"), WorkMeter.NONE)).isFalse();
+  }
+
+  @Test
   void invalidRegionsAreRefusedWithTheReason() {
     for (String[] row :
         table(
