@@ -9,9 +9,8 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.regex.Matches;
 import io.tapdb.document.regex.RegexProgram;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 
 /** {@code $regexMatch}, {@code $regexFind} and {@code $regexFindAll}. */
 final class RegexOperators extends ScopedExpression {
@@ -147,26 +146,26 @@ final class RegexOperators extends ScopedExpression {
     };
   }
 
-  private static int characters(String text, MatchResult match) {
-    return text.codePointCount(0, match.start());
+  private static int characters(String text, Matches match) {
+    return text.codePointCount(0, match.start(0));
   }
 
-  private static Value all(Matcher matcher, String text, Variables variables) {
+  private static Value all(Matches found, String text, Variables variables) {
     ArrayWriter matches = new ArrayWriter(variables);
     int counted = 0;
     int index = 0;
     boolean more = true;
-    while (more && matcher.find()) {
+    while (more && found.find()) {
       variables.countStep();
-      index += text.codePointCount(counted, matcher.start());
-      counted = matcher.start();
+      index += text.codePointCount(counted, found.start(0));
+      counted = found.start(0);
       long before = variables.held();
-      Value match = match(matcher, text, index, variables);
+      Value match = match(found, text, index, variables);
       variables.holdOnly(before);
       matches.add(match);
       // no search begins at the end of the text, where it could find an empty match
-      int next = matcher.end();
-      if (next == matcher.start() && next < text.length()) {
+      int next = found.end(0);
+      if (next == found.start(0) && next < text.length()) {
         next = text.offsetByCodePoints(next, 1);
       }
       more = next < text.length();
@@ -174,7 +173,7 @@ final class RegexOperators extends ScopedExpression {
     return matches.build();
   }
 
-  private static Value match(MatchResult match, String text, int index, Variables variables) {
+  private static Value match(Matches match, String text, int index, Variables variables) {
     // groups may overlap, so each can be as long as the text
     long characters = 0;
     for (int i = 0; i <= match.groupCount(); i++) {
@@ -183,7 +182,7 @@ final class RegexOperators extends ScopedExpression {
     ValueLimits.checkBytes(characters);
     variables.holdInBuffer(characters + match.groupCount());
     DocWriter writer = new DocWriter(64);
-    writer.put("match", text.substring(match.start(), match.end()));
+    writer.put("match", text.substring(match.start(0), match.end(0)));
     writer.put("idx", index).openArray("captures");
     for (int i = 1; i <= match.groupCount(); i++) {
       if (match.start(i) < 0) {

@@ -18,7 +18,7 @@ final class RegexArguments {
     RegexProgram program =
         RegexProgram.of(regex.regexPattern(), regex.regexOptions(), parser.context().operation());
     return new RegexMatcher(
-        parser.context().ofIndex() ? program.foldingTurkish() : program, parser.collation());
+        parser.context().ofIndex() ? program.forIndex() : program, parser.collation());
   }
 
   static ValueMatcher regex(Value argument, Doc siblings, FilterParser parser) {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.regex;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Capturing groups of a pattern and references to them. */
@@ -11,8 +13,12 @@ final class PcreReferences {
 
   private static final String[][] GROUPS = {{"(?P<", ">"}, {"(?<", ">"}, {"(?'", "'"}};
 
+  /** Each match and each of its groups looks at all of them, without a meter. */
+  private static final int MAX_MARKS = 100;
+
   private final PatternReader text;
   private final Map<String, String> names = new HashMap<>();
+  private final List<Integer> marks = new ArrayList<>();
   private int groups;
   private int highest;
 
@@ -126,7 +132,33 @@ final class PcreReferences {
     }
     highest = Math.max(highest, number);
     // separated from digits that follow
-    java.append("(?:\\").append(number).append(')');
+    java.append("(?:\\").append(inJava(number, marks)).append(')');
+  }
+
+  /** Appends an empty group that the pattern does not count, to see whether a match came by. */
+  void mark(StringBuilder java) {
+    if (highest > groups) {
+      throw text.unsupported("a reference to a group after (*SKIP)");
+    }
+    if (marks.size() == MAX_MARKS) {
+      throw text.unsupported("(*SKIP) in more than " + MAX_MARKS + " alternatives");
+    }
+    marks.add(groups + marks.size() + 1);
+    java.append("()");
+  }
+
+  /** Java's numbers for the marks, ascending. */
+  List<Integer> marks() {
+    return List.copyOf(marks);
+  }
+
+  /** Java's number for a group of the pattern. */
+  static int inJava(int group, List<Integer> marks) {
+    int number = group;
+    for (int mark : marks) {
+      number += mark <= number ? 1 : 0;
+    }
+    return number;
   }
 
   /** Checks at the end of the pattern that all groups referred to exist. */

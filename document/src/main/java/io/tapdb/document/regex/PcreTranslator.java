@@ -3,6 +3,7 @@ package io.tapdb.document.regex;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -16,11 +17,16 @@ final class PcreTranslator {
    *
    * @param movesStart whether {@code \K} resets the start of matches, which Java does not support;
    *     without it the pattern matches the same strings
+   * @param skips the groups that stand for {@code (*SKIP)(*FAIL)}: a match with one is left out
    */
-  record Translated(String java, boolean movesStart) {}
+  record Translated(String java, boolean movesStart, List<Integer> skips) {}
 
   private static final Pattern COUNT = Pattern.compile("\\{[0-9]+(?:,[0-9]*)?\\}");
   private static final String SPACES = " \t\n\u000b\f\r\u0085\u200e\u200f\u2028\u2029";
+
+  /** At the end of an alternative. White space makes no difference next to a failure. */
+  private static final Pattern SKIP_AND_FAIL =
+      Pattern.compile("\\(\\*SKIP\\)\\s*\\((?:\\*F|\\*FAIL|\\?!)\\)\\s*(?=\\||\\z)");
 
   /** As in PCRE. */
   private static final int MAX_DEPTH = 250;
@@ -29,6 +35,7 @@ final class PcreTranslator {
 
   private final PatternReader text;
   private final boolean foldsTurkish;
+  private final boolean takesVerbs;
   private final PcreCharacterClasses sets;
   private final PcreReferences references;
   private final StringBuilder java = new StringBuilder();
@@ -41,6 +48,7 @@ final class PcreTranslator {
   private boolean hasLines;
   private boolean mayIgnoreCase;
   private boolean movesStart;
+  private boolean anchorsAtSearch;
 
   /** Java prepares the search for a literal that starts a pattern in up to quadratic time. */
   private boolean mayStartLongLiteral;
@@ -48,7 +56,7 @@ final class PcreTranslator {
   /** 0 after an item, 1 after its quantifier, 2 after the greediness modifier of the quantifier. */
   private int quantifiers;
 
-  private PcreTranslator(String pattern, String options, boolean foldsTurkish) {
+  private PcreTranslator(String pattern, String options, boolean ofIndex) {
     this.text = new PatternReader(pattern);
     this.sets = new PcreCharacterClasses(text);
     this.references = new PcreReferences(text);
@@ -57,7 +65,8 @@ final class PcreTranslator {
     this.mayIgnoreCase = options.indexOf('i') >= 0;
     boolean isLong = pattern.length() > LONG_PATTERN;
     // keeping those letters apart takes groups, each of which costs stack in a search
-    this.foldsTurkish = foldsTurkish || isLong;
+    this.foldsTurkish = ofIndex || isLong;
+    this.takesVerbs = !ofIndex;
     this.mayStartLongLiteral = isLong;
   }
 
@@ -65,20 +74,24 @@ final class PcreTranslator {
    * Translates a pattern.
    *
    * @param options the options given separately, of which only {@code x} is handled here
+   * @param ofIndex see {@link RegexProgram#forIndex}
    */
-  static Translated toJava(String pattern, String options, boolean foldsTurkish) {
-    return new PcreTranslator(pattern, options, foldsTurkish).rewritten();
+  static Translated toJava(String pattern, String options, boolean ofIndex) {
+    return new PcreTranslator(pattern, options, ofIndex).rewritten();
   }
 
   private Translated rewritten() {
-    while (text.take("(*")) {
+    while (!text.isAt("(*F") && text.take("(*")) {
       settings(text.upTo(')'));
     }
     while (text.hasMore()) {
       next();
     }
     references.check();
-    return new Translated(java.toString(), movesStart);
+    if (anchorsAtSearch && !references.marks().isEmpty()) {
+      throw text.unsupported("\\G with (*SKIP)");
+    }
+    return new Translated(java.toString(), movesStart, references.marks());
   }
 
   /** An option setting for the whole pattern, at its start. */
@@ -219,6 +232,7 @@ final class PcreTranslator {
     } else if (text.take("N")) {
       java.append("[^\\n]");
     } else if ("AZzbBGX".indexOf(c) >= 0) {
+      anchorsAtSearch |= c == 'G';
       text.skip(1);
       java.append('\\').append(c);
     } else {
@@ -227,9 +241,9 @@ final class PcreTranslator {
   }
 
   private void group() {
-    if (text.take("(*")) {
-      String verb = text.upTo(')');
-      throw text.unsupported(verb == null ? "(*" : "(*" + verb + ")");
+    if (text.isAt("(*")) {
+      verb();
+      return;
     }
     int start = java.length();
     int depth = open.size();
@@ -245,6 +259,23 @@ final class PcreTranslator {
     }
     if (open.size() > depth) {
       probes.opened(start);
+    }
+  }
+
+  private void verb() {
+    int start = java.length();
+    int skipping = takesVerbs && open.isEmpty() ? text.lengthOf(SKIP_AND_FAIL) : 0;
+    if (skipping > 0) {
+      text.skip(skipping);
+      references.mark(java);
+      probes.add();
+    } else if (takesVerbs && (text.take("(*F)") || text.take("(*FAIL)"))) {
+      java.append("(?!)");
+      probes.item(start);
+      quantifiers = 2;
+    } else {
+      String verb = text.upTo(')');
+      throw text.unsupported(verb == null ? "(*" : verb + ")");
     }
   }
 

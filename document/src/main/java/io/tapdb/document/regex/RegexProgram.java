@@ -9,8 +9,8 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -30,19 +30,21 @@ public final class RegexProgram {
   private final WorkMeter meter;
   private final Pattern compiled;
   private final boolean movesStart;
+  private final List<Integer> skips;
   private final LiteralPrefix prefix;
   private final byte[] prefixBytes;
 
-  private RegexProgram(String pattern, String options, boolean foldsTurkish, Operation operation) {
+  private RegexProgram(String pattern, String options, boolean ofIndex, Operation operation) {
     this.pattern = pattern;
     this.options = options;
     this.operation = operation;
     this.meter = operation.meter();
     meter.count((long) WORK_PER_COMPILED_CHARACTER * pattern.length());
     int flags = flags(options);
-    PcreTranslator.Translated translated = translate(pattern, options, foldsTurkish);
+    PcreTranslator.Translated translated = translate(pattern, options, ofIndex);
     this.compiled = compile(translated.java(), flags);
     this.movesStart = translated.movesStart();
+    this.skips = translated.skips();
     this.prefix = LiteralPrefix.of(pattern, options);
     this.prefixBytes = prefix.text().getBytes(StandardCharsets.UTF_8);
   }
@@ -56,8 +58,11 @@ public final class RegexProgram {
     return new RegexProgram(pattern, options, false, operation);
   }
 
-  /** The same pattern, for which the Turkish dotted and dotless i are cases of i. */
-  public RegexProgram foldingTurkish() {
+  /**
+   * The same pattern as all releases read it: the Turkish dotted and dotless i are cases of i, and
+   * verbs are refused.
+   */
+  public RegexProgram forIndex() {
     return new RegexProgram(pattern, options, true, operation);
   }
 
@@ -82,7 +87,7 @@ public final class RegexProgram {
   }
 
   private static PcreTranslator.Translated translate(
-      String pattern, String options, boolean foldsTurkish) {
+      String pattern, String options, boolean ofIndex) {
     if (pattern.indexOf('\0') >= 0) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "Regular expression cannot contain an embedded null byte");
@@ -92,7 +97,7 @@ public final class RegexProgram {
           QueryErrorCode.REGEX_INVALID,
           "Regular expression is invalid: it is too long, more than " + MAX_BYTES + " bytes");
     }
-    return PcreTranslator.toJava(pattern, options, foldsTurkish);
+    return PcreTranslator.toJava(pattern, options, ofIndex);
   }
 
   private static Pattern compile(String java, int flags) {
@@ -136,7 +141,7 @@ public final class RegexProgram {
         return true;
       }
     }
-    return run(InterruptibleText.of(text, operation), Matcher::find);
+    return run(InterruptibleText.of(text, operation), Matches::find);
   }
 
   private boolean startsWithPrefix(Value text) {
@@ -147,22 +152,20 @@ public final class RegexProgram {
   }
 
   /** Searches a text that is already decoded, for example to read its groups. */
-  public <T> T search(String text, Function<Matcher, T> search) {
+  public <T> T search(String text, Function<Matches, T> search) {
     if (movesStart) {
       throw new TapdbException(
           QueryErrorCode.REGEX_INVALID,
-          "Regular expression is invalid: \\K is not supported where the match position is needed"
-              + " for");
+          "Regular expression is invalid: \\K is not supported where the match position is needed");
     }
     return run(InterruptibleText.of(text, operation), search);
   }
 
-  private <T> T run(CharSequence text, Function<Matcher, T> search) {
+  private <T> T run(CharSequence text, Function<Matches, T> search) {
     // the text only counts the looks of one long search
     meter.step();
     try {
-      // with transparent bounds, each lookahead asks the text for its length
-      return search.apply(compiled.matcher(text).useTransparentBounds(true));
+      return search.apply(new Matches(compiled, text, skips));
     } catch (StackOverflowError tooDeep) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,

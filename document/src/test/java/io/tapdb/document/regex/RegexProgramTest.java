@@ -10,7 +10,6 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
 import io.tapdb.testkit.Seeds;
 import java.util.random.RandomGenerator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,7 +161,11 @@ class RegexProgramTest {
             (?<n>a)(?&n) | (?&n
             (?(1)a) | (?(1
             (?U)a | (?U)
-            a(*SKIP)b | (*SK
+            a(*SKIP)b | (*SKIP)
+            (a(*SKIP)(*F)|b)c | (*SKIP)
+            \\1(*SKIP)(*F)|(b) | a reference
+            a(*SKIP)(*F)|\\Gb | \\G with
+            a(*F)? | repeatable
             (*CRLF)a | (*CRLF)
             \\C | \\C
             (a)\\2 | non-existent
@@ -186,7 +189,7 @@ class RegexProgramTest {
       assertThat(failsWith(51091, row[0], () -> program(row[0], ""))).contains(row[1]);
     }
     RegexProgram moved = program("foo\\Kbar", "");
-    assertThat(failsWith(51091, "place", () -> moved.search("foobar", Matcher::find)))
+    assertThat(failsWith(51091, "place", () -> moved.search("foobar", Matches::find)))
         .contains("\\K is not supported");
   }
 
@@ -299,15 +302,16 @@ class RegexProgramTest {
   }
 
   @Test
-  void searchesGiveTheMatcher() {
-    assertThat(program("(\\d+)", "").<String>search("a12b", m -> m.find() ? m.group(1) : null))
-        .isEqualTo("12");
+  void searchesGiveTheMatches() {
+    assertThat(program("(\\d+)", "").<Integer>search("a12b", m -> m.find() ? m.end(1) : -1))
+        .isEqualTo(3);
     assertThat(program("é", "").search("éaé", RegexProgramTest::count)).isEqualTo(2);
+    assertThat(program("x*", "").search("😀", RegexProgramTest::count)).isEqualTo(2);
   }
 
-  private static int count(Matcher matcher) {
+  private static int count(Matches matches) {
     int count = 0;
-    while (matcher.find()) {
+    while (matches.find()) {
       count++;
     }
     return count;
@@ -368,5 +372,20 @@ class RegexProgramTest {
         ^izmir | IZMIR | İzmir
         ^ı+$ | ıı | ıI
         """);
+  }
+
+  @Test
+  void anAlternativeCanSkipWhatItHasMatched() {
+    finds(
+        "",
+        """
+        <[^>]*>(*SKIP)(*FAIL)|cat | <cat> cat | <a cat>
+        (x).(*SKIP)(*F)|(a)\\2 | xaaa | xaa
+        a(?:b(*F)|c) | ac | ab
+        """);
+    RegexProgram program = program("x.(*SKIP)(*F)|(a)b", "");
+    assertThat(program.search("xab ab", Matches::groupCount)).isEqualTo(1);
+    assertThat(program.<Integer>search("xab ab", m -> m.find() ? m.end(1) : -1)).isEqualTo(5);
+    failsWith(51091, "in a partial index", program::forIndex);
   }
 }
