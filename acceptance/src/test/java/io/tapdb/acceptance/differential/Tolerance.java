@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDateTime;
 import org.bson.BsonDocument;
-import org.bson.BsonDouble;
 import org.bson.BsonNumber;
 import org.bson.BsonString;
 import org.bson.BsonValue;
@@ -31,8 +30,6 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   static final String AFTER_NULL = "evaluate the operands after a null one";
 
   private static final int INTERNAL_ERROR = 1;
-  private static final String TWO_CONDITIONS =
-      "(filter|q): \\{[^{]*\\{(\\$all|\\$not: \\{\\$(n|exists)|[^{]*, \\$)";
 
   private static final List<Tolerance> OF_WRITES =
       List.of(
@@ -65,13 +62,6 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               replies ->
                   inScript(replies, "\\.(\\$\\[|1\")")
                       && replies.agreeWith(inField("updateDescription", Tolerance::changedFields))),
-          of(
-              "`errInfo` names the values",
-              "",
-              replies ->
-                  inScript(replies, "validator: .*\"[abc]\\.")
-                      && Values.text(replies.tapdb()).contains("consideredValue")
-                      && replies.agreeWith(without("details"))),
           of(
               "`limit` of a delete",
               "^\\{delete",
@@ -148,15 +138,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
 
   private static final List<Tolerance> OF_QUERIES =
       List.of(
-          of(
-              "A sort by an array position",
-              "sort: \\{[^}]*\\.[01]",
-              codes(2, 0)
-                  .or(codes(0, 2))
-                  .or(
-                      replies ->
-                          inScript(replies, "\\[\\[|, \\[")
-                              && replies.agreeWith(Values::withSortedElements))),
+          of("In a sort by several paths", "sort: \\{[^}]*\\.[01]", codes(2, 0).or(codes(0, 2))),
           of(
               "NaN is in no range",
               "_id: .*\\$[gl]t",
@@ -171,7 +153,10 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "Fields can be in another order",
               "\\$(set|addFields|unset|project|replaceWith|lookup|unwind)\\b.*\\$(set|addFields|project|lookup|unwind|fill)\\b",
               apartFrom(Values::withSortedFields)),
-          of("Several conditions on arrays", "(?=.*\\.\\$\")" + TWO_CONDITIONS, replies -> true),
+          of(
+              "repeats an operator or a value",
+              "(?=.*\\.\\$[\".])(filter|q): .*(\\$all|\\$not: \\{\\$(n|exists)|\\$in: \\[(.+), \\4])",
+              replies -> true),
           of(
               "a join with an invalid name",
               "\\$unionWith: \"\"",
@@ -190,10 +175,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               replies ->
                   inScript(replies, "^\\{createIndexes")
                       && replies.agreeWith(Values::withSortedFields)),
-          of(
-              "A few malformed paths, patterns and projections",
-              "projection.*\\$slice",
-              codes(31250, 31249)),
+          of("A `$slice` that collides", "projection.*\\$slice", codes(31250, 31249)),
           of(
               "`distinct` on a view is sorted",
               "^\\{distinct",
@@ -204,11 +186,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   private static final List<Tolerance> OF_EXPRESSIONS =
       List.of(
           of(
-              "the sign of a zero",
-              "\\$multiply",
-              apartFrom(value -> value.equals(new BsonDouble(-0.0)) ? new BsonDouble(0) : value)),
-          of(
-              "the decimal -0 is no negative exponent",
+              "zero to the power of the decimal -0",
               "\\$pow",
               codes(28764, 0).and(replies -> inScript(replies, "\"-0\""))),
           of(

@@ -47,10 +47,7 @@ final class SetWindowFields implements Stage {
         new DocWriter().put("partitionBy", key).put("sortBy", order).put("output", output).build();
     this.partitionBy = ExpressionParser.parse(key, context);
     this.collation = context.collation();
-    this.sortBy =
-        order.isMissing() || order.doc().isEmpty()
-            ? null
-            : SortPattern.parse(order.doc(), collation);
+    this.sortBy = order.isMissing() ? null : SortPattern.parseOrEmpty(order.doc(), collation);
     Dependencies written = new Dependencies();
     FieldCursor field = output.doc().fields();
     while (field.next()) {

@@ -66,7 +66,7 @@ record TopBottom(Kind kind, SortPattern pattern, Expression output, long count)
           AnyErrorCode.of(10065),
           "expected 'sortBy' of " + kind.operator + " to be an object, found: " + sortBy);
     }
-    SortPattern pattern = SortPattern.parse(sortBy.doc(), context.collation());
+    SortPattern pattern = SortPattern.parseOrEmpty(sortBy.doc(), context.collation());
     Expression output = ExpressionParser.parse(arguments[0], context);
     return SizedByKey.of(
         kind.operator,

@@ -12,6 +12,7 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.LongBinaryOperator;
 
@@ -25,7 +26,7 @@ final class ArithmeticOperators {
   static void register(OperatorRegistry registry) {
     registry.untilNull("$add", ArithmeticOperators::add);
     registry.binary("$subtract", ArithmeticOperators::subtract);
-    registry.untilNull("$multiply", ArithmeticOperators::multiply);
+    registry.special("$multiply", ArithmeticOperators::parseProduct);
     registry.binary("$divide", ArithmeticOperators::divide);
     registry.fixed(
         "$mod", 2, (operands, variables) -> remainder(operands[0], operands[1], variables));
@@ -137,8 +138,23 @@ final class ArithmeticOperators {
     return moved(from, by, Math::subtractExact, "$subtract");
   }
 
+  /** Leading constants are a product of their own, which shows in types and in the sign of 0. */
+  private static Expression parseProduct(Value argument, ExpressionParser parser) {
+    Expression[] operands = parser.operands(argument);
+    int constants =
+        (int) Arrays.stream(operands).takeWhile(each -> each.constant() != null).count();
+    if (constants > 1 && constants < operands.length) {
+      Expression[] leading = Arrays.copyOf(operands, constants);
+      operands = Arrays.copyOfRange(operands, constants - 1, operands.length);
+      operands[0] = Call.untilNull(ArithmeticOperators::multiply, leading, parser.context());
+    }
+    return Call.untilNull(ArithmeticOperators::multiply, operands, parser.context());
+  }
+
   private static Value multiply(Value[] operands, Variables variables) {
     Value product = Value.of(1);
+    // also while the product is an integer, whose zero has no sign
+    double binary = 1;
     boolean narrow = true;
     for (Value operand : operands) {
       if (operand.isNullish()) {
@@ -150,8 +166,8 @@ final class ArithmeticOperators {
       countIfDecimal(product, variables);
       narrow &= operand.type() == BsonTypes.INT32;
       Value exact = Arithmetic.multiply(product, operand);
-      product =
-          exact != null ? exact : Value.of(Numbers.toDouble(product) * Numbers.toDouble(operand));
+      binary *= operand.type() == BsonTypes.DECIMAL128 ? 1 : Numbers.toDouble(operand);
+      product = exact == null || exact.type() == BsonTypes.DOUBLE ? Value.of(binary) : exact;
     }
     return narrowed(product, narrow);
   }

@@ -31,9 +31,11 @@ final class DateStringParser {
   private int month = NONE;
   private int day = NONE;
   private boolean hasDate;
+  private boolean isRelative;
   private LocalTime time;
   private DayOfWeek weekday;
   private Zone zone;
+  private RelativeTime relative = RelativeTime.NONE;
 
   private DateStringParser(String text) {
     this.text = text;
@@ -66,10 +68,14 @@ final class DateStringParser {
       throw DateStrings.notADate(text);
     }
     LocalDate date = LocalDate.of(year, month, day);
+    if (weekday != null && isRelative) {
+      throw refused(text, "a day of the week cannot be combined with a relative date");
+    }
     if (weekday != null) {
       date = date.with(TemporalAdjusters.nextOrSame(weekday));
     }
-    return new Reading(date.atTime(time == null ? LocalTime.MIDNIGHT : time), zone);
+    LocalDateTime named = date.atTime(time == null ? LocalTime.MIDNIGHT : time);
+    return new Reading(relative.addTo(named), zone);
   }
 
   private void take(DateStringPattern.Found found) {
@@ -94,6 +100,8 @@ final class DateStringParser {
         weekday = DayOfWeek.of(first / 3 + 1);
         time = null;
       }
+      case WORD -> takeWord(lower(found.text("word")));
+      case AMOUNT -> takeAmount(found);
       case ZONE -> takeZone(found);
     }
   }
@@ -170,6 +178,33 @@ final class DateStringParser {
     time = inUtc.toLocalTime();
     hasDate = true;
     setZone(Zone.UTC);
+  }
+
+  private void takeWord(String word) {
+    isRelative |= word.equals("ago");
+    switch (word) {
+      case "noon" -> time = LocalTime.NOON;
+      case "midnight", "today" -> time = null;
+      case "tomorrow", "yesterday" -> {
+        time = null;
+        relative = relative.withDays(word.equals("tomorrow") ? 1 : -1);
+      }
+      case "ago" -> relative = RelativeTime.NONE.plus(-1, relative);
+      default -> {}
+    }
+  }
+
+  private void takeAmount(DateStringPattern.Found found) {
+    isRelative = true;
+    long count =
+        switch (lower(found.text("count"))) {
+          case "next" -> 1;
+          case "this" -> 0;
+          case "last", "previous" -> -1;
+          default -> Long.parseLong(found.text("count"));
+        };
+    RelativeTime unit = RelativeTime.UNITS.get(lower(found.text("unit")));
+    relative = relative.plus("-".equals(found.text("sign")) ? -count : count, unit);
   }
 
   private void takeZone(DateStringPattern.Found found) {

@@ -27,6 +27,9 @@ record DateStringPattern(Kind kind, Pattern pattern, Set<String> fields) {
     YEAR,
     MOMENT,
     WEEKDAY,
+    /** A word such as {@code noon} or {@code tomorrow}. */
+    WORD,
+    AMOUNT,
     ZONE
   }
 
@@ -60,6 +63,9 @@ record DateStringPattern(Kind kind, Pattern pattern, Set<String> fields) {
               "{name}", "(?<name>" + FULL_MONTHS + "|" + SHORT_MONTHS + "|" + ROMAN_MONTHS + ")"),
           Map.entry("{short}", "(?<name>" + SHORT_MONTHS + ")"),
           Map.entry("{dayOfYear}", "(?<dayOfYear>[0-2][0-9]{2}|3[0-5][0-9]|36[0-6])"),
+          Map.entry(
+              "{unit}",
+              "(?<unit>" + String.join("|", RelativeTime.UNITS.keySet()) + ")s?(?![a-z])"),
           Map.entry("{week}", "(?<week>0[1-9]|[1-4][0-9]|5[0-3])"),
           Map.entry("{dayOfWeek}", "(?<dayOfWeek>[0-7])"));
 
@@ -108,6 +114,11 @@ record DateStringPattern(Kind kind, Pattern pattern, Set<String> fields) {
               "{name}[ \\t.-]*{day}[,.stndrh\\t ]*t?{hour}[:.]{minute}"
                   + "(?:[:.]{second}(?:[.]{fraction})?)?"),
           form(Kind.MOMENT, "@(?<epoch>-?[0-9]{1,12})(?:[.]{fraction})?"),
+          form(Kind.WORD, "(?<word>now|noon|midnight|today|tomorrow|yesterday|ago)"),
+          form(
+              Kind.AMOUNT, "(?:(?<sign>[+-])[ \\t]*)?(?<![0-9])(?<count>[0-9]{1,10})[ \\t]*{unit}"),
+          // "next week" is no amount for MongoDB, but a Monday
+          form(Kind.AMOUNT, "(?<count>next|last|previous|this)[ \\t]+(?!week){unit}"),
           form(Kind.ZONE, "(?:GMT)?(?<offset>[+-](?:2[0-4]|[01]?[0-9]):?(?:[0-5]?[0-9])?)"),
           form(Kind.ZONE, "[(]?(?<zone>[a-z]+(?:[_/-][a-z]+)*)[)]?"));
 

@@ -16,7 +16,7 @@ final class DateStringZones {
       utc 0 gmt 0 ut 0 z 0 wet 0 west 1 bst 1 cet 1 cest 2 met 1 mest 2 eet 2 eest 3 msk 3
       nst -3.5 ndt -2.5 ast -4 adt -3 est -5 edt -4 cst -6 cdt -5 mst -7 mdt -6 pst -8 pdt -7
       akst -9 akdt -8 hst -10 sast 2 hkt 8 jst 9 awst 8 acst 9.5 acdt 10.5 aest 10 aedt 11
-      nzst 12 nzdt 13
+      nzst 12 nzdt 13 uct 0 wat 1 cat 2 eat 3 idt 3 msd 4 pkt 5 wib 7 wita 8 wit 9 awdt 9 chst 10
       """;
 
   private static final Map<String, Zone> ABBREVIATIONS = abbreviations();

@@ -83,7 +83,11 @@ final class DateStrings {
               + text
               + "') together with a timezone argument");
     }
-    return (named == null ? given : named).date(time);
+    try {
+      return (named == null ? given : named).date(time);
+    } catch (ArithmeticException outOfRange) {
+      throw notADate(text);
+    }
   }
 
   private static int number(Matcher matcher, int group) {

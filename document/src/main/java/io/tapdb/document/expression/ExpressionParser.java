@@ -119,9 +119,9 @@ public final class ExpressionParser {
     String name = dot < 0 ? text : text.substring(0, dot);
     VariableNames.checkRead(name);
     Expression variable = variableNamed(name);
-    return dot < 0
-        ? variable
-        : FieldReference.of(variable, QueryPaths.parse(text.substring(dot + 1)), context);
+    // a final dot is refused as such, not as an empty path
+    String path = text.endsWith(".") ? text : text.substring(dot + 1);
+    return dot < 0 ? variable : FieldReference.of(variable, QueryPaths.parse(path), context);
   }
 
   private Expression current() {

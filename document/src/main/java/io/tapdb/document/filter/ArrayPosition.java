@@ -3,8 +3,8 @@ package io.tapdb.document.filter;
 
 /**
  * The index of the array element that matched, for the positional operator {@code $}. In nested
- * arrays it is the index in the outermost one. If several conditions match elements, the last one
- * counts.
+ * arrays it is the index in the outermost one. If several conditions match elements, their {@link
+ * Precedence} decides.
  */
 public final class ArrayPosition {
   private int index = -1;

@@ -26,6 +26,10 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
     this.children = List.copyOf(children);
   }
 
+  final String operator() {
+    return "$" + name;
+  }
+
   @Override
   public final List<Filter> children() {
     return children;
@@ -38,7 +42,7 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
 
   @Override
   public final void describe(DocWriter into) {
-    describe("$" + name, children, into);
+    describe(operator(), children, into);
   }
 
   @Override

@@ -35,6 +35,10 @@ public final class PathFilter implements Filter {
     return path;
   }
 
+  ValueMatcher test() {
+    return test;
+  }
+
   PathFilter at(FieldPath other) {
     return new PathFilter(other, test, negated, meter);
   }

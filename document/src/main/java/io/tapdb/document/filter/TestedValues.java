@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the values that a walk along a path meets; it matches when it has enough.
+ * Collects the values that a walk along a path meets, up to the first that is missing; it matches
+ * when it is done.
  *
  * @param elements whether it collects the elements of arrays instead of the arrays
  */
@@ -22,7 +23,7 @@ record TestedValues(boolean elements, List<Value> values) implements ValueMatche
     if (!value.isMissing()) {
       values.add(value);
     }
-    return values.size() >= MAX;
+    return value.isMissing() || values.size() >= MAX;
   }
 
   @Override

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.schema;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -115,7 +118,8 @@ final class ObjectKeywords {
             parser,
             "patternProperties",
             (name, text) ->
-                new NamePattern(parser.regex(name), parser.schema("patternProperties", text)));
+                new NamePattern(
+                    namePattern(name, parser), parser.schema("patternProperties", text)));
     parser.add("patternProperties", argument -> new PatternProperties(patterns));
     parser.add(
         "additionalProperties",
@@ -130,6 +134,17 @@ final class ObjectKeywords {
             "dependencies",
             (name, text) -> new Dependency(FieldPath.of(name), consequence(text, parser)));
     parser.add("dependencies", argument -> new DependencyList(dependencies));
+  }
+
+  /** An invalid pattern has another code for names than for values. */
+  private static RegexProgram namePattern(String pattern, SchemaParser parser) {
+    try {
+      return parser.regex(pattern);
+    } catch (TapdbException failed) {
+      throw failed.code() == QueryErrorCode.REGEX_INVALID
+          ? new TapdbException(ErrorCode.BAD_VALUE, failed.getMessage())
+          : failed;
+    }
   }
 
   private static Keyword consequence(Value text, SchemaParser parser) {

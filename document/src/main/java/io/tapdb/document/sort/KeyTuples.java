@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.sort;
 
-import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -12,12 +11,13 @@ import io.tapdb.document.bson.Value;
 import java.util.List;
 
 /**
- * The tuples of values that a document has at several paths, for index keys and sort keys.
+ * The tuples of values that a document has at several paths, for sort keys.
  *
  * <p>Without an array there is one tuple; an array in some of the paths gives one per element. Two
  * different arrays cannot be combined (parallel arrays). A path without a value gives null, an
  * empty array at the end of a path undefined. A number in a path selects the element with that
- * index, if the array has it.
+ * index, if the array has it; at the end of the path that element counts as a whole, unlike in an
+ * index.
  */
 public final class KeyTuples {
   /** Receives the tuples; the array is reused for the next one. */
@@ -27,20 +27,13 @@ public final class KeyTuples {
 
   private final FieldPath[] paths;
   private final int[][] indexes;
-  private final AnyErrorCode parallelArrays;
 
-  /**
-   * Creates the extractor for these paths.
-   *
-   * @param parallelArrays the error code for parallel arrays
-   */
-  public KeyTuples(List<FieldPath> paths, AnyErrorCode parallelArrays) {
+  public KeyTuples(List<FieldPath> paths) {
     this.paths = paths.toArray(new FieldPath[0]);
     this.indexes = new int[this.paths.length][];
     for (int i = 0; i < this.paths.length; i++) {
       indexes[i] = this.paths[i].parts().stream().mapToInt(FieldPath::arrayIndex).toArray();
     }
-    this.parallelArrays = parallelArrays;
   }
 
   /** Passes on all tuples of the document in array order, possibly with duplicates. */
@@ -78,7 +71,7 @@ public final class KeyTuples {
         inArray = new boolean[paths.length];
       } else if (array.bytes() != reached.bytes() || array.offset() != reached.offset()) {
         throw new TapdbException(
-            parallelArrays,
+            ErrorCode.BAD_VALUE,
             "cannot sort or index parallel arrays [" + paths[i].text() + "] [" + arrayPath + "]");
       }
       inArray[i] = true;
@@ -110,6 +103,10 @@ public final class KeyTuples {
         refuseFields(value.doc(), path.part(part));
         value = picked;
         part++;
+        if (part == path.size()) {
+          state.found[i] = value.isArray() && value.doc().isEmpty() ? Value.UNDEFINED : value;
+          return null;
+        }
       }
       if (value.isArray()) {
         state.part[i] = part;

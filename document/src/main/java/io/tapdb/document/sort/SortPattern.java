@@ -45,7 +45,7 @@ public final class SortPattern {
     this.collation = collation;
     this.parts = List.copyOf(parts);
     this.readsMetadata = parts.stream().anyMatch(part -> part.metadata() != null);
-    this.tuples = new KeyTuples(parts.stream().map(Part::path).toList(), ErrorCode.BAD_VALUE);
+    this.tuples = new KeyTuples(parts.stream().map(Part::path).toList());
   }
 
   /** Parses a pattern that compares strings by their bytes. */
@@ -82,6 +82,11 @@ public final class SortPattern {
           "too many compound keys: at most 32 are allowed in a sort");
     }
     return new SortPattern(parts, collation);
+  }
+
+  /** The same, but it may have no field, so that all documents are equal. */
+  public static SortPattern parseOrEmpty(Doc pattern, Collation collation) {
+    return pattern.isEmpty() ? new SortPattern(List.of(), collation) : parse(pattern, collation);
   }
 
   private static Part byField(String name, boolean descending) {

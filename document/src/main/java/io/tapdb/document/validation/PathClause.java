@@ -42,13 +42,12 @@ record PathClause(Filter filter, FieldPath path, String operator, Doc text) impl
     out.put("specifiedAs", report.budget().fit(Value.of(text)));
     List<Value> values = Filters.valuesAt(document, path, !OF_ARRAYS.contains(operator));
     if (operator.equals("$exists")) {
-      out.put("reason", values.isEmpty() ? EXISTS.failed() : EXISTS.succeeded());
+      // an empty document lacks every path
+      boolean lacks = filter.matches(document) == filter.matches(Doc.EMPTY);
+      out.put("reason", lacks ? EXISTS.failed() : EXISTS.succeeded());
       return;
     }
-    if (values.isEmpty() && !Filters.valuesAt(document, path, false).isEmpty()) {
-      values = List.of(Value.array(Doc.EMPTY));
-    }
-    if (values.isEmpty()) {
+    if (values.isEmpty() && Filters.valuesAt(document, path, false).isEmpty()) {
       out.put("reason", "field was missing");
       return;
     }
@@ -113,7 +112,9 @@ record PathClause(Filter filter, FieldPath path, String operator, Doc text) impl
   }
 
   private static void names(String field, List<String> names, Report report) {
-    oneOrMany(field, names.stream().map(Value::of).toList(), report);
+    if (!names.isEmpty()) {
+      oneOrMany(field, names.stream().map(Value::of).toList(), report);
+    }
   }
 
   /** Writes one value under that name, or several under its plural. */

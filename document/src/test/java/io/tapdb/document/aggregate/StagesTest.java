@@ -31,6 +31,7 @@ class StagesTest {
         {$skip: 1}, {$limit: 1} | {a: 1}, {a: 2}, {a: 3} | {a: 2}
         {$limit: 2}, {$skip: 1} | {a: 1}, {a: 2}, {a: 3} | {a: 2}
         {$skip: 5} | {a: 1} | none
+        {$sample: {size: NaN}} | {a: 1} | none
         {$sort: {a: -1}} | {a: 1}, {a: 3}, {a: 2} | {a: 3}, {a: 2}, {a: 1}
         {$sort: {a: 1}}, {$limit: 2} | {a: 1}, {a: 3}, {a: 2} | {a: 1}, {a: 2}
         {$sort: {a: 1}}, {$skip: 1}, {$limit: 1} | {a: 1}, {a: 3}, {a: 2} | {a: 2}
@@ -40,6 +41,15 @@ class StagesTest {
         {$match: {a: 9}}, {$count: "n"} | {a: 1} | none
         {$sortByCount: "$a"} | {a: 1}, {a: 2}, {a: 2} | {_id: 2, count: 2}, {_id: 1, count: 1}
         {$sortByCount: {$add: ["$a", 1]}} | {a: 1} | {_id: 2, count: 1}
+        """);
+  }
+
+  @Test
+  void anEmptySortByKeepsTheOrderOfTheRows() {
+    fixture.gives(
+        """
+        {$group: {_id: 0, v: {$topN: {sortBy: {}, output: "$a", n: 2}}}} | {a: 3}, {a: 1}, {a: 2} | {_id: 0, v: [3, 1]}
+        {$setWindowFields: {sortBy: {}, output: {s: {$sum: "$a", window: {documents: [-1, 0]}}}}} | {a: 3}, {a: 1} | {a: 3, s: 3}, {a: 1, s: 4}
         """);
   }
 

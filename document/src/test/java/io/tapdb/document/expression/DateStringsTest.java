@@ -88,6 +88,11 @@ class DateStringsTest {
             Sat Aug  5 15:04:05 PDT 2023 | 2023-08-05T22:04:05.000Z
             05/Aug/2023:15:04:05 -0700 | 2023-08-05T22:04:05.000Z
             @1691247845 | 2023-08-05T15:04:05.000Z
+            2023-08-05 noon | 2023-08-05T12:00:00.000Z
+            2023-08-05 tomorrow 3pm | 2023-08-06T15:00:00.000Z
+            2023-08-05 10:00 +1 week -90 min | 2023-08-12T08:30:00.000Z
+            2023-08-05 1 year 2 days ago | 2022-08-03T00:00:00.000Z
+            2023-01-31 next month | 2023-03-03T00:00:00.000Z
             @-1.5 | 1969-12-31T23:59:59.500Z
             2023-08-05T15:04:05.999999999+14:00 | 2023-08-05T01:04:05.999Z
             """)) {
@@ -112,7 +117,8 @@ class DateStringsTest {
             2023/08/05 1:00 2:00 | double time specification
             2023/08/05 1:00 UTC EST | double time zone
             August 5, 2023 Europe/Paris | 'Europe/Paris'
-            tomorrow | 'tomorrow'
+            tomorrow | elements missing
+            2023-08-05 +900000000 years | malformed
             2023/08/05 # | unexpected character
             """)) {
       assertThat(failsWith(241, row[0], () -> read(row[0]))).as(row[0]).contains(row[1]);

@@ -106,4 +106,15 @@ class ExpressionCornersTest {
         {$sortArray: {input: [], sortBy: {a: 2}}} | 2942505
         """);
   }
+
+  @Test
+  void aZeroOfIntegersGetsItsSignAsADouble() {
+    gives(DOCUMENT, "{$toString: {$multiply: ['$zero', -1, 1.5]}} | '-0'");
+    gives("{x: 1.5}", "{$toString: {$multiply: [0, -1, '$x']}} | '0'");
+  }
+
+  @Test
+  void aVariableDoesNotEndWithADot() {
+    fails(DOCUMENT, "{$type: '$$ROOT.'} | 40353");
+  }
 }

@@ -4,7 +4,6 @@ package io.tapdb.document.filter;
 import static io.tapdb.document.QueryFixture.context;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
@@ -13,6 +12,7 @@ import io.tapdb.document.sort.KeyTuples;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FilterBoundsTest {
@@ -28,9 +28,12 @@ class FilterBoundsTest {
 
   private static List<Value> keys(FieldPath path, Doc document) {
     List<Value> keys = new ArrayList<>();
-    new KeyTuples(List.of(path), ErrorCode.CANNOT_INDEX_PARALLEL_ARRAYS)
-        .of(document, tuple -> keys.add(tuple[0]));
-    return keys;
+    boolean picks = FieldPath.arrayIndex(path.parts().getLast()) >= 0;
+    new KeyTuples(List.of(path)).of(document, tuple -> keys.add(tuple[0]));
+    // unlike a sort, an index has the elements of an array at a position
+    return keys.stream()
+        .flatMap(key -> picks && key.isArray() ? key.doc().values().stream() : Stream.of(key))
+        .toList();
   }
 
   @Test

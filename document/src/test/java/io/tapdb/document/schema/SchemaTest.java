@@ -93,6 +93,7 @@ class SchemaTest {
         51084 | {encrypt: {keyId: [BinData(0, "")]}}
         51085 | {encrypt: {keyId: 1}}
         51088 | {encrypt: {keyId: [1]}}
+        2 | {patternProperties: {"(": {}}}
         51091 | {properties: {a: {pattern: "("}}}
         """;
     for (String[] row : table(rows)) {

@@ -6,7 +6,6 @@ import static io.tapdb.document.QueryFixture.failsWith;
 import static io.tapdb.document.QueryFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
@@ -65,6 +64,9 @@ class SortPatternTest {
             {"a.b": 1} | {a: [{b: 5}, {}]} | {a: {b: 1}}
             {"a.b": 1} | {a: [7]} | {a: {b: 1}}
             {"a.0": 1} | {a: [1, 9]} | {a: [2, 0]}
+            {"a.0": 1} | {a: [5]} | {a: [[1, 2]]}
+            {"a.0": 1} | {a: [[]]} | {a: [null]}
+            {"a.0": 1} | {a: {"0": [9, 1]}} | {a: [5]}
             {"a.0": 1} | {a: {"0": 1}} | {a: [2]}
             {"a.x": 1, "a.y": 1} | {a: [{x: 1, y: 9}, {x: 2, y: 0}]} | {a: [{x: 1, y: 10}]}
             {"a.x": 1, "a.y": -1} | {a: [{x: 1, y: 1}, {x: 1, y: 5}]} | {a: [{x: 1, y: 4}]}
@@ -129,7 +131,7 @@ class SortPatternTest {
 
   private static List<String> tuples(String json, String... paths) {
     List<String> found = new ArrayList<>();
-    new KeyTuples(Arrays.stream(paths).map(FieldPath::of).toList(), ErrorCode.BAD_VALUE)
+    new KeyTuples(Arrays.stream(paths).map(FieldPath::of).toList())
         .of(doc(json), tuple -> found.add(Arrays.toString(tuple)));
     return found;
   }
@@ -144,7 +146,7 @@ class SortPatternTest {
     assertThat(tuples("{a: [1, [2, 3]]}", "a")).containsExactly("[1]", "[[2, 3]]");
     assertThat(tuples("{a: []}", "a", "a.b", "c"))
         .containsExactly("[{\"$undefined\": true}, null, null]");
-    assertThat(tuples("{a: [[5, 6], 7]}", "a.0")).containsExactly("[5]", "[6]");
+    assertThat(tuples("{a: [[5, 6], 7]}", "a.0")).containsExactly("[[5, 6]]");
     assertThat(tuples("{a: [{b: 1}, {b: 2}]}", "a.1.b")).containsExactly("[2]");
     assertThat(tuples("{a: [{b: 1}, {b: 2}]}", "a", "a.b"))
         .containsExactly("[{\"b\": 1}, 1]", "[{\"b\": 2}, 2]");

@@ -34,8 +34,10 @@ class ValidatorTest {
         {a: 1} | {a: 2} | details: {operatorName: "$eq", specifiedAs: {a: 1}, reason: "comparison failed", consideredValue: 2}
         {a: 1, $comment: "c"} | {} | specifiedAs: {a: 1}, reason: "field was missing"
         {"a.b": {$ne: 1}} | {a: [{b: 1}, {b: [2]}]} | reason: "comparison succeeded", consideredValues: [1, 2]
+        {"a.b": 5} | {a: [{b: 1}, {}, {b: 2}]} | reason: "comparison failed", consideredValue: 1
+        {"a.b": {$exists: false}} | {a: [{}, {b: 2}]} | reason: "path does exist"
         {"a.0": 5} | {a: [[1, 2]]} | reason: "comparison failed", consideredValue: [1, 2]
-        {a: {$gt: 1}} | {a: []} | reason: "comparison failed", consideredValue: []
+        {a: {$gt: 1}} | {a: []} | reason: "comparison failed", consideredValues: []
         {a: {$gt: 1, $lt: 3}, b: null} | {a: 5} | operatorName: "$and", clausesNotSatisfied: [{index: 1, details: {operatorName: "$lt", specifiedAs: {a: {$lt: 3}}, reason: "comparison failed", consideredValue: 5}}]
         {$nor: [{a: 1}, {a: {$in: [2]}}]} | {a: 2} | clausesSatisfied: [{index: 1, details: {operatorName: "$in", specifiedAs: {a: {$in: [2]}}, reason: "matching value found in array", consideredValue: 2}}]
         {a: {$not: {$size: 1}}} | {a: [1]} | operatorName: "$not", details: {operatorName: "$size", specifiedAs: {a: {$size: 1}}, reason: "array length was equal to given size", consideredValue: [1]}
