@@ -47,6 +47,25 @@ class LinksInSetsTest {
   }
 
   @Test
+  void aMirrorOutwaitsAnOriginThatHasNoRoom() {
+    try (TwoSets sets = new TwoSets(1, Map.of("enableTestCommands", "1"), 1, Map.of())) {
+      mirror(sets);
+      sets.a()
+          .ok(
+              "admin",
+              "{configureFailPoint: 'failCommand', mode: 'alwaysOn',"
+                  + " data: {failCommands: ['_feed'], errorCode: 402}}");
+      sets.advance(180_000);
+      assertThat(link(sets.b().primary(), "state").string()).isEqualTo("ENABLED");
+      assertThat(link(sets.b().primary(), "error").string()).contains("402");
+
+      sets.a().ok("admin", "{configureFailPoint: 'failCommand', mode: 'off'}");
+      insert(sets.a(), "c", 1, 5);
+      assertThat(sets.awaitEqual("test", "c")).hasSize(5);
+    }
+  }
+
+  @Test
   void comparingDoesNotGoBackToAMemberThatLags() {
     try (TwoSets sets = TwoSets.of(3, 1)) {
       TestSet a = sets.a();

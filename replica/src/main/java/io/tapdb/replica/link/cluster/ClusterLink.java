@@ -167,11 +167,8 @@ final class ClusterLink implements LinkDefinition {
 
   @Override
   public Next refused(LinkRow row, TapdbException why) {
-    boolean passes =
-        why.code() == ErrorCode.NO_REPLICATION_ENABLED
-            || why.code() == ErrorCode.RESOURCE_EXHAUSTED;
-    return passes
-        ? new Next.Wait(REFUSED_MILLIS, why.getMessage() + " (" + why.code().code() + ")")
+    return why.code() == ErrorCode.NO_REPLICATION_ENABLED
+        ? Next.outwait(why)
         : LinkDefinition.super.refused(row, why);
   }
 

@@ -262,7 +262,7 @@ final class DeclaredLink implements LinkDefinition {
   public Next refused(LinkRow row, TapdbException why) {
     return why.code() == ErrorCode.CHANGE_STREAM_HISTORY_LOST
         ? new Next.Edit(new CatchingUp(link)::begin)
-        : new Next.Fail(why);
+        : LinkDefinition.super.refused(row, why);
   }
 
   /** What the origin's retention has removed stays in a mirror, and looks the same as a delete. */

@@ -75,6 +75,9 @@ public interface LinkDefinition {
 
   /** Called when the origin refuses a request. */
   default Next refused(LinkRow row, TapdbException why) {
+    if (why.code() == ErrorCode.RESOURCE_EXHAUSTED) {
+      return Next.outwait(why);
+    }
     return why.code() == ErrorCode.CHANGE_STREAM_HISTORY_LOST
         ? new Next.Edit(this::comparing)
         : new Next.Fail(why);

@@ -15,6 +15,11 @@ public sealed interface Next {
   /** The link drops what it has fetched, reads its row again, and asks from there. */
   Next AGAIN = new Wait(0, "");
 
+  /** The link asks again in a second, however often the origin refuses in that way. */
+  static Next outwait(TapdbException why) {
+    return new Wait(1000, why.getMessage() + " (" + why.code().code() + ")");
+  }
+
   /** The link goes on as usual. */
   record Proceed() implements Next {}
 
