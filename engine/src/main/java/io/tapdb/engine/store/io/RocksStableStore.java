@@ -20,11 +20,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
-import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.SizeApproximationFlag;
-import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -60,6 +57,7 @@ public final class RocksStableStore implements StableStore {
   private final boolean links;
   private final FlushThrottle pace;
   private final Garbage garbage;
+  private final RocksGauges gauges;
   private final Compactor compactor;
 
   /** Locked while the state changes, and while its files are linked for a checkpoint. */
@@ -82,8 +80,9 @@ public final class RocksStableStore implements StableStore {
     this.settings = settings;
     this.db = db;
     this.links = links;
-    this.pace = new FlushThrottle(() -> property("rocksdb.num-files-at-level0"));
     this.garbage = new Garbage(db, settings.options());
+    this.gauges = new RocksGauges(db, garbage);
+    this.pace = new FlushThrottle(gauges::filesAtLevel0);
     this.compactor = new Compactor(db, garbage);
     byte[] stored = db.get(FLUSHED);
     this.flushed = stored == null ? OpTime.NULL : decode(stored);
@@ -326,7 +325,7 @@ public final class RocksStableStore implements StableStore {
         FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
       // whole files go at once, the rest with the next compaction
       db.deleteFilesInRanges(null, List.of(begin, end), false);
-      long bytes = sizeBetween(begin, end);
+      long bytes = gauges.sizeBetween(begin, end);
       db.deleteRange(options, begin, end);
       db.flush(wait);
       compactor.noteDropped(bytes);
@@ -358,12 +357,7 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public long deletedBytes(List<Integer> tables) {
-    double[] shares = garbage.deletedShares(tables);
-    long bytes = 0;
-    for (int i = 0; i < shares.length; i++) {
-      bytes += (long) (shares[i] * sizeFrom(tables.get(i), new byte[0]));
-    }
-    return bytes;
+    return gauges.deletedBytes(tables);
   }
 
   @Override
@@ -400,65 +394,22 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public long sizeOf(List<Integer> tables) {
-    long bytes = 0;
-    for (int table : tables) {
-      bytes += sizeFrom(table, new byte[0]);
-    }
-    return bytes;
+    return gauges.sizeOf(tables);
   }
 
-  private long sizeFrom(int table, byte[] key) {
-    return sizeBetween(RocksKeys.key(table, key), RocksKeys.first(table + 1));
-  }
-
-  private long sizeBetween(byte[] first, byte[] behind) {
-    try (Slice low = new Slice(first);
-        Slice high = new Slice(behind)) {
-      return db.getApproximateSizes(
-              List.of(new Range(low, high)), SizeApproximationFlag.INCLUDE_FILES)[0];
-    }
-  }
-
-  /** Finds the key bit by bit in the indexes of the files, without reading rows. */
   @Override
   public byte[] keyOfLast(int table, long bytes) {
-    ByteBuffer key = ByteBuffer.allocate(Long.BYTES);
-    long fits = -1;
-    for (long bit = Long.MIN_VALUE; bit != 0; bit >>>= 1) {
-      if (sizeFrom(table, key.putLong(0, fits ^ bit).array()) <= bytes) {
-        fits ^= bit;
-      }
-    }
-    return key.putLong(0, fits).array();
+    return gauges.keyOfLast(table, bytes);
   }
 
   @Override
   public Footprint offHeap() {
-    return new Footprint(
-        property("rocksdb.block-cache-usage") + property("rocksdb.size-all-mem-tables"),
-        settings.maxBytes());
+    return new Footprint(gauges.offHeapBytes(), settings.maxBytes());
   }
 
   @Override
   public Map<String, Long> statistics() {
-    return Map.of(
-        "blockCacheBytes", property("rocksdb.block-cache-usage"),
-        "blockCacheLimitBytes", property("rocksdb.block-cache-capacity"),
-        "blockCachePinnedBytes", property("rocksdb.block-cache-pinned-usage"),
-        "writeBufferBytes", property("rocksdb.size-all-mem-tables"),
-        "filesAtLevel0", property("rocksdb.num-files-at-level0"),
-        "pendingCompactionBytes", property("rocksdb.estimate-pending-compaction-bytes"),
-        "tableReaderBytes", property("rocksdb.estimate-table-readers-mem"),
-        "totalFileBytes", property("rocksdb.total-sst-files-size"),
-        "openSnapshots", property("rocksdb.num-snapshots"));
-  }
-
-  private long property(String name) {
-    try {
-      return Long.parseLong(db.getProperty(name));
-    } catch (RocksDBException failure) {
-      throw new IllegalStateException(failure);
-    }
+    return gauges.statistics();
   }
 
   @Override
