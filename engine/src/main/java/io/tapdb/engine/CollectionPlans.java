@@ -33,40 +33,40 @@ public final class CollectionPlans {
 
   /** The rows of {@code $planCacheStats} on the node of that name. */
   public List<Doc> cached(String host) {
-    return queries.planCacheStats(collection, host);
+    return queries.plans().planCacheStats(collection, host);
   }
 
   /** The rows of {@code $indexStats} on the node of that name. */
   public List<Doc> indexUses(String host) {
-    return queries.indexUses(collection, host);
+    return queries.plans().indexUses(collection, host);
   }
 
   /** The part {@code queryExecStats} of {@code $collStats}. */
   public Doc scans() {
-    return queries.uses().scans(collection);
+    return queries.plans().uses().scans(collection);
   }
 
   /** Forgets the plans for the shape of a query, or with null all. */
   public void clearCache(FindRequest like, Operation operation) {
-    queries.clearPlanCache(collection, parse(like, operation));
+    queries.plans().clearPlanCache(collection, parse(like, operation));
   }
 
   public List<Doc> filters() {
-    return queries.indexFilters().of(collection.uuid());
+    return queries.plans().indexFilters().of(collection.uuid());
   }
 
   /** Restricts the queries of a shape to an array of names and key patterns. */
   public void setFilter(FindRequest like, Value indexes, Operation operation) {
     ParsedQuery query = parse(like, operation);
-    queries.indexFilters().set(collection.uuid(), query, indexes, exists);
-    queries.clearPlanCache(collection, query);
+    queries.plans().indexFilters().set(collection.uuid(), query, indexes, exists);
+    queries.plans().clearPlanCache(collection, query);
   }
 
   /** Removes the filter for the shape of a query, or with null all. */
   public void clearFilters(FindRequest like, Operation operation) {
     ParsedQuery query = parse(like, operation);
-    queries.indexFilters().clear(collection.uuid(), query);
-    queries.clearPlanCache(collection, query);
+    queries.plans().indexFilters().clear(collection.uuid(), query);
+    queries.plans().clearPlanCache(collection, query);
   }
 
   private ParsedQuery parse(FindRequest like, Operation operation) {

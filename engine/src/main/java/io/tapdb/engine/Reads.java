@@ -222,7 +222,7 @@ public final class Reads {
 
   /** What the plans of all collections have used since the data were opened. */
   public IndexUses uses() {
-    return queries.uses();
+    return queries.plans().uses();
   }
 
   /** The plans of a collection; empty if there is none of that name. Refuses a view. */

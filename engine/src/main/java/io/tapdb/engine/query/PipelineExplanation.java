@@ -40,7 +40,7 @@ final class PipelineExplanation {
   Doc ofCollection(FindRequest request, PushedDownFind part, ReadView view, Verbosity verbosity) {
     ParsedQuery query = ParsedQuery.of(request, part);
     Reader reader = Queries.borrowed(request, view, context.operation());
-    QueryPlan plan = queries.planToExplain(query, reader);
+    QueryPlan plan = queries.plans().toExplain(query, reader);
     Explanation beginning = new Explanation(query, plan, plan.root(), verbosity);
     List<Stage> rest = part.rest().stages();
     List<CountedRows> ran = new ArrayList<>();

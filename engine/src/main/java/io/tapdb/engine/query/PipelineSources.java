@@ -143,7 +143,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
       Reader reader = views.reader(view, collection);
       reader.operation(operation);
       long hashed = tables.scanned();
-      QueryPlan plan = queries.planToRun(query, reader, joins);
+      QueryPlan plan = queries.plans().toRun(query, reader, joins);
       if (statistics != null) {
         statistics.planned(plan.root());
         statistics.hashed(tables.scanned() - hashed);

@@ -11,45 +11,30 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.join.JoinTables;
 import io.tapdb.engine.plan.CountRows;
 import io.tapdb.engine.plan.NoRows;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
-import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.Stage;
-import io.tapdb.engine.planner.AllowedIndexes;
-import io.tapdb.engine.planner.Candidate;
-import io.tapdb.engine.planner.PlanCache;
-import io.tapdb.engine.planner.PlanSelection;
-import io.tapdb.engine.planner.Planner;
 import io.tapdb.engine.planner.QueryPlan;
-import io.tapdb.engine.planner.SpecialAccess;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
-import io.tapdb.engine.search.GeoAccess;
-import io.tapdb.engine.search.TextAccess;
 import io.tapdb.engine.store.Tables;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Runs queries: parses and plans them, and returns cursors, single documents, or explanations. */
+/**
+ * Runs queries: has them parsed and planned, and returns cursors, single documents, or
+ * explanations.
+ */
 public final class Queries {
-  /** The planners of the operators that have their own kinds of indexes. */
-  private static final List<SpecialAccess> SPECIAL = List.of(new TextAccess(), new GeoAccess());
-
-  private final PlanCache cache = new PlanCache();
-  private final IndexFilters filters = new IndexFilters();
-  private final IndexUses uses = new IndexUses();
-  private final long since;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final Supplier<Spill> spills;
+  private final QueryPlans plans;
 
   /**
    * Creates the runner.
@@ -60,12 +45,15 @@ public final class Queries {
   public Queries(InstantSource clock, RandomGenerator random, Supplier<Spill> spills) {
     this.clock = clock;
     this.random = random;
-    this.spills = spills;
-    this.since = clock.millis();
+    this.plans = new QueryPlans(spills, clock.millis());
   }
 
   /** A document found for a write. */
   public record Found(long recordId, Doc document) {}
+
+  public QueryPlans plans() {
+    return plans;
+  }
 
   /** The time and randomness for filters and expressions of a request. */
   public ParseContext parsing(Operation operation) {
@@ -90,119 +78,13 @@ public final class Queries {
       }
       Reader reader = new Reader(views, first, collection, false);
       reader.operation(passed);
-      QueryPlan plan = planToRun(query, reader);
+      QueryPlan plan = plans.toRun(query, reader);
       return new FindCursor(query, reader, plan, plan.root().open(reader), passed);
     } catch (RuntimeException | StackOverflowError failed) {
       passed.queryMemory().close();
       first.close();
       throw failed;
     }
-  }
-
-  /** The plan for a query that is executed, not only explained: its indexes count as used. */
-  QueryPlan planToRun(ParsedQuery query, Reader reader) {
-    return planToRun(query, reader, null);
-  }
-
-  /**
-   * The same for a query that is repeated with other values.
-   *
-   * @param joins may have a better plan; null if the query is no part of a join
-   */
-  QueryPlan planToRun(ParsedQuery query, Reader reader, JoinTables joins) {
-    QueryPlan plan = choose(query, reader, joins);
-    uses.add(reader.collection(), plan.root(), query.request().options().tailable());
-    return plan;
-  }
-
-  private QueryPlan choose(ParsedQuery query, Reader reader, JoinTables joins) {
-    Planner planner = planner(query, reader);
-    List<Candidate> candidates = planner.candidates();
-    Candidate first = candidates.getFirst();
-    Candidate hashed = joins == null ? null : joins.plan(planner, first.isScan(), reader);
-    return hashed == null && candidates.size() > 1
-        ? selection(query, reader, candidates).toRun(reader)
-        : QueryPlan.of(hashed == null ? first : hashed);
-  }
-
-  public IndexUses uses() {
-    return uses;
-  }
-
-  /**
-   * The usage of each index of a collection, as shown by {@code $indexStats}.
-   *
-   * @param host the name of this node
-   */
-  public List<Doc> indexUses(CollectionEntry collection, String host) {
-    return uses.describe(collection, host, since);
-  }
-
-  /**
-   * The plan cache of a collection, as shown by {@code $planCacheStats}.
-   *
-   * @param host the name of this node
-   */
-  public List<Doc> planCacheStats(CollectionEntry collection, String host) {
-    return cache.all(collection).entrySet().stream()
-        .map(each -> Explanation.ofCached(each.getKey(), each.getValue(), collection, host))
-        .toList();
-  }
-
-  /**
-   * Clears the plan cache of a collection.
-   *
-   * @param like only for queries of the same shape, or null for all
-   */
-  public void clearPlanCache(CollectionEntry collection, ParsedQuery like) {
-    cache.forget(collection, like == null ? "" : like.visibleShape());
-  }
-
-  public IndexFilters indexFilters() {
-    return filters;
-  }
-
-  /**
-   * The plan for a query with its rivals; the reader may be of a collection that does not exist.
-   */
-  QueryPlan planToExplain(ParsedQuery query, Reader reader) {
-    if (reader.collection() == null) {
-      return QueryPlan.NOTHING;
-    }
-    List<Candidate> candidates = planner(query, reader).candidates();
-    QueryPlan plan =
-        candidates.size() == 1
-            ? QueryPlan.of(candidates.getFirst())
-            : selection(query, reader, candidates).toExplain(reader);
-    return plan.withFiltered(filters.isFiltered(query, reader.collection()));
-  }
-
-  private Planner planner(ParsedQuery query, Reader reader) {
-    AllowedIndexes allowed = filters.allowed(query, reader.collection());
-    Planner planner = planner(query, reader, allowed);
-    return allowed == null || allowed.ofFilter() || planner.hasAllowedPlan()
-        ? planner
-        : planner(query, reader, null);
-  }
-
-  private Planner planner(ParsedQuery query, Reader reader, AllowedIndexes allowed) {
-    FindRequest request = query.request();
-    return new Planner(reader, query.spec(), memory(request), request.options(), SPECIAL, allowed);
-  }
-
-  private PlanSelection selection(ParsedQuery query, Reader reader, List<Candidate> candidates) {
-    return new PlanSelection(
-        cache,
-        reader.collection(),
-        query.shape(),
-        candidates,
-        query.spec().wanted(),
-        filters.isFiltered(query, reader.collection()));
-  }
-
-  private SortMemory memory(FindRequest request) {
-    return new SortMemory(
-        request.options().sortBytes(), request.options().allowDiskUse() ? spills.get() : null);
   }
 
   /** Parses a request, to be executed any number of times. */
@@ -224,10 +106,10 @@ public final class Queries {
     }
     try (Reader reader = Reader.borrowed(view, collection)) {
       reader.operation(operation);
-      QueryPlan plan = choose(query, reader, null);
+      QueryPlan plan = plans.choose(query, reader, null);
       Found found = first(plan, reader);
       // not before: an attempt that needs the disk begins again on a worker
-      uses.add(collection, plan.root(), false);
+      plans.uses().add(collection, plan.root(), false);
       return found;
     }
   }
@@ -262,7 +144,7 @@ public final class Queries {
     reader.operation(operation);
     try {
       long last = first.snapshot().lastRecordId(collection.recordTable());
-      return RecordIds.of(planToRun(query, reader).root(), query.filter(), reader, last);
+      return RecordIds.of(plans.toRun(query, reader).root(), query.filter(), reader, last);
     } catch (RuntimeException | StackOverflowError failed) {
       reader.close();
       throw failed;
@@ -299,7 +181,7 @@ public final class Queries {
     try (Reader reader = new Reader(views, first, collection, false)) {
       reader.operation(operation);
       ParsedQuery query = parse(request, operation).countingOnly();
-      QueryPlan plan = planToRun(query, reader);
+      QueryPlan plan = plans.toRun(query, reader);
       try (Stage stage = plan.root().open(reader)) {
         Row row = new Row();
         long count = 0;
@@ -344,7 +226,7 @@ public final class Queries {
             new DistinctValues(request.options().effectiveCollation(), operation)) {
       reader.operation(operation);
       ParsedQuery query = parse(request, operation).distinctOnly(at);
-      QueryPlan plan = planToRun(query, reader);
+      QueryPlan plan = plans.toRun(query, reader);
       try (Stage stage = plan.root().open(reader)) {
         Row row = new Row();
         while (stage.next(row)) {
@@ -371,7 +253,7 @@ public final class Queries {
       ParsedQuery parsed = parse(request, operation);
       ParsedQuery query = counting ? parsed.countingOnly() : parsed;
       Reader reader = borrowed(request, view, operation);
-      QueryPlan plan = planToExplain(query, reader);
+      QueryPlan plan = plans.toExplain(query, reader);
       PlanNode shown = counting ? new CountRows(plan.root()) : query.shown(plan.root());
       if (counting && reader.collection() != null && isCountedAlready(request)) {
         shown = new NoRows("RECORD_STORE_FAST_COUNT");
@@ -384,7 +266,7 @@ public final class Queries {
   public long countFound(
       ParsedQuery query, Predicate<Doc> test, ReadView view, Operation operation) {
     Reader reader = borrowed(query.request(), view, operation);
-    try (Stage stage = planToExplain(query, reader).root().open(reader)) {
+    try (Stage stage = plans.toExplain(query, reader).root().open(reader)) {
       Row row = new Row();
       long count = 0;
       while (stage.next(row)) {
@@ -400,7 +282,7 @@ public final class Queries {
     try (view) {
       ParsedQuery query = parse(request, operation).distinctOnly(FieldPath.of(path));
       Reader reader = borrowed(request, view, operation);
-      QueryPlan plan = planToExplain(query, reader);
+      QueryPlan plan = plans.toExplain(query, reader);
       return new Explanation(query, plan, plan.root(), verbosity).of(reader, clock);
     }
   }

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.query;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.sort.Spill;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.join.JoinTables;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.SortMemory;
+import io.tapdb.engine.planner.AllowedIndexes;
+import io.tapdb.engine.planner.Candidate;
+import io.tapdb.engine.planner.PlanCache;
+import io.tapdb.engine.planner.PlanSelection;
+import io.tapdb.engine.planner.Planner;
+import io.tapdb.engine.planner.QueryPlan;
+import io.tapdb.engine.planner.SpecialAccess;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.search.GeoAccess;
+import io.tapdb.engine.search.TextAccess;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Chooses the plans of queries, and keeps what outlasts one: the plan cache, the index filters and
+ * the uses of indexes.
+ */
+public final class QueryPlans {
+  /** The planners of the operators that have their own kinds of indexes. */
+  private static final List<SpecialAccess> SPECIAL = List.of(new TextAccess(), new GeoAccess());
+
+  private final PlanCache cache = new PlanCache();
+  private final IndexFilters filters = new IndexFilters();
+  private final IndexUses uses = new IndexUses();
+  private final long since;
+  private final Supplier<Spill> spills;
+
+  QueryPlans(Supplier<Spill> spills, long since) {
+    this.spills = spills;
+    this.since = since;
+  }
+
+  /** The plan for a query that is executed, not only explained: its indexes count as used. */
+  QueryPlan toRun(ParsedQuery query, Reader reader) {
+    return toRun(query, reader, null);
+  }
+
+  /**
+   * The same for a query that is repeated with other values.
+   *
+   * @param joins may have a better plan; null if the query is no part of a join
+   */
+  QueryPlan toRun(ParsedQuery query, Reader reader, JoinTables joins) {
+    QueryPlan plan = choose(query, reader, joins);
+    uses.add(reader.collection(), plan.root(), query.request().options().tailable());
+    return plan;
+  }
+
+  /** The same without counting its indexes as used. */
+  QueryPlan choose(ParsedQuery query, Reader reader, JoinTables joins) {
+    Planner planner = planner(query, reader);
+    List<Candidate> candidates = planner.candidates();
+    Candidate first = candidates.getFirst();
+    Candidate hashed = joins == null ? null : joins.plan(planner, first.isScan(), reader);
+    return hashed == null && candidates.size() > 1
+        ? selection(query, reader, candidates).toRun(reader)
+        : QueryPlan.of(hashed == null ? first : hashed);
+  }
+
+  /**
+   * The plan for a query with its rivals; the reader may be of a collection that does not exist.
+   */
+  QueryPlan toExplain(ParsedQuery query, Reader reader) {
+    if (reader.collection() == null) {
+      return QueryPlan.NOTHING;
+    }
+    List<Candidate> candidates = planner(query, reader).candidates();
+    QueryPlan plan =
+        candidates.size() == 1
+            ? QueryPlan.of(candidates.getFirst())
+            : selection(query, reader, candidates).toExplain(reader);
+    return plan.withFiltered(filters.isFiltered(query, reader.collection()));
+  }
+
+  private Planner planner(ParsedQuery query, Reader reader) {
+    AllowedIndexes allowed = filters.allowed(query, reader.collection());
+    Planner planner = planner(query, reader, allowed);
+    return allowed == null || allowed.ofFilter() || planner.hasAllowedPlan()
+        ? planner
+        : planner(query, reader, null);
+  }
+
+  private Planner planner(ParsedQuery query, Reader reader, AllowedIndexes allowed) {
+    FindRequest request = query.request();
+    return new Planner(reader, query.spec(), memory(request), request.options(), SPECIAL, allowed);
+  }
+
+  private PlanSelection selection(ParsedQuery query, Reader reader, List<Candidate> candidates) {
+    return new PlanSelection(
+        cache,
+        reader.collection(),
+        query.shape(),
+        candidates,
+        query.spec().wanted(),
+        filters.isFiltered(query, reader.collection()));
+  }
+
+  private SortMemory memory(FindRequest request) {
+    return new SortMemory(
+        request.options().sortBytes(), request.options().allowDiskUse() ? spills.get() : null);
+  }
+
+  public IndexUses uses() {
+    return uses;
+  }
+
+  /**
+   * The usage of each index of a collection, as shown by {@code $indexStats}.
+   *
+   * @param host the name of this node
+   */
+  public List<Doc> indexUses(CollectionEntry collection, String host) {
+    return uses.describe(collection, host, since);
+  }
+
+  /**
+   * The plan cache of a collection, as shown by {@code $planCacheStats}.
+   *
+   * @param host the name of this node
+   */
+  public List<Doc> planCacheStats(CollectionEntry collection, String host) {
+    return cache.all(collection).entrySet().stream()
+        .map(each -> Explanation.ofCached(each.getKey(), each.getValue(), collection, host))
+        .toList();
+  }
+
+  /**
+   * Clears the plan cache of a collection.
+   *
+   * @param like only for queries of the same shape, or null for all
+   */
+  public void clearPlanCache(CollectionEntry collection, ParsedQuery like) {
+    cache.forget(collection, like == null ? "" : like.visibleShape());
+  }
+
+  public IndexFilters indexFilters() {
+    return filters;
+  }
+}
