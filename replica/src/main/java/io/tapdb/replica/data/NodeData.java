@@ -17,7 +17,6 @@ import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.WriteAccounts;
-import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.level.RequiredLevels;
@@ -40,9 +39,6 @@ import java.util.function.Consumer;
  * data runs inside {@link #use} and asks for the engine each time.
  */
 public final class NodeData {
-  private static final int LOG_NOT_FLUSHED = 7310041;
-  private static final int LOG_NOT_CLOSED = 7310045;
-  private static final int LOG_NOT_COMMITTED = 7310046;
   private static final int LOG_FORCED = 7310432;
   private static final long POLL_MILLIS = 2;
   private static final long LONGEST_WAIT_NANOS = 60_000_000_000L;
@@ -56,21 +52,13 @@ public final class NodeData {
   private final EngineSettings engineSettings;
   private final RequiredLevels levels;
   private final MemoryTables memory;
-  private volatile Opened now;
+  private volatile OpenData now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
   private volatile OpTime catchingUpTo = OpTime.NULL;
   private volatile Consumer<OpTime> onDurable = this::takeForStable;
   private volatile AppendListener appendListener = AppendListener.NONE;
   private volatile FormatGate formatGate = FormatGate.OPEN;
-
-  private record Opened(
-      Engine engine,
-      Oplog oplog,
-      OplogJournal journal,
-      NodeMaintenance maintenance,
-      NodePorts.Threads.Background committer,
-      NodePorts.Threads.Background flusher) {}
 
   /** A change made while the data are closed. */
   public interface Change {
@@ -160,7 +148,7 @@ public final class NodeData {
     NodePorts.Threads.Background flusher =
         ports.threads().flusher(maintenance, maintenance, ports.onFault());
     journal.open(oplog, committer::wake, flusher::wake);
-    now = new Opened(engine, oplog, journal, maintenance, committer, flusher);
+    now = new OpenData(engine, oplog, journal, maintenance, committer, flusher);
   }
 
   private void openLevels(Engine engine, Oplog oplog) throws IOException {
@@ -385,74 +373,14 @@ public final class NodeData {
    * @param quiet whether no task uses the data any more
    */
   public void close(boolean quiet) throws IOException {
-    Opened last = now;
-    last.committer().close();
-    commitRest(last.oplog());
+    OpenData last = now;
+    DataShutdown shutdown = new DataShutdown(last, ports);
+    shutdown.commit();
     onDurable.accept(last.oplog().durable());
     waiters.advance(last.oplog().durable());
     // messages that still arrive from other members find the data closed
     uses.close();
-    if (settings.volatileStore()) {
-      // a volatile store is lost with the process, so there is no point in flushing to it
-      last.flusher().close();
-    } else {
-      last.engine().maintenance().seal();
-      last.flusher().close();
-      flushRest(last.engine());
-    }
-    boolean unused = uses.isUnused();
-    if (quiet && unused) {
-      last.engine().close();
-    } else {
-      // some tasks still read; the files are complete, and the end of the process closes them
-      warn(
-          LOG_NOT_CLOSED,
-          "Some requests did not end in time; the stores stay open until the process ends",
-          new DocWriter());
-    }
-    if (unused && !last.oplog().isDiskFull()) {
-      last.oplog().close();
-    } else {
-      commitRest(last.oplog());
-    }
-  }
-
-  /**
-   * Entries for which there is no room now are lost with the process; they were never reported as
-   * durable.
-   */
-  private void commitRest(Oplog oplog) throws IOException {
-    try {
-      oplog.commit();
-    } catch (DiskFullException full) {
-      warn(
-          LOG_NOT_COMMITTED,
-          "The disk is full: the last entries of the oplog could not be written before the end",
-          new DocWriter()
-              .put("after", oplog.durable().toString())
-              .put("upTo", oplog.last().toString()));
-    }
-  }
-
-  /**
-   * Everything that is not flushed is in the oplog, so a failing disk only makes the next start
-   * slower.
-   */
-  private void flushRest(Engine engine) {
-    try {
-      boolean more = true;
-      while (more) {
-        more = engine.maintenance().maintain(ports.clock().millis());
-      }
-    } catch (IOException refused) {
-      warn(
-          LOG_NOT_FLUSHED,
-          "Not everything could be flushed; the next start replays it from the oplog",
-          new DocWriter().put("error", String.valueOf(refused.getMessage())));
-    }
-  }
-
-  private void warn(int id, String message, DocWriter facts) {
-    ports.log().warn(NodeLog.Component.STORAGE, id, message, facts);
+    shutdown.flush(settings.volatileStore());
+    shutdown.closeFiles(quiet, uses.isUnused());
   }
 }
