@@ -12,7 +12,6 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.clone.CloneCommands;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.data.StoreAccounts;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.feed.Feeds;
@@ -29,7 +28,6 @@ import io.tapdb.replica.node.RequestedUsers;
 import io.tapdb.replica.node.SessionSweep;
 import io.tapdb.replica.node.ShutdownSequence;
 import io.tapdb.replica.node.TtlMonitor;
-import io.tapdb.replica.parameter.ClusterParameters;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.peer.StreamAcceptor;
@@ -40,7 +38,6 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
-import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.sync.Checkpoints;
 import java.io.IOException;
 import java.util.Optional;
@@ -55,11 +52,6 @@ import java.util.Optional;
 public final class ReplicaNode implements AutoCloseable {
   private static final long STANDALONE_TERM = 0;
   private static final int LOG_FORMER_MEMBER = 7310064;
-  private static final long STOPPED_SWEEP_MILLIS = 100;
-  private static final long CURSOR_SWEEP_MILLIS = 4000;
-  private static final long IMAGE_SWEEP_MILLIS = 10_000;
-  private static final long USERS_MILLIS = 100;
-  private static final long DEFAULTS_MILLIS = 1000;
 
   private final NodePorts ports;
   private final NodeContext context;
@@ -73,7 +65,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final ClusterReplication clusters;
   private final CommandTable commands;
   private final Dispatcher dispatcher;
-  private volatile boolean closing;
+  private final Housekeeping housekeeping;
 
   private ReplicaNode(
       NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules) {
@@ -93,6 +85,7 @@ public final class ReplicaNode implements AutoCloseable {
     this.ttl = new TtlMonitor(context);
     this.refill = new MemoryRefill(context, ports.peers());
     this.sessions = new SessionSweep(context);
+    this.housekeeping = new Housekeeping(ports, context, refill);
   }
 
   /**
@@ -138,18 +131,9 @@ public final class ReplicaNode implements AutoCloseable {
     sessions.start();
     jobs.start();
     context.concerns().waiters().start();
-    StoreAccounts store =
-        new StoreAccounts(memory(), data.heapBytes(), data.engine().maintenance());
-    repeat(
-        STOPPED_SWEEP_MILLIS,
-        () -> {
-          endStopped();
-          data.use(() -> store.update(data.engine().maintenance()));
-        });
-    repeat(USERS_MILLIS, context.access().directory()::refresh);
+    housekeeping.startChecks();
     if (context.member().isInSet()) {
-      repeat(DEFAULTS_MILLIS, () -> context.concerns().defaults().refresh());
-      repeat(DEFAULTS_MILLIS, () -> context.requestHooks().compatibility().refresh());
+      housekeeping.startSettingsRefresh();
       context.requestHooks().flow().start();
     } else if (context.member().formerSet().isEmpty()) {
       context.engine().role().lead(STANDALONE_TERM);
@@ -160,12 +144,10 @@ public final class ReplicaNode implements AutoCloseable {
       refuseWrites(context.member().formerSet());
     }
     refill.check();
-    repeat(CURSOR_SWEEP_MILLIS, this::sweepCursors);
-    repeat(IMAGE_SWEEP_MILLIS, this::expireImages);
-    repeat(Feeds.TICK_MILLIS, links.feeds()::tick);
+    housekeeping.startSweeps(links.feeds());
     clusters.start();
     links.links().start();
-    sealLater();
+    housekeeping.sealLater();
     new RequestedUsers(context, ports.stores().userRequests()).start();
   }
 
@@ -195,67 +177,6 @@ public final class ReplicaNode implements AutoCloseable {
                 + " it has; replicated writes are refused and nothing expires. Use this for"
                 + " maintenance only and start it with --replSet otherwise",
             new DocWriter().put("set", set));
-  }
-
-  private void repeat(long millis, Runnable task) {
-    ports
-        .workers()
-        .schedule(
-            millis,
-            () -> {
-              if (!closing) {
-                task.run();
-                repeat(millis, task);
-              }
-            });
-  }
-
-  private void endStopped() {
-    context.operations().all().forEach(RunningOperation::wakeIfOverdue);
-    context.engine().failKilledWrites();
-    context.concerns().waiters().endStopped();
-    refill.check();
-  }
-
-  /** Lets documents before changes expire, if their age or size is limited. */
-  private void expireImages() {
-    var unused =
-        data.use(
-            () -> {
-              long seconds = new ClusterParameters(data).imageSeconds();
-              long now = ports.clock().millis() / 1000;
-              long from = seconds > 0 && seconds < now ? (now - seconds) << 32 : 0;
-              long bytes = context.parameters().preImagesMaxMegabytes.get() << 20;
-              if (from != 0 || bytes != 0) {
-                data.maintenance().limitImages(from, bytes);
-                data.wakeFlusher();
-              }
-            });
-  }
-
-  private void sweepCursors() {
-    context.cursors().expire(context.parameters().cursorTimeoutMillis.get());
-    long history = context.parameters().historySecs.get() * 1000;
-    data.use(
-        () -> {
-          context.engine().maintenance().keepHistory(history);
-          context.engine().outputs().dropLeftovers();
-        });
-  }
-
-  /** The longest time that data stay in memory before they are flushed, however few they are. */
-  private void sealLater() {
-    ports
-        .workers()
-        .schedule(
-            context.parameters().syncDelaySecs.get() * 1000,
-            () -> {
-              if (!closing) {
-                data.use(() -> context.engine().maintenance().seal());
-                data.wakeFlusher();
-                sealLater();
-              }
-            });
   }
 
   /** The parts of the node that commands use. */
@@ -398,7 +319,7 @@ public final class ReplicaNode implements AutoCloseable {
   /** Ends requests, flushes everything and closes the files. */
   @Override
   public void close() throws IOException {
-    closing = true;
+    housekeeping.stop();
     context.requestHooks().audit().stopping();
     ttl.stop();
     refill.stop();

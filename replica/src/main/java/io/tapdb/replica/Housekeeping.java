@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica;
+
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.data.StoreAccounts;
+import io.tapdb.replica.link.feed.Feeds;
+import io.tapdb.replica.node.MemoryRefill;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.parameter.ClusterParameters;
+import io.tapdb.replica.port.NodePorts;
+import io.tapdb.replica.port.RunningOperation;
+
+/** The small tasks that a node repeats on its workers until it is closed. */
+final class Housekeeping {
+  private static final long STOPPED_SWEEP_MILLIS = 100;
+  private static final long CURSOR_SWEEP_MILLIS = 4000;
+  private static final long IMAGE_SWEEP_MILLIS = 10_000;
+  private static final long USERS_MILLIS = 100;
+  private static final long DEFAULTS_MILLIS = 1000;
+
+  private final NodePorts ports;
+  private final NodeContext context;
+  private final NodeData data;
+  private final MemoryRefill refill;
+  private volatile boolean stopped;
+
+  Housekeeping(NodePorts ports, NodeContext context, MemoryRefill refill) {
+    this.ports = ports;
+    this.context = context;
+    this.data = context.data();
+    this.refill = refill;
+  }
+
+  /** Watches for requests that have to end, the memory of the store, and changes of users. */
+  void startChecks() {
+    StoreAccounts store =
+        new StoreAccounts(
+            context.operations().memory(), data.heapBytes(), data.engine().maintenance());
+    repeat(
+        STOPPED_SWEEP_MILLIS,
+        () -> {
+          endStopped();
+          data.use(() -> store.update(data.engine().maintenance()));
+        });
+    repeat(USERS_MILLIS, context.access().directory()::refresh);
+  }
+
+  /** Follows the settings that the members of a set share. */
+  void startSettingsRefresh() {
+    repeat(DEFAULTS_MILLIS, () -> context.concerns().defaults().refresh());
+    repeat(DEFAULTS_MILLIS, () -> context.requestHooks().compatibility().refresh());
+  }
+
+  /** Lets cursors and documents before changes expire, and ticks the feeds. */
+  void startSweeps(Feeds feeds) {
+    repeat(CURSOR_SWEEP_MILLIS, this::sweepCursors);
+    repeat(IMAGE_SWEEP_MILLIS, this::expireImages);
+    repeat(Feeds.TICK_MILLIS, feeds::tick);
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  private void repeat(long millis, Runnable task) {
+    ports
+        .workers()
+        .schedule(
+            millis,
+            () -> {
+              if (!stopped) {
+                task.run();
+                repeat(millis, task);
+              }
+            });
+  }
+
+  private void endStopped() {
+    context.operations().all().forEach(RunningOperation::wakeIfOverdue);
+    context.engine().failKilledWrites();
+    context.concerns().waiters().endStopped();
+    refill.check();
+  }
+
+  /** Lets documents before changes expire, if their age or size is limited. */
+  private void expireImages() {
+    var unused =
+        data.use(
+            () -> {
+              long seconds = new ClusterParameters(data).imageSeconds();
+              long now = ports.clock().millis() / 1000;
+              long from = seconds > 0 && seconds < now ? (now - seconds) << 32 : 0;
+              long bytes = context.parameters().preImagesMaxMegabytes.get() << 20;
+              if (from != 0 || bytes != 0) {
+                data.maintenance().limitImages(from, bytes);
+                data.wakeFlusher();
+              }
+            });
+  }
+
+  private void sweepCursors() {
+    context.cursors().expire(context.parameters().cursorTimeoutMillis.get());
+    long history = context.parameters().historySecs.get() * 1000;
+    data.use(
+        () -> {
+          context.engine().maintenance().keepHistory(history);
+          context.engine().outputs().dropLeftovers();
+        });
+  }
+
+  /** The longest time that data stay in memory before they are flushed, however few they are. */
+  void sealLater() {
+    ports
+        .workers()
+        .schedule(
+            context.parameters().syncDelaySecs.get() * 1000,
+            () -> {
+              if (!stopped) {
+                data.use(() -> context.engine().maintenance().seal());
+                data.wakeFlusher();
+                sealLater();
+              }
+            });
+  }
+}
