@@ -47,7 +47,7 @@ class GrammarTest {
   @ParameterizedTest
   @CsvSource({
     "document.aggregate.Stages, BY_NAME",
-    "document.aggregate.UnparsedStages, NODE_STAGES",
+    "document.aggregate.ReportStage, BY_NAME",
     "document.aggregate.Accumulators, BY_NAME",
     "document.expression.Operators, BY_NAME"
   })

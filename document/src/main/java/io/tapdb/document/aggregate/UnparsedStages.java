@@ -12,18 +12,6 @@ final class UnparsedStages {
   private static final Set<String> SEARCH_STAGES =
       Set.of("$listSearchIndexes", "$search", "$searchMeta", "$vectorSearch");
 
-  /** Stages that the node replaces by their results before a pipeline is parsed. */
-  private static final Set<String> NODE_STAGES =
-      Set.of(
-          "$collStats",
-          "$currentOp",
-          "$indexStats",
-          "$listClusterCatalog",
-          "$listLocalSessions",
-          "$listSessions",
-          "$planCacheStats",
-          "$querySettings");
-
   private static final String STREAM = "$changeStream";
   private static final String SPLIT = "$changeStreamSplitLargeEvent";
 
@@ -33,7 +21,7 @@ final class UnparsedStages {
     if (SEARCH_STAGES.contains(name)) {
       return Pipeline.searchNotEnabled();
     }
-    if (!NODE_STAGES.contains(name) && !name.equals(STREAM) && !name.equals(SPLIT)) {
+    if (!ReportStage.isOne(name) && !name.equals(STREAM) && !name.equals(SPLIT)) {
       return new TapdbException(
           QueryErrorCode.UNRECOGNIZED_STAGE,
           "Unrecognized pipeline stage name: '" + name + "'" + LeftOut.because(name));

@@ -3,6 +3,7 @@ package io.tapdb.replica.command;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.aggregate.ReportStage;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
@@ -66,17 +67,6 @@ public final class ApiFields {
   private static final Set<String> OTHER_INDEX_OPTIONS =
       Set.of("background", "bucketSize", "sparse", "storageEngine");
 
-  private static final Set<String> OTHER_STAGES =
-      Set.of(
-          "$currentOp",
-          "$indexStats",
-          "$listClusterCatalog",
-          "$listLocalSessions",
-          "$listSessions",
-          "$planCacheStats",
-          "$querySettings",
-          "$search");
-
   private ApiFields() {}
 
   /** The versions of the API that have a command. */
@@ -138,11 +128,12 @@ public final class ApiFields {
 
   private static void checkStage(Doc stage) {
     String name = String.valueOf(stage.firstName());
-    if (OTHER_STAGES.contains(name)) {
+    boolean isCollStats = ReportStage.named(name) == ReportStage.COLL_STATS;
+    if (name.equals("$search") || (ReportStage.isOne(name) && !isCollStats)) {
       throw notPartOfIt("stage " + name);
     }
     Value options = stage.get(name);
-    if (name.equals("$collStats") && options.isDocument()) {
+    if (isCollStats && options.isDocument()) {
       FieldCursor option = options.doc().fields();
       while (option.next()) {
         if (!option.nameIs("count")) {

@@ -3,6 +3,7 @@ package io.tapdb.replica.command;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.aggregate.ReportStage;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
@@ -19,19 +20,8 @@ import java.util.Set;
  * malformed in other ways is left to that parser.
  */
 public final class PipelinePrivileges {
-  /** Stages that take the place of the collection, so that its documents are not read. */
-  private static final Set<String> SOURCES =
-      Set.of(
-          "$changeStream",
-          "$collStats",
-          "$currentOp",
-          "$indexStats",
-          "$listClusterCatalog",
-          "$listLocalSessions",
-          "$listSearchIndexes",
-          "$listSessions",
-          "$planCacheStats",
-          "$querySettings");
+  /** Like reports, these take the place of the collection, so that its documents are not read. */
+  private static final Set<String> SOURCES = Set.of("$changeStream", "$listSearchIndexes");
 
   /** It brings back views without being able to read; it can grant itself any role anyway. */
   private static final QualifiedName RESTORE = new QualifiedName("restore", "admin");
@@ -76,7 +66,9 @@ public final class PipelinePrivileges {
       return false;
     }
     String name = String.valueOf(fields(first.value()).firstName());
-    return name.equals("$documents") ? source.collection().isEmpty() : SOURCES.contains(name);
+    return name.equals("$documents")
+        ? source.collection().isEmpty()
+        : SOURCES.contains(name) || ReportStage.isOne(name);
   }
 
   private void stages(Resource source, Value pipeline) {
@@ -105,36 +97,39 @@ public final class PipelinePrivileges {
       }
       case "$out" -> output(named(request.database(), argument), Action.INSERT, Action.REMOVE);
       case "$merge" -> merge(argument);
-      default -> source(source, name, argument);
-    }
-  }
-
-  private void source(Resource source, String name, Value argument) {
-    switch (name) {
       case "$changeStream" -> {
         Resource scope = isSet(argument, "allChangesForCluster") ? Resource.ALL_DATABASES : source;
         request.need(Action.FIND, scope);
         request.need(Action.CHANGE_STREAM, scope);
       }
-      case "$collStats" -> request.need(Action.COLL_STATS, source);
-      case "$indexStats" -> request.need(Action.INDEX_STATS, source);
-      case "$planCacheStats" -> request.need(Action.PLAN_CACHE_READ, source);
       case "$listSearchIndexes" -> request.need(Action.LIST_SEARCH_INDEXES, source);
-      case "$listClusterCatalog" ->
+      default -> {
+        if (ReportStage.isOne(name)) {
+          report(source, name, argument);
+        }
+      }
+    }
+  }
+
+  private void report(Resource source, String name, Value argument) {
+    switch (ReportStage.named(name)) {
+      case COLL_STATS -> request.need(Action.COLL_STATS, source);
+      case INDEX_STATS -> request.need(Action.INDEX_STATS, source);
+      case PLAN_CACHE_STATS -> request.need(Action.PLAN_CACHE_READ, source);
+      case CLUSTER_CATALOG ->
           request.need(Action.LIST_COLLECTIONS, Resource.database(source.database()));
-      case "$querySettings" -> request.need(Action.QUERY_SETTINGS, Resource.CLUSTER);
-      case "$currentOp" -> {
+      case QUERY_SETTINGS -> request.need(Action.QUERY_SETTINGS, Resource.CLUSTER);
+      case CURRENT_OP -> {
         if (isSet(argument, "allUsers")) {
           request.need(Action.INPROG, Resource.CLUSTER);
         }
       }
-      case "$listLocalSessions", "$listSessions" -> {
+      case LOCAL_SESSIONS, SESSIONS -> {
         if (!SessionOwners.asked(name, fields(argument), request.identity())
             .areOnly(request.identity())) {
           request.need(Action.LIST_SESSIONS, Resource.CLUSTER);
         }
       }
-      default -> {}
     }
   }
 

@@ -6,6 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.CollectionPlans;
@@ -33,10 +34,9 @@ public record CollectionReports(
 
   List<Doc> collStats(ReportRequest request) {
     Arguments given = request.options(5447000, PARTS);
-    for (String plain : List.of("count", "queryExecStats")) {
-      if (!given.document(plain, Doc.EMPTY).isEmpty()) {
-        throw request.error(31170, "has no options for '" + plain + "'");
-      }
+    FieldCursor part = given.document().fields();
+    while (part.next()) {
+      checkPart(request, part.name(), given.document(part.name(), Doc.EMPTY));
     }
     Namespace namespace = request.collection();
     DocWriter row =
@@ -46,25 +46,13 @@ public record CollectionReports(
             .putDate("localTime", clock.millis());
     // a view has latencies only
     if (given.isGiven("latencyStats")) {
-      Arguments options =
-          Arguments.part(
-              "$collStats.latencyStats",
-              given.requiredDocument("latencyStats"),
-              Set.of("histograms"));
-      slow.uses()
-          .of(namespace)
-          .writeLatencies(options.flag("histograms", false), row.open("latencyStats"));
+      boolean histograms = wantsHistograms(given.requiredDocument("latencyStats"));
+      slow.uses().of(namespace).writeLatencies(histograms, row.open("latencyStats"));
       row.close();
     }
     if (given.isGiven("storageStats")) {
-      // its other options are about the figures of MongoDB's storage engine
-      Doc scale =
-          new DocWriter().put("scale", given.requiredDocument("storageStats").get("scale")).build();
       row.put(
-          "storageStats",
-          sizes.stats(
-              namespace,
-              Arguments.part("$collStats.storageStats", scale, Set.of("scale")).scale()));
+          "storageStats", sizes.stats(namespace, scale(given.requiredDocument("storageStats"))));
     }
     if (given.isGiven("count")) {
       Value count = sizes.stats(namespace, 1).get("count");
@@ -74,6 +62,29 @@ public record CollectionReports(
       row.put("queryExecStats", scans(request));
     }
     return List.of(row.build());
+  }
+
+  private static void checkPart(ReportRequest request, String name, Doc options) {
+    switch (name) {
+      case "latencyStats" -> wantsHistograms(options);
+      case "storageStats" -> scale(options);
+      default -> {
+        if (!options.isEmpty()) {
+          throw request.error(31170, "has no options for '" + name + "'");
+        }
+      }
+    }
+  }
+
+  private static boolean wantsHistograms(Doc options) {
+    return Arguments.part("$collStats.latencyStats", options, Set.of("histograms"))
+        .flag("histograms", false);
+  }
+
+  /** The other options are about the figures of MongoDB's storage engine. */
+  private static int scale(Doc options) {
+    Doc scale = new DocWriter().put("scale", options.get("scale")).build();
+    return Arguments.part("$collStats.storageStats", scale, Set.of("scale")).scale();
   }
 
   /** Those of collections that are computed, such as the oplog, are not counted. */

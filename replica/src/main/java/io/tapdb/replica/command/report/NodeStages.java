@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.aggregate.ReportStage;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -12,8 +13,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.replica.command.Invocation;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 
 /**
  * Runs the stages that report on the node or on a collection. Each must be the first of its
@@ -24,27 +23,12 @@ public final class NodeStages {
   /** How many copies of its stages and rows exist while a pipeline is put together. */
   private static final int COPIES = 3;
 
-  private final Map<String, Function<ReportRequest, List<Doc>>> reports;
+  private final NodeReports node;
+  private final CollectionReports collections;
 
-  public NodeStages(NodeReports node, CollectionReports collection) {
-    this.reports =
-        Map.of(
-            "$collStats",
-            collection::collStats,
-            "$currentOp",
-            node::currentOp,
-            "$indexStats",
-            collection::indexStats,
-            "$listClusterCatalog",
-            node::catalog,
-            "$listLocalSessions",
-            node::localSessions,
-            "$listSessions",
-            node::allSessions,
-            "$planCacheStats",
-            collection::planCacheStats,
-            "$querySettings",
-            node::querySettings);
+  public NodeStages(NodeReports node, CollectionReports collections) {
+    this.node = node;
+    this.collections = collections;
   }
 
   /**
@@ -69,12 +53,25 @@ public final class NodeStages {
         request.options());
   }
 
-  private boolean beginsWithReport(Value pipeline) {
-    FieldCursor first = pipeline.doc().fields();
-    return first.next() && reports.containsKey(nameOf(first.value()));
+  private List<Doc> rows(ReportRequest request) {
+    return switch (ReportStage.named(request.stage())) {
+      case COLL_STATS -> collections.collStats(request);
+      case CURRENT_OP -> node.currentOp(request);
+      case INDEX_STATS -> collections.indexStats(request);
+      case CLUSTER_CATALOG -> node.catalog(request);
+      case LOCAL_SESSIONS -> node.localSessions(request);
+      case SESSIONS -> node.allSessions(request);
+      case PLAN_CACHE_STATS -> collections.planCacheStats(request);
+      case QUERY_SETTINGS -> node.querySettings(request);
+    };
   }
 
-  private boolean hasReport(Value pipeline, WorkMeter meter) {
+  private static boolean beginsWithReport(Value pipeline) {
+    FieldCursor first = pipeline.doc().fields();
+    return first.next() && ReportStage.isOne(nameOf(first.value()));
+  }
+
+  private static boolean hasReport(Value pipeline, WorkMeter meter) {
     if (!pipeline.isArray()) {
       return false;
     }
@@ -129,7 +126,7 @@ public final class NodeStages {
       for (boolean first = true; each.next(); first = false) {
         Value stage = each.value();
         String name = nameOf(stage);
-        if (first && reports.containsKey(name)) {
+        if (first && ReportStage.isOne(name)) {
           report(new ReportRequest(name, stage.doc().get(name), source, invocation));
         } else if (hasReport(joined(stage), invocation.operation().meter())) {
           join(source, name, stage.doc().get(name).doc());
@@ -163,7 +160,7 @@ public final class NodeStages {
             request.stage() + " cannot run within a multi-document transaction.");
       }
       invocation.operation().checkForInterrupt();
-      List<Doc> rows = reports.get(request.stage()).apply(request);
+      List<Doc> rows = rows(request);
       long bytes = rows.stream().mapToLong(Doc::length).sum();
       invocation.operation().memory().grow(COPIES * bytes, "the results of " + request.stage());
       into.addOpen().open("$documents").putDocs("$literal", rows).close().close();
