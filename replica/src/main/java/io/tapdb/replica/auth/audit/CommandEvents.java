@@ -23,7 +23,8 @@ final class CommandEvents {
 
   /** The commands whose first value is a text, but not the name of a collection. */
   private static final Pattern NOT_ON_COLLECTIONS =
-      Pattern.compile("[uU]ser|[rR]ole|^(rename|getLog|getParameter|log|replSet|set|configure)");
+      Pattern.compile(
+          "[uU]ser|[rR]ole|^(rename|remove|getLog|getParameter|log|replSet|set|configure)");
 
   /** Begins an origin that is given in place of the target of a clone. */
   private static final Pattern URI = Pattern.compile("[^.:]*+:");
@@ -77,6 +78,8 @@ final class CommandEvents {
           new AuditEvent(name, with("db", database));
       case "create" ->
           new AuditEvent("createCollection", copy(with("ns", namespace()), "viewOn", "pipeline"));
+      case "cloneCollectionAsCapped" ->
+          new AuditEvent(name, copy(with("ns", namespace()), "toCollection", "size"));
       case "collMod" -> new AuditEvent(name, copy(with("ns", namespace()), "viewOn", "pipeline"));
       case "drop" -> new AuditEvent("dropCollection", with("ns", namespace()));
       case "dropDatabase" -> new AuditEvent(name, with("ns", database));
@@ -89,6 +92,10 @@ final class CommandEvents {
           new AuditEvent(name, new DocWriter().put("requestedParameters", parameters()));
       case "setClusterParameter", "getClusterParameter" ->
           new AuditEvent(name, new DocWriter().put("requestedClusterServerParameters", first));
+      case "setQuerySettings", "removeQuerySettings" ->
+          new AuditEvent(name, copy(new DocWriter().put("query", query()), "settings"));
+      case "setUserWriteBlockMode" ->
+          new AuditEvent(name, copy(new DocWriter(), "global", "reason"));
       case "replSetInitiate" ->
           new AuditEvent("replSetReconfig", new DocWriter().put("new", first));
       case "rotateCertificates" -> new AuditEvent(name, copy(new DocWriter(), "message"));
@@ -120,6 +127,11 @@ final class CommandEvents {
       details.close();
     }
     return details;
+  }
+
+  /** The query or the hash that names a shape. */
+  private Value query() {
+    return first.isDocument() ? Value.of(Secrets.mask(first.doc())) : first;
   }
 
   private Doc parameters() {

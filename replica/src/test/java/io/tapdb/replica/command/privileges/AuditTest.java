@@ -51,6 +51,22 @@ class AuditTest {
   }
 
   @Test
+  void settingsOfTheSetAndCappedCopiesAreRecorded() {
+    try (TestNode node = TestNode.with().audit("{}").start()) {
+      node.run("test", "{cloneCollectionAsCapped: 'a', toCollection: 'b', size: 9}");
+      node.ok("admin", "{setQuerySettings: {find: 'a', $db: 'test'}, settings: {reject: true}}");
+      node.ok("admin", "{removeQuerySettings: {find: 'a', $db: 'test'}}");
+      node.ok("admin", "{setUserWriteBlockMode: 1, global: true}");
+      assertThat(lines(node))
+          .endsWith(
+              "cloneCollectionAsCapped 26 {ns: test.a, toCollection: b, size: 9}",
+              "setQuerySettings 0 {query: {find: a, $db: test}, settings: {reject: true}}",
+              "removeQuerySettings 0 {query: {find: a, $db: test}}",
+              "setUserWriteBlockMode 0 {global: true}");
+    }
+  }
+
+  @Test
   void allowedRequestsAreRecordedOnDemandIfTheyMatchTheFilter() {
     try (TestNode node = Caller.guardedPrimary(TestNode.with().audit("{'param.ns': 'shop.a'}"))) {
       node.ok("shop", "{count: 'a'}");
