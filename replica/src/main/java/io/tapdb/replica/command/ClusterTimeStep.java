@@ -30,7 +30,8 @@ public final class ClusterTimeStep implements Step {
       // whatever is written here from now on is later
       data.engine().role().advanceClock(clock.known());
       invocation.includeTimes();
-    } else if (invocation.session() != null) {
+    } else if (invocation.session() != null
+        || (invocation.connection().wantsTimes() && now.getAsLong() != 0)) {
       invocation.includeTimes();
     }
     return true;

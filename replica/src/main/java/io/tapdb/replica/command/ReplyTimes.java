@@ -10,7 +10,7 @@ import io.tapdb.replica.session.ClusterClock;
 
 /**
  * Adds the cluster time and the operation time to replies, for causal consistency. Clients that use
- * sessions or send a cluster time get them.
+ * MongoDB's protocol or sessions or send a cluster time get them.
  */
 public record ReplyTimes(
     ClusterClock clock, NodeData data, Membership member, ReadConcern readConcern) {

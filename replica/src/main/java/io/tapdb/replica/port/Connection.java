@@ -25,6 +25,7 @@ public final class Connection {
   private volatile X509Certificate certificate;
   private volatile Identity identity = Identity.NOBODY;
   private volatile boolean byToken;
+  private boolean wantsTimes;
   private Conversation conversation;
 
   /** A login that takes several requests and has not ended yet. */
@@ -149,6 +150,16 @@ public final class Connection {
   /** Whether this client expects "not master" where others expect "not primary". */
   public boolean expectsNotMaster() {
     return dialect == Dialect.MASTER;
+  }
+
+  /** Whether every reply carries the cluster time, as clients of MongoDB's protocol expect. */
+  public boolean wantsTimes() {
+    return wantsTimes;
+  }
+
+  /** Sets {@link #wantsTimes}; to be called before the first request. */
+  public void askForTimes() {
+    wantsTimes = true;
   }
 
   /** The largest batch of documents that this client accepts, whatever the node allows. */

@@ -49,6 +49,7 @@ public final class WireFrontEnd {
     Connection connection = caller.newConnection(connectionIds.incrementAndGet());
     PortListener.name(channel, connection);
     connection.compressors(compressors);
+    connection.askForTimes();
     caller.memory().open();
     channel.pipeline().addLast(new WireConnection(context, connection, caller));
   }

@@ -8,6 +8,7 @@ import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.ServerOptions;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -74,6 +75,20 @@ class SeveralAddressesTest {
       assertThat(run(client, "{replSetInitiate: {}}")).contains("\"ok\": 1");
       assertThat(run(client, "{replSetGetConfig: 1}"))
           .contains("\"host\": \"127.0.0.2:" + node.port());
+    }
+  }
+
+  @Test
+  void theHandshakeHasTheClusterTimeOnceTheSetHasOne() throws IOException {
+    try (RunningServer node = start("127.0.0.1");
+        RawClient client = new RawClient("127.0.0.1", node.port());
+        WireClient wire = new WireClient(node.port())) {
+      assertThat(wire.ok("{isMaster: 1}").toString()).doesNotContain("$clusterTime");
+      run(client, "{replSetInitiate: {}}");
+      Eventually.passes(
+          () ->
+              assertThat(wire.ok("{isMaster: 1}").toString())
+                  .contains("$clusterTime", "operationTime"));
     }
   }
 }
