@@ -3,6 +3,7 @@ package io.tapdb.oplog;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The capped log of a member: entries in order of {@link OpTime}, in checksummed segments.
@@ -314,6 +315,10 @@ public final class Oplog implements Closeable {
       segment = segments.before(timestamp);
     }
     return segment == null ? OpTime.NULL : segment.lastBefore(timestamp, written);
+  }
+
+  synchronized List<Segment> allSegments() {
+    return segments.all();
   }
 
   long writtenPosition() {

@@ -115,6 +115,11 @@ final class Segment {
     return index.before(timestamp);
   }
 
+  /** The number of its entries; 0 if it has not been read since the log was opened. */
+  synchronized long knownEntries() {
+    return index == null ? 0 : index.entries();
+  }
+
   synchronized void offer(OpTime opTime, long position) {
     index.offer(opTime, (int) (position - base()));
   }

@@ -39,6 +39,10 @@ final class Segments {
     return oldestFirst.getLast();
   }
 
+  List<Segment> all() {
+    return List.copyOf(oldestFirst);
+  }
+
   /** Whether no segment has ever been dropped. */
   boolean hasFullHistory() {
     return isEmpty() || oldest().header().number() == FIRST_NUMBER;

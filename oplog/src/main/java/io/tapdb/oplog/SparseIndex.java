@@ -11,12 +11,21 @@ final class SparseIndex {
   private record Point(OpTime opTime, int offset) {}
 
   private final List<Point> points = new ArrayList<>();
+  private long offered;
+  private int lastOffset;
 
   /** Adds an entry if the last one added is far enough before it. Offsets must increase. */
   synchronized void offer(OpTime opTime, int offset) {
+    offered++;
+    lastOffset = offset;
     if (points.isEmpty() || offset - points.getLast().offset() >= STEP_BYTES) {
       points.add(new Point(opTime, offset));
     }
+  }
+
+  /** The number of all entries of the segment; a truncation takes them to be of one size. */
+  synchronized long entries() {
+    return offered;
   }
 
   /** Offset of a record from which reading forward meets the first entry after that optime. */
@@ -48,5 +57,12 @@ final class SparseIndex {
   /** Drops the entries at and after that offset. */
   synchronized void truncate(int offset) {
     points.removeIf(point -> point.offset() >= offset);
+    if (offset <= lastOffset) {
+      offered =
+          (offered - 1)
+              * (offset - SegmentHeader.BYTES)
+              / Math.max(1, lastOffset - SegmentHeader.BYTES);
+      lastOffset = offset - 1;
+    }
   }
 }

@@ -250,4 +250,16 @@ class OplogReadTest {
     assertThat(timestamps(find(""))).isEqualTo(before);
     assertThat(find(", sort: {$natural: -1}")).hasSameSizeAs(before);
   }
+
+  @Test
+  void itsStatisticsCountTheEntries() {
+    node.fill("counted", 1, 20, "k: 1");
+    for (int start = 0; start < 2; start++) {
+      Doc stats = node.ok("local", "{collStats: 'oplog.rs'}");
+      assertThat(stats.get("count").int32())
+          .isEqualTo(node.ok("local", "{count: 'oplog.rs'}").get("n").int32());
+      assertThat(stats.get("avgObjSize").int32()).isBetween(50, 500);
+      node.restart();
+    }
+  }
 }

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Listings;
+import io.tapdb.oplog.EntryCount;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -84,11 +85,14 @@ public final class CollStatsCommand extends Command {
     capped(size.options(), scale, reply);
   }
 
-  /** The entries of the oplog are not counted, so there is no {@code count}. */
   private void log(int scale, DocWriter reply) {
     Oplog oplog = data.oplog();
+    EntryCount count = EntryCount.of(oplog);
+    reply.putCount("size", oplog.usedBytes() / scale).putCount("count", count.entries());
+    if (count.entries() > 0) {
+      reply.putCount("avgObjSize", count.bytes() / count.entries());
+    }
     reply
-        .putCount("size", oplog.usedBytes() / scale)
         .putCount("storageSize", oplog.space().bytes() / scale)
         .put("totalIndexSize", 0)
         .putCount("totalSize", oplog.space().bytes() / scale)
