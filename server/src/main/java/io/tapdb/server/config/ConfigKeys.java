@@ -68,6 +68,11 @@ final class ConfigKeys {
 
   private ConfigKeys() {}
 
+  /** The name under which a key is listed, if mongod has two for it. */
+  static String usualName(String key) {
+    return key.equals("replication.replSet") ? "replication.replSetName" : key;
+  }
+
   /** The option for a key, as on the command line, or the parameter with its prefix. */
   static Optional<String> option(String key) {
     return Optional.ofNullable(OPTIONS.get(key))

@@ -6,14 +6,16 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.constructor.StandardConstructor;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -38,8 +40,9 @@ final class YamlSettings {
     YamlSettings reader = new YamlSettings(path);
     Object content;
     try {
-      content = new Load(SETTINGS).loadFromString(text);
-      new Compose(SETTINGS).composeString(text).ifPresent(root -> reader.number("", root));
+      Optional<Node> root = new Compose(SETTINGS).composeString(text).map(YamlSettings::merged);
+      content = new StandardConstructor(SETTINGS).constructSingleDocument(root);
+      root.ifPresent(all -> reader.number("", all));
     } catch (MarkedYamlEngineException malformed) {
       throw new IOException(
           "the configuration file "
@@ -66,12 +69,41 @@ final class YamlSettings {
     return reader.settings;
   }
 
+  /** Joins the sections that have the same name, as mongod does. */
+  private static Node merged(Node node) {
+    if (!(node instanceof MappingNode map)) {
+      return node;
+    }
+    List<NodeTuple> entries = new ArrayList<>();
+    Map<String, List<NodeTuple>> sections = new HashMap<>();
+    for (NodeTuple entry : map.getValue()) {
+      if (entry.getKeyNode() instanceof ScalarNode name
+          && entry.getValueNode() instanceof MappingNode section) {
+        List<NodeTuple> content = new ArrayList<>(section.getValue());
+        List<NodeTuple> first = sections.putIfAbsent(name.getValue(), content);
+        if (first == null) {
+          entries.add(new NodeTuple(name, withEntries(section, content)));
+        } else {
+          first.addAll(content);
+        }
+      } else {
+        entries.add(entry);
+      }
+    }
+    entries.replaceAll(each -> new NodeTuple(each.getKeyNode(), merged(each.getValueNode())));
+    return withEntries(map, entries);
+  }
+
+  private static MappingNode withEntries(MappingNode map, List<NodeTuple> entries) {
+    return new MappingNode(map.getTag(), entries, map.getFlowStyle());
+  }
+
   /** Notes the line of each key, and the text of passwords. */
   private void number(String prefix, Node node) {
     if (node instanceof MappingNode map) {
       for (NodeTuple entry : map.getValue()) {
         if (entry.getKeyNode() instanceof ScalarNode name) {
-          String key = prefix + name.getValue();
+          String key = ConfigKeys.usualName(prefix + name.getValue());
           name.getStartMark().ifPresent(mark -> settings.lines().put(key, mark.getLine() + 1));
           if (isPassword(key) && entry.getValueNode() instanceof ScalarNode password) {
             passwords.put(key, password.getValue());
@@ -88,7 +120,7 @@ final class YamlSettings {
 
   private void flatten(String prefix, Map<?, ?> map) throws IOException {
     for (Map.Entry<?, ?> entry : map.entrySet()) {
-      String key = prefix + entry.getKey();
+      String key = ConfigKeys.usualName(prefix + entry.getKey());
       if (entry.getValue() == null && ConfigKeys.isSection(key)) {
         // its settings are comments
         continue;

@@ -190,6 +190,14 @@ class ConfigFileTest {
   }
 
   @Test
+  void sectionsOfOneNameAreJoined() throws IOException {
+    assertThat(read("net: {port: 1}\nreplication: {replSet: a}\nnet: {bindIp: localhost}"))
+        .isEqualTo(Map.of("port", "1", "replSet", "a", "bind_ip", "localhost"));
+    assertThatThrownBy(() -> read("net: {port: 1}\nnet: {port: 2}"))
+        .hasMessageContaining("in line 2");
+  }
+
+  @Test
   void allAddressesCanBeAskedFor() throws IOException {
     assertThat(read("net: {bindIpAll: true}")).containsOnly(Map.entry("bind_ip", "*"));
     assertThat(read("net: {bindIpAll: false, bindIp: '::'}"))
