@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the member has that is asked: databases, documents by their hash, indexes.
 
-for (const {name} of db.adminCommand({listDatabases: 1}).databases) {
-  if (name !== 'local') {
+for (const {name, empty} of db.adminCommand({listDatabases: 1}).databases) {
+  // earlier versions do not list admin and config while they are empty
+  if (name !== 'local' && !(empty && ['admin', 'config'].includes(name))) {
     const each = db.getSiblingDB(name);
     // the positions of links and readers in config move on between two members' answers
     print(name, name === 'config' ? '' : each.runCommand({dbHash: 1}).md5);

@@ -36,7 +36,7 @@ public final class Catalog {
   private static final byte[] NEXT_TABLE_KEY = {0};
 
   /** The databases in which a node creates collections for itself. */
-  private static final Set<String> NODE_DATABASES = Set.of("admin", "config", "local");
+  public static final Set<String> NODE_DATABASES = Set.of("admin", "config", "local");
 
   /** More than it ever creates in one of them, and more than each of those takes. */
   private static final int NODE_COLLECTIONS = 64;

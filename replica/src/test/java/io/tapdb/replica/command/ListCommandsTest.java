@@ -133,15 +133,15 @@ class ListCommandsTest {
     node.restart();
     Doc reply = node.ok("admin", "{listDatabases: 1}");
     Doc databases = at(reply, "databases").doc();
-    assertThat(databases.size()).isEqualTo(3);
+    assertThat(databases.size()).isEqualTo(5);
     long total = 0;
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 5; i++) {
       Doc each = databases.get(Integer.toString(i)).doc();
-      assertThat(each.get("empty").bool()).isFalse();
+      assertThat(each.get("empty").bool()).isEqualTo(i < 2);
       total += each.get("sizeOnDisk").int64();
     }
-    assertThat(show(reply, "databases.0.name")).isEqualTo("\"local\"");
-    assertThat(show(reply, "databases.2.name")).isEqualTo("\"test\"");
+    assertThat(show(reply, "databases.2.name")).isEqualTo("\"local\"");
+    assertThat(show(reply, "databases.4.name")).isEqualTo("\"test\"");
     assertThat(at(reply, "totalSize").int64()).isEqualTo(total).isPositive();
     assertThat(at(reply, "totalSizeMb").int64()).isZero();
   }
@@ -151,7 +151,8 @@ class ListCommandsTest {
     Doc reply = node.ok("admin", "{listDatabases: 1, filter: {name: /^t/}, nameOnly: true}");
     assertThat(reply.toString()).isEqualTo("{\"databases\": [{\"name\": \"test\"}], \"ok\": 1.0}");
     assertThat(show(node.ok("admin", "{listDatabases: 1, filter: {empty: true}}"), "databases"))
-        .isEqualTo("[]");
+        .contains("admin", "config")
+        .doesNotContain("test");
     node.fails(13, "{listDatabases: 1}");
     node.fails("admin", 40415, "{listDatabases: 1, foo: 1}");
     node.fails("admin", 14, "{listDatabases: 1, filter: 'x'}");

@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Listings;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -18,10 +19,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Lists the databases that are not empty. */
+/** Lists the node's own databases, and the others that are not empty. */
 public final class ListDatabasesCommand extends Command {
   private static final CommandSpec SPEC =
-      CommandSpec.of("listDatabases", "lists the databases that are not empty, with their sizes")
+      CommandSpec.of("listDatabases", "lists the databases, with their sizes")
           .mayNeed(DefinitionPrivileges::ofListDatabases, Action.LIST_DATABASES.onCluster())
           .adminOnly()
           .build();
@@ -52,7 +53,7 @@ public final class ListDatabasesCommand extends Command {
     MemoryClaim claim = new MemoryClaim(operation);
     long total = 0;
     Set<String> names = new TreeSet<>(data.engine().listings().databases());
-    names.add(VirtualCollections.LOG.database());
+    names.addAll(Catalog.NODE_DATABASES);
     for (String name : names) {
       operation.checkForInterrupt();
       if ((ownOnly && !invocation.identity().hasAnyRightIn(name))
