@@ -20,6 +20,11 @@ public record QueryOptions(Limits limits, Parameters parameters, ReadConcern con
         allowDiskUse, tailable, !parameters.notablescan.get(), sortBytes());
   }
 
+  /** Whether a query may spill to disk. */
+  public boolean allowsDisk(Arguments request) {
+    return request.flag("allowDiskUse", parameters.allowDiskUseByDefault.get());
+  }
+
   /** The memory of one sort. */
   public long sortBytes() {
     return Math.min(limits.sortBytes(), parameters.sortMemoryBytes.get());

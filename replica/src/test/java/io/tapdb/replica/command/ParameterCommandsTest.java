@@ -99,4 +99,14 @@ class ParameterCommandsTest {
         .isInstanceOf(TapdbException.class)
         .hasMessageContaining("syncdelay");
   }
+
+  @Test
+  void spillingCanBeLeftToThoseWhoAskForIt() {
+    node.fill("sorted", 1, 200, "k: 1");
+    admin("{setParameter: 1, internalQueryMaxBlockingSortMemoryUsageBytes: 1000}");
+    admin("{setParameter: 1, allowDiskUseByDefault: false}");
+    node.fails(292, "{find: 'sorted', sort: {k: 1}}");
+    node.fails(292, "{aggregate: 'sorted', pipeline: [{$sort: {k: 1}}], cursor: {}}");
+    assertThat(node.find("{find: 'sorted', sort: {k: 1}, allowDiskUse: true}")).hasSize(200);
+  }
 }

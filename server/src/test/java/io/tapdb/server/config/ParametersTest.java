@@ -116,6 +116,7 @@ class ParametersTest {
       mirrorReads | ALWAYS | {samplingRate: 0.01, maxTimeMS: 1000} \
       | {samplingRate: 0.5, maxTimeMS: 70} | {samplingRate: 2}
       mirrorReadsMaxConnPoolSize | START | 4 | 8 | 0
+      allowDiskUseByDefault | ALWAYS | true | false | 'maybe'
       notablescan | ALWAYS | false | true | 'maybe'
       numInitialSyncAttempts | ALWAYS | 10 | 3 | 0
       oplogInitialFindMaxSeconds | ALWAYS | 5 | 60 | 0

@@ -190,6 +190,6 @@ public final class AggregateCommand extends Command {
         Value.array(arguments.array("pipeline")),
         Targets.hint(arguments),
         arguments.document("let", Doc.EMPTY),
-        options.reading(arguments, arguments.flag("allowDiskUse", true), false));
+        options.reading(arguments, options.allowsDisk(arguments), false));
   }
 }

@@ -139,7 +139,7 @@ public final class FindCommand extends Command {
         arguments.count("limit", 0),
         arguments.document("let", Doc.EMPTY),
         options
-            .reading(arguments, arguments.flag("allowDiskUse", true), tailable)
+            .reading(arguments, options.allowsDisk(arguments), tailable)
             .withKeys(keys(arguments)));
   }
 
