@@ -62,6 +62,7 @@ record CommitTransaction(Transaction transaction, TransactionRules rules, Operat
       if (plan.catalog().find(created) != null || plan.catalog().view(created) != null) {
         throw conflict(created + " was created by others");
       }
+      plan.catalog().refuseOtherCase(created);
     } else if (present == null) {
       throw PlanBuilder.changedCollection(command.get(command.firstName()).string());
     } else if (readView.catalog().find(definition.uuid()) != null) {

@@ -28,6 +28,7 @@ final class CloneTasks {
   /** Refuses a request that the name of its target does not allow. */
   static void checkTarget(CloneRequest request, ReadView readView) {
     Namespace target = request.target();
+readView.catalog().refuseOtherCase(target);
     if (readView.catalog().view(target) != null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS, "View \"" + target + "\" already exists; drop it first");

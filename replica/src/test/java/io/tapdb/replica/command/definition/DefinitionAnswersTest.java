@@ -124,7 +124,9 @@ class DefinitionAnswersTest {
     node.ok("TES", "{create: 'c'}");
 
     node.fails("tEsT", 13297, "{create: 'c'}");
-    node.fails("test2", 13297, "{create: 'v', viewOn: 'c'}");
+    node.fails("admin", 13297, "{cloneCollection: 'tes.c', from: 'test.c'}");
+node.fails("admin", 13297, "{cloneDatabase: 'tes', from: 'test'}");
+node.fails("test2", 13297, "{create: 'v', viewOn: 'c'}");
     node.fails("admin", 13297, "{renameCollection: 'test.c', to: 'tes.c'}");
     assertThat(show(node.run("Test", "{insert: 'c', documents: [{}]}"), "writeErrors.0.code"))
         .isEqualTo("13297");
