@@ -13,11 +13,13 @@ import java.util.UUID;
 public record Namespace(String database, String collection) {
   private static final String PROFILE = "system.profile";
   private static final String VIEWS = "system.views";
+  private static final String FUNCTIONS = "system.js";
   private static final String UNFINISHED = "system.tmp.agg_out.";
   private static final String UNFINISHED_CLONE = "system.tmp.clone.";
   private static final int MAX_BYTES = 255;
   private static final int MAX_DATABASE_BYTES = 63;
-  private static final String BANNED_IN_DATABASE = "/\\. \"$*<>:|?";
+  private static final String BANNED_IN_DATABASE = "/\\. \"$:?";
+  private static final String NEW_IN_DATABASE = "*<>|";
 
   /**
    * A namespace from user input, checked.
@@ -107,8 +109,8 @@ public record Namespace(String database, String collection) {
     if (collection.isEmpty()) {
       return "the collection name is empty";
     }
-    if (collection.startsWith(".") || collection.endsWith(".")) {
-      return "a collection name must not start or end with a dot";
+    if (collection.startsWith(".")) {
+      return "a collection name must not start with a dot";
     }
     if (collection.indexOf('$') >= 0 || collection.indexOf('\0') >= 0) {
       return "a collection name must not contain '$' or a null character";
@@ -144,11 +146,31 @@ public record Namespace(String database, String collection) {
 
   /** Whether it is one of {@code admin.system.*}, where users, roles and the feature level are. */
   public boolean isAdminSystem() {
-    return isSystem() && database.equals("admin");
+    return isReserved() && database.equals("admin");
   }
 
   public boolean isSystem() {
     return collection.startsWith("system.");
+  }
+
+  /** Whether it is a system collection of the node; stored functions are data of users. */
+  public boolean isReserved() {
+    return isSystem() && !collection.equals(FUNCTIONS);
+  }
+
+  /** Whether releases before 0.7.0 cannot create it. */
+  public boolean needsNewFormat() {
+    return collection.equals(FUNCTIONS) || hasNewSpelling();
+  }
+
+  /** Whether they cannot even parse it. */
+  public boolean hasNewSpelling() {
+    return collection.endsWith(".") || hasNewSpelling(database);
+  }
+
+  /** The same for a database. */
+  public static boolean hasNewSpelling(String database) {
+    return database.chars().anyMatch(c -> NEW_IN_DATABASE.indexOf(c) >= 0);
   }
 
   @Override

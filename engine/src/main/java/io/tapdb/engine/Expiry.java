@@ -69,7 +69,7 @@ public final class Expiry {
 
   /** A collection that is still being filled under a temporary name is left alone. */
   private static boolean isOn(CollectionEntry collection) {
-    return !Retention.isExpiryOff(collection) && !collection.namespace().isSystem();
+    return !Retention.isExpiryOff(collection) && !collection.namespace().isReserved();
   }
 
   /** Deletes some documents that are past their age, from that record id on. */
@@ -96,7 +96,7 @@ public final class Expiry {
   public List<Namespace> collections() {
     return Stream.of(replicated, local)
         .flatMap(set -> set.catalogs().newest().having(Trait.EXPIRING).stream())
-        .filter(each -> !each.namespace().isSystem())
+        .filter(each -> !each.namespace().isReserved())
         .map(CollectionEntry::namespace)
         .toList();
   }

@@ -78,7 +78,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
   /** Adds the step that creates a collection, and returns the collection as later steps see it. */
   public static CollectionEntry create(
       PlanBuilder plan, Namespace namespace, Doc options, UUID uuid) {
-    if (namespace.isSystem() && !namespace.isLocal() && !SYSTEM.contains(namespace)) {
+    if (namespace.isReserved() && !namespace.isLocal() && !SYSTEM.contains(namespace)) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE,
           "cannot create '" + namespace + "': names that begin with system. are reserved");

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Reads the stored options {@code mirror}, {@code sources} and {@code writable}. */
 public final class LinkOptions {
@@ -82,11 +83,19 @@ public final class LinkOptions {
 
   /** The origins that a command names; what is malformed otherwise is left to its validation. */
   public static List<OriginName> originsAsked(String database, Doc command) {
-    return asked(command).stream()
+    return origins(command).map(from -> OriginName.parse(from, database)).toList();
+  }
+
+  /** The origins in stored options. */
+  public static List<OriginName> originsStored(String database, Doc options) {
+    return origins(options).map(from -> OriginName.stored(from, database)).toList();
+  }
+
+  private static Stream<String> origins(Doc options) {
+    return asked(options).stream()
         .map(link -> link.isDocument() ? link.doc().get("from") : link)
         .filter(Value::isString)
-        .map(from -> OriginName.parse(from.string(), database))
-        .toList();
+        .map(Value::string);
   }
 
   /** Whether a command names a source that replaces documents of others. */

@@ -7,6 +7,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.define.CreateCollection;
@@ -15,6 +16,7 @@ import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.SessionState;
 import io.tapdb.engine.session.StatementMark;
+import io.tapdb.engine.write.NewNames;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
 import java.util.List;
@@ -109,6 +111,9 @@ public final class DocumentEdit {
               + " would have "
               + document.length()
               + " bytes, which is too many");
+    }
+    if (collection.isAdminSystem() && NewNames.inAccount(Value.of(document))) {
+      plan.noteNewFormat();
     }
     Queries.Found found = stored.locate(collection, document.get("_id").string());
     if (found == null) {

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 
 /**
  * Says whether a write may store what releases before 0.7.0 refuse: some values in geospatial
- * indexes, and options that come with the definitions of another set. Only its plan shows that, so
- * no command can ask beforehand. Thread-safe.
+ * indexes, {@link NewNames}, and options that come with the definitions of another set. Only its
+ * plan shows that, so no command can ask beforehand. Thread-safe.
  */
 public interface FormatGate {
   /** For data that no earlier release reads. */

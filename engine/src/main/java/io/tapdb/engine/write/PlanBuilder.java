@@ -126,6 +126,11 @@ public final class PlanBuilder {
     AuthorRules.checkDocument(author, view.writeBlock(), catalog, collection, Doc.EMPTY, Doc.EMPTY);
   }
 
+  /** Makes the plan pass the {@link FormatGate}, for something that its steps do not show. */
+  public void noteNewFormat() {
+    plan.noteNewFormat();
+  }
+
   /** Makes the plan valid only while the collection is empty. */
   public void relyOnEmpty(CollectionEntry collection) {
     plan.relyOnEmpty(collection.recordTable());

@@ -118,6 +118,7 @@ public final class WritePlan {
     if (step instanceof DefinitionStep definition) {
       definitions = true;
       newFormat |= CatalogUpdate.needsNewFormat(definition.command());
+      newFormat |= NewNames.inDefinition(definition.database(), definition.command());
     }
     if (step instanceof DocumentStep document) {
       handled += document.write().handledBytes();
@@ -224,6 +225,10 @@ public final class WritePlan {
 
   long catalogVersion() {
     return catalogVersion;
+  }
+
+  void noteNewFormat() {
+    newFormat = true;
   }
 
   /** Whether it has to pass the {@link FormatGate}. */

@@ -68,7 +68,7 @@ public final class SourceContents {
     for (String database : listings.databases()) {
       for (Doc listed : listings.collectionsOf(database)) {
         Namespace name = new Namespace(database, listed.get("name").string());
-        Listings.Size size = name.isSystem() ? null : listings.sizeOf(name);
+        Listings.Size size = name.isReserved() ? null : listings.sizeOf(name);
         if (size != null) {
           collections++;
           documents += size.documents();

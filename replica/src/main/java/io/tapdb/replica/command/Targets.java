@@ -59,7 +59,7 @@ public final class Targets {
 
   /** Whether the collection is the node's own, which clients cannot create, change or drop. */
   public static boolean isReserved(Namespace namespace) {
-    return namespace.isSystem()
+    return namespace.isReserved()
         || namespace.equals(Job.STORED)
         || namespace.equals(Job.RUNS)
         || namespace.equals(SessionTable.SHOWN)

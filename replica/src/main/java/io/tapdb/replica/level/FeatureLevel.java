@@ -50,7 +50,10 @@ public final class FeatureLevel {
   /** The block of users' writes, with its oplog entry and its row in the catalog. */
   public static final int WRITE_BLOCK = 5;
 
-  /** The highest level that this version supports. */
+  /** Names that earlier versions refuse, such as {@code system.js}. */
+public static final int NAMES = 5;
+
+/** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
 
   private FeatureLevel() {}

@@ -39,7 +39,7 @@ public record Selection(List<String> names) {
 
   /** Whether it has that collection or view. */
   public boolean has(Namespace namespace) {
-    return !namespace.isSystem()
+    return !namespace.isReserved()
         && !INTERNAL.contains(namespace.database())
         && (isAll() || names.stream().anyMatch(name -> names(name, namespace)));
   }

@@ -60,7 +60,7 @@ public final class RenameCollectionCommand extends Command {
     arguments.flag("stayTemp", false);
     Namespace from = namespace("source", arguments.requiredString(name()));
     Namespace to = namespace("target", arguments.requiredString("to"));
-    if (Targets.isReserved(from) || Targets.isReserved(to)) {
+    if (from.isSystem() || to.isSystem() || Targets.isReserved(from) || Targets.isReserved(to)) {
       throw new TapdbException(
           ErrorCode.ILLEGAL_OPERATION,
           "renaming from or to a system collection is not allowed: " + from + ", " + to);

@@ -137,7 +137,7 @@ public record CloneRequest(
           "'" + name + "' is not DATABASE.COLLECTION; cloneDatabase copies a whole database");
     }
     Namespace target = isDatabase ? new Namespace(name, "") : Namespace.parse(name);
-    if (target.isSystem() || target.isLocal() || target.database().equals("config")) {
+    if (target.isReserved() || target.isLocal() || target.database().equals("config")) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE, "cannot clone into '" + name + "', which is the node's own");
     }

@@ -28,7 +28,10 @@ final class CloneTasks {
   /** Refuses a request that the name of its target does not allow. */
   static void checkTarget(CloneRequest request, ReadView readView) {
     Namespace target = request.target();
-readView.catalog().refuseOtherCase(target);
+    if (request.relay().isEmpty()) {
+      // a restore has to bring back the twins that earlier versions let users create
+      readView.catalog().refuseOtherCase(target);
+    }
     if (readView.catalog().view(target) != null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS, "View \"" + target + "\" already exists; drop it first");
@@ -56,6 +59,9 @@ readView.catalog().refuseOtherCase(target);
       checkTarget(request, readView);
       CollectionEntry present = readView.find(request.target());
       PlanBuilder plan = new PlanBuilder(readView);
+      if (request.target().needsNewFormat() || request.origin().namespace().hasNewSpelling()) {
+        plan.noteNewFormat();
+      }
       CloneRecord record = staged;
       if (present != null && request.mode() == CloneRequest.Mode.UPSERT) {
         plan.checkWritable(present);

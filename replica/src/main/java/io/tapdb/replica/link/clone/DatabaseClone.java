@@ -93,7 +93,7 @@ final class DatabaseClone {
   private void begin(FeedMessage.Definitions found, String origin) {
     try {
       found.collections().stream()
-          .filter(each -> !each.namespace().isSystem())
+          .filter(each -> !each.namespace().isReserved())
           .forEach(each -> collections.add(request.forCollection(each.namespace().collection())));
       found.views().forEach(this::addView);
       if (collections.isEmpty() && views.isEmpty()) {

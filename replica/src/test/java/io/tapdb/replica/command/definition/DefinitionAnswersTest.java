@@ -125,14 +125,25 @@ class DefinitionAnswersTest {
 
     node.fails("tEsT", 13297, "{create: 'c'}");
     node.fails("admin", 13297, "{cloneCollection: 'tes.c', from: 'test.c'}");
-node.fails("admin", 13297, "{cloneDatabase: 'tes', from: 'test'}");
-node.fails("test2", 13297, "{create: 'v', viewOn: 'c'}");
+    node.fails("admin", 13297, "{cloneDatabase: 'tes', from: 'test'}");
+    node.fails("test2", 13297, "{create: 'v', viewOn: 'c'}");
     node.fails("admin", 13297, "{renameCollection: 'test.c', to: 'tes.c'}");
     assertThat(show(node.run("Test", "{insert: 'c', documents: [{}]}"), "writeErrors.0.code"))
         .isEqualTo("13297");
 
     node.ok("{dropDatabase: 1}");
     node.ok("Test", "{create: 'c'}");
+  }
+
+  @Test
+  void storedFunctionsAreDataOfTheirDatabase() {
+    node.fill("system.js", 1, 2, "value: {$code: 'x'}");
+    node.fails("admin", 20, "{renameCollection: 'test.system.js', to: 'test.d'}");
+    node.fails(72, "{collMod: 'system.js', validator: {a: 1}}");
+    node.ok("admin", "{cloneDatabase: 'a*b', from: 'test'}");
+    node.ok("{drop: 'system.js'}");
+    node.restart();
+    assertThat(show(node.ok("a*b", "{count: 'system.js'}"), "n")).isEqualTo("2");
   }
 
   @Test
