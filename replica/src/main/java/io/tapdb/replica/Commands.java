@@ -127,6 +127,7 @@ import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.ShutdownSequence;
 import io.tapdb.replica.node.WriteLock;
+import io.tapdb.replica.parameter.DefaultMaxTime;
 import io.tapdb.replica.slow.SlowOperations;
 import io.tapdb.replica.sync.Checkpoints;
 import java.util.ArrayList;
@@ -164,7 +165,7 @@ public final class Commands {
             data,
             new VirtualCollections(data, member),
             node.watching().cursors(),
-            node.requestHooks().querySettings());
+            node.requestHooks().querySettings(), new DefaultMaxTime(data));
     this.acknowledgement = new Acknowledgement(member, node.concerns(), data.waiters());
     this.replies = new CursorReplies(node.limits(), node.cursors(), node.counters());
     this.facts = new SetFacts(member, node.shutdownState());

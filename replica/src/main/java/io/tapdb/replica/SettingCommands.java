@@ -17,6 +17,7 @@ import io.tapdb.replica.concern.ConcernDefaults;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.parameter.ClusterParameters;
+import io.tapdb.replica.parameter.DefaultMaxTime;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,8 +38,9 @@ final class SettingCommands {
                 shown,
                 new SetDefaultRwConcernCommand(
                     settings, shown, defaults, data, node.clock(), node.log()),
-                new GetClusterParameterCommand(new ClusterParameters(data)),
-                new SetClusterParameterCommand(settings),
+                new GetClusterParameterCommand(
+                    new ClusterParameters(data), new DefaultMaxTime(data)),
+                new SetClusterParameterCommand(settings, node.levels()),
                 new SetFeatureCompatibilityVersionCommand(
                     settings, node.requestHooks().compatibility()),
                 new SetUserWriteBlockModeCommand(data, node.levels(), services.acknowledgement())));

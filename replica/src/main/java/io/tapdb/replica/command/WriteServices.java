@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.modify.DocumentEdit;
+import io.tapdb.engine.write.WriteListener;
+import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.port.Workers;
+import java.util.function.Function;
 
 /**
  * The services of the node that all commands which write documents use.
@@ -15,4 +20,14 @@ public record WriteServices(
     QueryOptions options,
     Acknowledgement acknowledgement,
     OpCounters counters,
-    Workers workers) {}
+    Workers workers) {
+  /**
+   * Checks the write concern now; the result changes {@code admin.system.*} and sends the reply.
+   */
+  public Runnable systemWrite(Invocation invocation, Function<DocumentEdit, DocWriter> change) {
+    WriteConcern concern = acknowledgement.concern(invocation, WriteConcern.MAJORITY);
+    WriteListener<DocWriter> reply =
+        acknowledgement.listener(invocation, concern, Function.identity());
+    return () -> data.engine().system().edit(invocation.operation(), false, change, reply);
+  }
+}

@@ -47,13 +47,16 @@ public final class FeatureLevel {
   /** Query settings, which earlier versions would ignore. */
   public static final int QUERY_SETTINGS = 5;
 
+  /** A default time limit of reads, which earlier versions would ignore. */
+  public static final int DEFAULT_MAX_TIME = 5;
+
   /** The block of users' writes, with its oplog entry and its row in the catalog. */
   public static final int WRITE_BLOCK = 5;
 
   /** Names that earlier versions refuse, such as {@code system.js}. */
-public static final int NAMES = 5;
+  public static final int NAMES = 5;
 
-/** The highest level that this version supports. */
+  /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
 
   private FeatureLevel() {}

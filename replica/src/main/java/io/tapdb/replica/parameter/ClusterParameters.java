@@ -9,18 +9,20 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.data.NodeData;
+import java.util.List;
 
 /**
- * The parameters that hold for the whole set. There is one, {@code changeStreamOptions}: how long
- * documents before changes are kept. It is stored in the replicated data and read when it is
- * needed.
+ * The parameters that hold for the whole set. They are {@link DefaultMaxTime} and {@code
+ * changeStreamOptions}, which says how long documents before changes are kept. That is stored in
+ * the replicated data and read when it is needed.
  */
 public final class ClusterParameters {
-  /** The collection that stores them. */
+  /** The collection that stores {@code changeStreamOptions}. */
   public static final Namespace STORED = new Namespace("config", "clusterParameters");
 
-  /** The name of the only one. */
   public static final String CHANGE_STREAM_OPTIONS = "changeStreamOptions";
+
+  public static final List<String> NAMES = List.of(CHANGE_STREAM_OPTIONS, DefaultMaxTime.NAME);
 
   private static final String IMAGES = "preAndPostImages";
   private static final String EXPIRY = "expireAfterSeconds";
@@ -34,10 +36,9 @@ public final class ClusterParameters {
 
   /** Throws unless there is a parameter of that name. */
   public static void requireKnown(String name) {
-    if (!CHANGE_STREAM_OPTIONS.equals(name)) {
+    if (name == null || !NAMES.contains(name)) {
       throw new TapdbException(
-          ErrorCode.NO_SUCH_KEY,
-          "Unknown server parameter: " + name + "; the only one is " + CHANGE_STREAM_OPTIONS);
+          ErrorCode.NO_SUCH_KEY, "Unknown server parameter: " + name + "; there are " + NAMES);
     }
   }
 

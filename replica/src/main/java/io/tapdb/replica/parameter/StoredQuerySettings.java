@@ -3,19 +3,16 @@ package io.tapdb.replica.parameter;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
-import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.SystemCollections;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.modify.StoredDocuments;
 import io.tapdb.engine.request.QuerySettings;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.RunningOperation;
-import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,10 +22,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * The query settings of the set: one replicated document for each {@link QueryShape}, beside the
- * other settings in {@code admin.system.version}. They are kept in memory, and read again after the
- * engine has noted a write to the system collections, so they hold on each member as soon as it has
- * applied them. While there are none, no shape is computed. Thread-safe; for use while the data are
- * open.
+ * other settings in {@code admin.system.version}. While there are none, no shape is computed.
+ * Thread-safe; for use while the data are open.
  */
 public final class StoredQuerySettings {
   private static final Namespace STORED = Compatibility.VERSIONS;
@@ -59,30 +54,21 @@ public final class StoredQuerySettings {
     }
   }
 
-  /** The entries by their hashes, and from which state of which engine they were read. */
-  private record Loaded(
-      Map<String, Entry> entries, WeakReference<SystemCollections> source, long timestamp) {
-    boolean isOf(SystemCollections present) {
-      return source.refersTo(present) && !present.changedAfter(timestamp);
-    }
-  }
-
-  private final NodeData data;
-  private volatile Loaded loaded = new Loaded(Map.of(), new WeakReference<>(null), 0);
+  private final SystemCache<Map<String, Entry>> cache;
 
   public StoredQuerySettings(NodeData data) {
-    this.data = data;
+    this.cache = new SystemCache<>(data, StoredQuerySettings::read);
   }
 
   /** Whether there are none for sure. Cheap; all other methods may wait for the disk. */
   public boolean areNone() {
-    Loaded last = loaded;
-    return last.entries().isEmpty() && last.isOf(data.engine().system());
+    Map<String, Entry> entries = cache.ifFresh();
+    return entries != null && entries.isEmpty();
   }
 
   /** Whether {@link #of} would read the data. */
   public boolean areStale() {
-    return !loaded.isOf(data.engine().system());
+    return cache.ifFresh() == null;
   }
 
   /**
@@ -115,19 +101,7 @@ public final class StoredQuerySettings {
 
   /** All entries by their hashes, oldest first. */
   public Map<String, Entry> entries() {
-    Loaded last = loaded;
-    return last.isOf(data.engine().system()) ? last.entries() : reload();
-  }
-
-  private synchronized Map<String, Entry> reload() {
-    SystemCollections source = data.engine().system();
-    if (!loaded.isOf(source)) {
-      loaded =
-          source.read(
-              Operation.UNSTOPPABLE,
-              stored -> new Loaded(read(stored), new WeakReference<>(source), stored.timestamp()));
-    }
-    return loaded.entries();
+    return cache.get();
   }
 
   private static Map<String, Entry> read(StoredDocuments stored) {

@@ -41,6 +41,9 @@ class MonitoringTest {
           admin | killOp: 1, op: 1.5 | code | 2
           admin | getClusterParameter: [1] | code | 14
           admin | setClusterParameter: {other: {}} | code | 4
+          admin | setClusterParameter: {defaultMaxTimeMS: {readOperations: -1}} | code | 2
+          admin | setClusterParameter: {defaultMaxTimeMS: {writes: 1}} | code | 40415
+          admin | getClusterParameter: 'defaultMaxTimeMS' | clusterParameters.0.readOperations | 0
           admin | autoCompact: true, freeSpaceTargetMB: 0 | code | 2
           admin | dropConnections: 1, hostAndPort: [null, 'a:1'] | ok | 1.0
           admin | dropConnections: 1, hostAndPort: [':1'] | code | 9

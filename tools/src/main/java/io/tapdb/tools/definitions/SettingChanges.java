@@ -13,6 +13,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.link.job.Job;
 import io.tapdb.replica.parameter.ClusterParameters;
+import io.tapdb.replica.parameter.DefaultMaxTime;
 import io.tapdb.replica.parameter.Parameters;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -135,8 +136,9 @@ final class SettingChanges {
   }
 
   private static void checkClusterParameters(Doc wanted) {
-    Docs.allowOnly(wanted, List.of(ClusterParameters.CHANGE_STREAM_OPTIONS));
-    if (!wanted.isEmpty()) {
+    Docs.allowOnly(wanted, ClusterParameters.NAMES);
+    var unusedMillis = DefaultMaxTime.parse(Docs.part(wanted, DefaultMaxTime.NAME));
+    if (wanted.has(ClusterParameters.CHANGE_STREAM_OPTIONS)) {
       var unused =
           ClusterParameters.checked(Docs.part(wanted, ClusterParameters.CHANGE_STREAM_OPTIONS));
     }

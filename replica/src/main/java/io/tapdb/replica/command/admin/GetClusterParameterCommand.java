@@ -13,6 +13,10 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.parameter.ClusterParameters;
+import io.tapdb.replica.parameter.DefaultMaxTime;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /** Shows parameters that hold for the whole set. */
 public final class GetClusterParameterCommand extends Command {
@@ -24,35 +28,43 @@ public final class GetClusterParameterCommand extends Command {
           .build();
 
   private final ClusterParameters parameters;
+  private final DefaultMaxTime maxTime;
 
-  public GetClusterParameterCommand(ClusterParameters parameters) {
+  public GetClusterParameterCommand(ClusterParameters parameters, DefaultMaxTime maxTime) {
     super(SPEC);
     this.parameters = parameters;
+    this.maxTime = maxTime;
   }
 
   @Override
   public void run(Invocation invocation) {
-    Value named = Arguments.lenient(invocation.command()).first();
+    DocWriter reply = new DocWriter().openArray("clusterParameters");
+    for (String name : names(Arguments.lenient(invocation.command()).first())) {
+      reply.add(
+          name.equals(DefaultMaxTime.NAME) ? maxTime.shown() : parameters.changeStreamOptions());
+    }
+    invocation.reply(reply.close());
+  }
+
+  private static Collection<String> names(Value named) {
+    Set<String> names = new LinkedHashSet<>();
     if (named.isArray()) {
       FieldCursor each = named.doc().fields();
       while (each.next()) {
-        check(each.value());
+        names.add(checked(each.value()));
       }
     } else if (!named.isString() || !named.string().equals("*")) {
-      check(named);
+      names.add(checked(named));
     }
-    invocation.reply(
-        new DocWriter()
-            .openArray("clusterParameters")
-            .add(parameters.changeStreamOptions())
-            .close());
+    return names.isEmpty() ? ClusterParameters.NAMES : names;
   }
 
-  private static void check(Value name) {
+  private static String checked(Value name) {
     if (!name.isString()) {
       throw new TapdbException(
           ErrorCode.TYPE_MISMATCH, "a parameter is named by a string, not by " + name);
     }
     ClusterParameters.requireKnown(name.string());
+    return name.string();
   }
 }

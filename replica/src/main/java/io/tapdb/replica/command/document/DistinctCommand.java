@@ -48,8 +48,7 @@ public final class DistinctCommand extends Command {
     FindRequest asked = request(options, namespace, arguments);
     FindRequest request = asked.withAt(invocation.readAt(asked.options().at()));
     String key = arguments.requiredString("key");
-    DocWriter reply =
-        new DocWriter().put("values", reads.distinct(request, key, invocation.operation()));
+    DocWriter reply = new DocWriter().put("values", reads.distinct(request, key, invocation));
     if (request.options().at().isPinned()) {
       reply.putTimestamp("atClusterTime", request.options().at().timestamp());
     }

@@ -17,6 +17,9 @@ import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.parameter.DefaultMaxTime;
 import io.tapdb.replica.parameter.StoredQuerySettings;
 import io.tapdb.replica.port.RunningOperation;
 
@@ -25,8 +28,10 @@ public record DocumentReads(
     NodeData data,
     VirtualCollections virtual,
     CursorSignals signals,
-    StoredQuerySettings settings) {
+    StoredQuerySettings settings,
+    DefaultMaxTime maxTime) {
   QueryCursor find(FindRequest request, Invocation invocation) {
+    limitTime(invocation);
     if (!VirtualCollections.has(request.namespace())) {
       return data.engine()
           .reads()
@@ -35,6 +40,14 @@ public record DocumentReads(
     // there is no index, so it scans files
     ShortOperation.requireTime(invocation.work());
     return virtual.seenBy(invocation).find(request, invocation.operation());
+  }
+
+  /** What runs on an event loop is short anyway. */
+  private void limitTime(Invocation invocation) {
+    if (!invocation.isMemoryOnly()
+        && !invocation.may(Action.BYPASS_DEFAULT_MAX_TIME_MS, Resource.CLUSTER)) {
+      maxTime.limit(invocation.operation());
+    }
   }
 
   /** The query with the settings for its shape. A point read has none, and stays on its thread. */
@@ -48,13 +61,16 @@ public record DocumentReads(
     return request.withSettings(settings.of(invocation.operation()));
   }
 
-  Value distinct(FindRequest request, String path, RunningOperation operation) {
+  Value distinct(FindRequest request, String path, Invocation invocation) {
+    limitTime(invocation);
+    RunningOperation operation = invocation.operation();
     return data.engine()
         .reads()
         .distinct(request.withSettings(settings.of(operation)), path, operation);
   }
 
   long count(FindRequest request, Invocation invocation) {
+    limitTime(invocation);
     RunningOperation operation = invocation.operation();
     return VirtualCollections.has(request.namespace())
         ? virtual.seenBy(invocation).count(request, operation)
@@ -62,6 +78,7 @@ public record DocumentReads(
   }
 
   QueryCursor aggregate(AggregateRequest request, Invocation invocation) {
+    limitTime(invocation);
     RunningOperation operation = invocation.operation();
     return VirtualCollections.has(request.namespace())
         ? virtual.seenBy(invocation).aggregate(request, operation)

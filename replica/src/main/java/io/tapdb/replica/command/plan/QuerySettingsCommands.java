@@ -10,12 +10,10 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Reads;
 import io.tapdb.engine.catalog.Catalog;
-import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QuerySettings;
 import io.tapdb.engine.request.Verbosity;
-import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -23,7 +21,6 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.WriteServices;
-import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.node.FeatureLevels;
@@ -35,7 +32,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -88,7 +84,7 @@ public record QuerySettingsCommands(
     // what is refused must not raise the level
     var unused = change.apply(stored.entries().get(hash));
     Runnable write =
-        write(
+        services.systemWrite(
             invocation, edit -> StoredQuerySettings.put(edit, hash, change).write(new DocWriter()));
     levels.run(FeatureLevel.QUERY_SETTINGS, "query settings", operation, write, invocation::fail);
   }
@@ -96,22 +92,13 @@ public record QuerySettingsCommands(
   private void remove(Invocation invocation) {
     String hash = hash(Arguments.strict(invocation.command(), Set.of()), invocation.operation());
     Runnable write =
-        write(
+        services.systemWrite(
             invocation,
             edit -> {
               StoredQuerySettings.remove(edit, hash);
               return new DocWriter(16);
             });
     write.run();
-  }
-
-  /** Checks the write concern now; the result makes the change and sends its reply. */
-  private Runnable write(Invocation invocation, Function<DocumentEdit, DocWriter> change) {
-    WriteConcern concern = services.acknowledgement().concern(invocation, WriteConcern.MAJORITY);
-    WriteListener<DocWriter> reply =
-        services.acknowledgement().listener(invocation, concern, Function.identity());
-    return () ->
-        services.data().engine().system().edit(invocation.operation(), false, change, reply);
   }
 
   private static String hash(Arguments arguments, Operation operation) {
