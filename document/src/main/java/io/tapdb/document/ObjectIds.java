@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document;
 
+import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -20,6 +21,11 @@ public final class ObjectIds implements Supplier<ObjectId> {
     this.clock = clock;
     random.nextBytes(node);
     this.counter = new AtomicInteger(random.nextInt());
+  }
+
+  /** The first four of the random bytes, as a number. */
+  public long machine() {
+    return Integer.toUnsignedLong(ByteBuffer.wrap(node).getInt());
   }
 
   @Override

@@ -115,6 +115,11 @@ public final class Writes {
         call.validation());
   }
 
+  /** What the generated ids have in common; see {@link ObjectIds#machine}. */
+  public long idMachine() {
+    return ids.machine();
+  }
+
   /** Inserts documents; unless {@code ordered}, a failure does not stop the others. */
   public void insert(
       Namespace namespace,

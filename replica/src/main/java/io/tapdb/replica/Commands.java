@@ -17,6 +17,7 @@ import io.tapdb.replica.command.admin.ConfigureFailPointCommand;
 import io.tapdb.replica.command.admin.ConnPoolStatsCommand;
 import io.tapdb.replica.command.admin.CurrentOpCommand;
 import io.tapdb.replica.command.admin.DropConnectionsCommand;
+import io.tapdb.replica.command.admin.FeaturesCommand;
 import io.tapdb.replica.command.admin.FsyncCommand;
 import io.tapdb.replica.command.admin.FsyncUnlockCommand;
 import io.tapdb.replica.command.admin.GetCmdLineOptsCommand;
@@ -165,7 +166,8 @@ public final class Commands {
             data,
             new VirtualCollections(data, member),
             node.watching().cursors(),
-            node.requestHooks().querySettings(), new DefaultMaxTime(data));
+            node.requestHooks().querySettings(),
+            new DefaultMaxTime(data));
     this.acknowledgement = new Acknowledgement(member, node.concerns(), data.waiters());
     this.replies = new CursorReplies(node.limits(), node.cursors(), node.counters());
     this.facts = new SetFacts(member, node.shutdownState());
@@ -358,6 +360,7 @@ public final class Commands {
         new FsyncUnlockCommand(data, writeLock),
         new LockInfoCommand(writeLock),
         new ShardingStateCommand(),
+        new FeaturesCommand(data),
         new AutoCompactCommand(),
         new ShutdownCommand(new ShutdownSequence(node), node.process(), node.log()),
         new ConfigureFailPointCommand(node.parameters(), node.failPoints()),

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.Truth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -251,7 +252,7 @@ public final class Arguments {
       case BsonTypes.MISSING, BsonTypes.NULL, BsonTypes.UNDEFINED -> otherwise;
       case BsonTypes.BOOLEAN -> value.bool();
       case BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128 ->
-          Numbers.toDouble(value) != 0;
+          Truth.of(value);
       default -> throw wrongType(field, value, "bool");
     };
   }
@@ -314,13 +315,6 @@ public final class Arguments {
     return new TapdbException(
         ErrorCode.IDL_FAILED_TO_PARSE,
         "BSON field '" + name + "." + field + "' is missing but a required field");
-  }
-
-  /** How MongoDB's older commands read a flag of any type: all but false, zero and null is true. */
-  public static boolean isTrue(Value flag) {
-    return flag.isNumber()
-        ? Numbers.toDouble(flag) != 0
-        : !flag.isNullish() && !flag.sameBytes(Value.FALSE);
   }
 
   /** A flag for which neither a number nor null will do. */

@@ -196,6 +196,9 @@ public record WriteConcern(
     if (w.isString()) {
       return w.string().equals("majority") ? new Who.Majority() : new Who.Mode(w.string());
     }
+    if (w.isNullish()) {
+      return new Who.Mode("");
+    }
     if (w.isDocument()) {
       return tags(w.doc());
     }

@@ -185,7 +185,7 @@ public final class Parameters {
 
   /** Operations that take this many milliseconds or longer are slow. */
   public final Parameter<Long> slowOpThresholdMs =
-      add(Parameter.number("slowOpThresholdMs", 100, -1, Integer.MAX_VALUE));
+      add(Parameter.number("slowOpThresholdMs", 100, Integer.MIN_VALUE, Integer.MAX_VALUE));
 
   /** The fraction of slow operations that is logged. */
   public final Parameter<Double> slowOpSampleRate =

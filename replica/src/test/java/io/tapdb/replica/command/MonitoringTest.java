@@ -47,6 +47,10 @@ class MonitoringTest {
           admin | autoCompact: true, freeSpaceTargetMB: 0 | code | 2
           admin | dropConnections: 1, hostAndPort: [null, 'a:1'] | ok | 1.0
           admin | dropConnections: 1, hostAndPort: [':1'] | code | 9
+          admin | listDatabases: 1, nameOnly: {$numberDecimal: '1E-999'} | databases.0 | {"name": "admin"}
+          test | features: 1 | ok | 1.0
+          test | profile: 0, slowms: -7 | ok | 1.0
+          test | aggregate: 'c', pipeline: [{$collStats: {latencyStats: {x: 1}, count: {x: 1}}}], cursor: {} | code | 40415
           admin | lockInfo: 1 | lockInfo | []
           admin | listCommands: 1, other: 1 | commands.find.apiVersions | ["1"]
           admin | serverStatus: 1 | catalogStats.views | 1

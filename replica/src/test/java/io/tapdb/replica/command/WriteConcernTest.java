@@ -83,7 +83,10 @@ class WriteConcernTest {
     refuses(9, "{w: 51}", message);
     refuses(9, "{w: {$numberLong: '4294967297'}}", message);
     refuses(9, "{w: true}", "w has to be a number, string, or object, but is bool");
-    refuses(9, "{w: null}", "w has to be a number, string, or object, but is null");
+    refuses(
+        2,
+        "{w: null}",
+        "cannot use non-majority 'w' mode \"\" when a host is not a member of a replica set");
   }
 
   @Test

@@ -127,7 +127,7 @@ class ParametersTest {
       rollbackTimeLimitSecs | ALWAYS | 86400 | 60 | 0
       shutdownTimeoutMillisForSignaledShutdown | ALWAYS | 15000 | 100 | -1
       slowOpSampleRate | ALWAYS | 1.0 | 0.5 | 1.5
-      slowOpThresholdMs | ALWAYS | 100 | 50 | -2
+      slowOpThresholdMs | ALWAYS | 100 | 50 | 1.5
       syncdelay | ALWAYS | 60 | 30 | 0
       ttlMonitorEnabled | ALWAYS | true | false | 'maybe'
       ttlMonitorSleepSecs | ALWAYS | 60 | 7 | 0

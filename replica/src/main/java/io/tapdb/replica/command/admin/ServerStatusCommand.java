@@ -4,7 +4,7 @@ package io.tapdb.replica.command.admin;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.command.Arguments;
+import io.tapdb.document.expression.Truth;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
@@ -76,7 +76,7 @@ public final class ServerStatusCommand extends Command {
   }
 
   private static boolean isSet(Value asked, boolean otherwise) {
-    return asked.isMissing() ? otherwise : Arguments.isTrue(asked);
+    return asked.isMissing() ? otherwise : Truth.of(asked);
   }
 
   private void process(DocWriter reply) {

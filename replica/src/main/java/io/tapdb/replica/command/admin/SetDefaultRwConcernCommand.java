@@ -98,6 +98,9 @@ public final class SetDefaultRwConcernCommand extends Command {
       }
       return Optional.empty();
     }
+    if (given.has("w") && given.get("w").isNullish()) {
+      throw new TapdbException(ErrorCode.UNKNOWN_REPL_WRITE_CONCERN, "null names no write concern");
+    }
     WriteConcern concern =
         WriteConcern.parse(Value.of(given), WriteConcern.MAJORITY)
             .withProvenance(WriteConcern.Provenance.CUSTOM);

@@ -6,6 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.expression.Truth;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -39,7 +40,7 @@ public final class ValidateCommand extends Command {
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.lenient(invocation.command());
     Namespace namespace = Targets.collection(invocation, arguments);
-    Predicate<String> isAsked = option -> Arguments.isTrue(arguments.value(option));
+    Predicate<String> isAsked = option -> Truth.of(arguments.value(option));
     if (isAsked.test("repair")) {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "the option 'repair' of validate is not supported");
