@@ -104,6 +104,8 @@
         <!-- most tests wait for their processes a part of the time -->
         <forkCount>2</forkCount>
         <errorprone.modules>*</errorprone.modules>
+        <!-- a module whose test classes they use -->
+        <errorprone.fixtures>${errorprone.modules}</errorprone.fixtures>
       </properties>
       <dependencies>
         <!-- for ErrorProne to compile the driver's tests -->
@@ -129,6 +131,7 @@
                   <compileSourceRoots>${maven.multiModuleProjectDirectory}</compileSourceRoots>
                   <testIncludes>
                     <include>${errorprone.modules}/src/*/java/**/*.java</include>
+                    <include>${errorprone.fixtures}/src/test/java/**/*.java</include>
                   </testIncludes>
                   <outputDirectory>${project.build.directory}/errorprone</outputDirectory>
                   <compilerArgs combine.self="override">
