@@ -41,7 +41,8 @@ record Sample(long size) implements Stage {
       throw new TapdbException(AnyErrorCode.of(28749), "$sample stage must specify a size");
     }
 
-    if (Numbers.toOption(size) < 0) {
+    // MongoDB takes NaN for 0, which empties the target of a later $out
+    if (!(Numbers.toDouble(size) >= 0)) {
       throw new TapdbException(
           QueryErrorCode.SAMPLE_SIZE_NEGATIVE, "size argument to $sample must be 0 or more");
     }

@@ -31,7 +31,6 @@ class StagesTest {
         {$skip: 1}, {$limit: 1} | {a: 1}, {a: 2}, {a: 3} | {a: 2}
         {$limit: 2}, {$skip: 1} | {a: 1}, {a: 2}, {a: 3} | {a: 2}
         {$skip: 5} | {a: 1} | none
-        {$sample: {size: NaN}} | {a: 1} | none
         {$sort: {a: -1}} | {a: 1}, {a: 3}, {a: 2} | {a: 3}, {a: 2}, {a: 1}
         {$sort: {a: 1}}, {$limit: 2} | {a: 1}, {a: 3}, {a: 2} | {a: 1}, {a: 2}
         {$sort: {a: 1}}, {$skip: 1}, {$limit: 1} | {a: 1}, {a: 3}, {a: 2} | {a: 2}
@@ -237,6 +236,7 @@ class StagesTest {
             {$sample: {}} | 28749
             {$sample: {size: "x"}} | 28746
             {$sample: {size: -1}} | 28747
+            {$sample: {size: NaN}} | 28747
             {$facet: {}} | 40169
             {$facet: {a: 1}} | 40170
             {$facet: {a: ["$match"]}} | 40171
