@@ -54,6 +54,8 @@ final class Search {
               + seed
               + "\n"
               + comparison.differenceAtEnd(least, kind).orElse(found));
+      // the report of a long search comes late
+      System.out.println(examples.getLast());
     }
   }
 
