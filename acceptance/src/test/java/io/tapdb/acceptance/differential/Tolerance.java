@@ -27,7 +27,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   static final String OTHER_PLAN = "depends on its engine, its optimizer or an index";
 
   static final String SEVERAL_MISTAKES = "with several mistakes";
-  static final String AFTER_NULL = "evaluate the operands after a null one";
+  static final String AFTER_NULL = "also after a null one";
 
   private static final int INTERNAL_ERROR = 1;
 
@@ -53,7 +53,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               refusedWith("positional operator|array updates")),
           of("`$not` in `$pull`", "\\$pull", refusedWith("unknown top level operator: \\$not")),
           of(
-              "`$all: []` in an array filter",
+              "operators and stages in further places",
               "\\$all: \\[]",
               refusedWith("without a top-level field name")),
           of(
@@ -69,13 +69,13 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
                   Answers.message(replies.tapdb()).contains("must be 0 or 1")
                       && !Values.text(replies.command()).matches(".*limit: [01][,}].*")),
           of(
-              "sets them in the order of their names",
+              "in another order after an upsert",
               "upsert: true",
               replies ->
                   replies.mongod().containsKey("upserted")
                       && replies.agreeWith(Values::withSortedFields)),
           of(
-              "sets them in the order of their names",
+              "in another order after an upsert",
               "^\\{getMore",
               replies ->
                   inScript(replies, "update: \"d\".*upsert: true")
@@ -84,7 +84,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
                               "fullDocument",
                               made -> Values.rewritten(made, Values::withSortedFields)))),
           of(
-              "invalid `collation` in one statement",
+              "A malformed option fails a write before it begins",
               "^\\{(update|delete).*collation",
               codes(40415, 40415)));
 
@@ -118,27 +118,24 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   private static final List<Tolerance> OF_OPTIONS =
       List.of(
           of(
-              "a number or null for a boolean",
+              "loosely typed, empty",
               "",
               refusedWith(
                   "should be a boolean value|expected type 'bool'|bypassDocumentValidation' is the wrong")),
           of(
-              "a `limit` of `count` that is not whole",
+              "loosely typed, empty",
               "^\\{count.*limit",
               refusedWith("integer|not a valid number")
                   .and(replies -> Answers.code(replies.tapdb()) == 0)),
           of(
-              "a null filter",
+              "loosely typed, empty",
               "(filter|projection|min|max|collation|readConcern): (null|undefined)",
               refusedWith("to be of type object|Expected object")),
-          of(
-              "an empty `collation` or `hint`",
-              "hint: \"\"",
-              refusedWith("hint provided does not")));
+          of("loosely typed, empty", "hint: \"\"", refusedWith("hint provided does not")));
 
   private static final List<Tolerance> OF_QUERIES =
       List.of(
-          of("In a sort by several paths", "sort: \\{[^}]*\\.[01]", codes(2, 0).or(codes(0, 2))),
+          of("A sort finds arrays parallel", "sort: \\{[^}]*\\.[01]", codes(2, 0).or(codes(0, 2))),
           of(
               "NaN is in no range",
               "_id: .*\\$[gl]t",
@@ -154,7 +151,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "\\$(set|addFields|unset|project|replaceWith|lookup|unwind)\\b.*\\$(set|addFields|project|lookup|unwind|fill)\\b",
               apartFrom(Values::withSortedFields)),
           of(
-              "repeats an operator or a value",
+              "from the filter as it is written",
               "(?=.*\\.\\$[\".])(filter|q): .*(\\$all|\\$not: \\{\\$(n|exists)|\\$in: \\[(.+), \\4])",
               replies -> true),
           of(
@@ -162,7 +159,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "\\$unionWith: \"\"",
               refusedWith("not a valid collection name")),
           of(
-              "a `$slice` inside an excluded field",
+              "operators and stages in further places",
               "\\$slice.*: false",
               refusedWith("Path collision")),
           of(
@@ -175,7 +172,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               replies ->
                   inScript(replies, "^\\{createIndexes")
                       && replies.agreeWith(Values::withSortedFields)),
-          of("A `$slice` that collides", "projection.*\\$slice", codes(31250, 31249)),
+          of("the code of their kind", "projection.*\\$slice", codes(31250, 31249)),
           of(
               "`distinct` on a view is sorted",
               "^\\{distinct",
@@ -186,7 +183,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   private static final List<Tolerance> OF_EXPRESSIONS =
       List.of(
           of(
-              "zero to the power of the decimal -0",
+              "operands with an obvious meaning",
               "\\$pow",
               codes(28764, 0).and(replies -> inScript(replies, "\"-0\""))),
           of(
@@ -211,15 +208,15 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "\\$replaceAll",
               replies -> Values.text(replies.mongod()).contains("\ufffd")),
           of(
-              "missing or huge positions in strings and arrays",
+              "huge or missing positions",
               "\\$indexOf",
               refusedWith("requires an integral.*MISSING")),
           of(
-              "huge parts, bins and years of dates",
+              "huge dates",
               "\\$dateFromParts",
               refusedWith("must evaluate to a value in the range")),
           of(
-              "A constant that fails does so only when it is evaluated",
+              "an error does not depend on an optimizer",
               "^\\{aggregate",
               refusedWith("^Failed to optimize")),
           of(
