@@ -84,11 +84,17 @@ public final class SchemaReport {
   private void specifiedAs(Doc text, String keyword) {
     out.open("specifiedAs").put(keyword, budget.fit(text.get(keyword)));
     switch (keyword) {
-      case "minimum" -> out.put("exclusiveMinimum", text.get("exclusiveMinimum"));
-      case "maximum" -> out.put("exclusiveMaximum", text.get("exclusiveMaximum"));
+      case "minimum" -> putIfTrue(text, "exclusiveMinimum");
+      case "maximum" -> putIfTrue(text, "exclusiveMaximum");
       default -> {}
     }
     out.close();
+  }
+
+  private void putIfTrue(Doc text, String flag) {
+    if (text.has(flag) && text.get(flag).bool()) {
+      out.put(flag, true);
+    }
   }
 
   private void leaf(Keyword keyword, Value value) {
@@ -155,16 +161,16 @@ public final class SchemaReport {
     out.openArray("details");
     FieldCursor element = array.doc().fields();
     for (int i = 0; i < tuple.schemas().size() && element.next(); i++) {
-      numbered(i, tuple.schemas().get(i), element.value());
+      numbered("itemIndex", Value.of((long) i), tuple.schemas().get(i), element.value());
     }
     out.close();
   }
 
-  private void numbered(int index, Schema schema, Value value) {
+  private void numbered(String name, Value index, Schema schema, Value value) {
     if (!schema.accepts(value, work)) {
       budget.entry(
           () -> {
-            out.addOpen().put("index", index);
+            out.addOpen().put(name, index);
             write("details", schema, value);
             out.close();
           });
@@ -186,7 +192,7 @@ public final class SchemaReport {
     } else {
       out.openArray("schemasNotSatisfied");
       for (int i = 0; i < schemas.size(); i++) {
-        numbered(i, schemas.get(i), value);
+        numbered("index", Value.of(i), schemas.get(i), value);
       }
       out.close();
     }

@@ -62,15 +62,16 @@ record ClauseParser(ParseContext context) {
       switch (operator.name()) {
         case "$options" -> {}
         case "$not" -> into.add(negation(path, operator.value()));
-        case "$regex" ->
-            into.add(
-                leaf(
-                    path,
-                    "$regex",
-                    Value.of(alone.put("$options", condition.doc().get("$options")).build())));
+        case "$regex" -> into.add(pattern(path, alone, condition));
         default -> into.add(leaf(path, operator.name(), Value.of(alone.build())));
       }
     }
+  }
+
+  private Clause pattern(String path, DocWriter alone, Value condition) {
+    Doc own = alone.put("$options", condition.doc().get("$options")).build();
+    Filter filter = Filters.parse(single(path, Value.of(own)), context);
+    return new PathClause(filter, FieldPath.of(path), "$regex", single(path, condition));
   }
 
   private Clause negation(String path, Value condition) {

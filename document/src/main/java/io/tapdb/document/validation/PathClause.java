@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 /**
  * One operator on the values at a path.
  *
- * @param text the path with this operator alone
+ * @param text the path with this operator; that of a pattern also has the operators next to it
  */
 record PathClause(Filter filter, FieldPath path, String operator, Doc text) implements Clause {
   private static final List<String> NUMBERS = List.of("decimal", "double", "int", "long");
 
   /** The operators that test an array as a whole, and not its elements. */
-  private static final Set<String> OF_ARRAYS = Set.of("$size", "$elemMatch");
+  private static final Set<String> OF_ARRAYS = Set.of("$all", "$size", "$elemMatch");
 
   /** What is said when an operator does not match, and when it matches but must not. */
   private record Reasons(String failed, String succeeded) {
@@ -45,6 +45,10 @@ record PathClause(Filter filter, FieldPath path, String operator, Doc text) impl
       // an empty document lacks every path
       boolean lacks = filter.matches(document) == filter.matches(Doc.EMPTY);
       out.put("reason", lacks ? EXISTS.failed() : EXISTS.succeeded());
+      return;
+    }
+    if (operator.equals("$all") && text.get(path.text()).doc().get(operator).doc().isEmpty()) {
+      out.put("reason", "expression always evaluates to false");
       return;
     }
     if (values.isEmpty() && Filters.valuesAt(document, path, false).isEmpty()) {

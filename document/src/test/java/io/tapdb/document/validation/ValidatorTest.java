@@ -41,6 +41,9 @@ class ValidatorTest {
         {a: {$gt: 1, $lt: 3}, b: null} | {a: 5} | operatorName: "$and", clausesNotSatisfied: [{index: 1, details: {operatorName: "$lt", specifiedAs: {a: {$lt: 3}}, reason: "comparison failed", consideredValue: 5}}]
         {$nor: [{a: 1}, {a: {$in: [2]}}]} | {a: 2} | clausesSatisfied: [{index: 1, details: {operatorName: "$in", specifiedAs: {a: {$in: [2]}}, reason: "matching value found in array", consideredValue: 2}}]
         {a: {$not: {$size: 1}}} | {a: [1]} | operatorName: "$not", details: {operatorName: "$size", specifiedAs: {a: {$size: 1}}, reason: "array length was equal to given size", consideredValue: [1]}
+        {a: {$all: [1]}} | {a: [2, 3]} | reason: "array did not contain all specified values", consideredValue: [2, 3]
+        {a: {$all: []}} | {} | specifiedAs: {a: {$all: []}}, reason: "expression always evaluates to false"
+        {a: {$regex: "x", $ne: 1}} | {} | operatorName: "$regex", specifiedAs: {a: {$regex: "x", $ne: 1}}
         {a: {$exists: false}} | {a: 1} | reason: "path does exist"
         {a: {$type: "string"}} | {a: 1} | reason: "type did not match", consideredValue: 1, consideredType: "int"
         {a: {$elemMatch: {b: 1}}} | {a: 1} | reason: "type did not match", consideredType: "int", expectedType: "array"
@@ -59,13 +62,14 @@ class ValidatorTest {
     String rows =
         """
         {bsonType: "int", enum: [1]} | "x" | details: [{operatorName: "enum", specifiedAs: {enum: [1]}, reason: "value was not found in enum", consideredValue: "x"}, {operatorName: "bsonType", specifiedAs: {bsonType: "int"}, reason: "type did not match", consideredValue: "x", consideredType: "string"}]
+        {minimum: 2, exclusiveMinimum: false} | 1 | specifiedAs: {minimum: 2}, reason: "comparison failed"
         {maximum: 1, exclusiveMaximum: true} | 1 | specifiedAs: {maximum: 1, exclusiveMaximum: true}, reason: "comparison failed"
         {minLength: 2} | "a" | reason: "specified string length was not satisfied", consideredValue: "a"
         {maxItems: 1} | [1, 2] | reason: "array did not match specified length", consideredValue: [1, 2], numberOfItems: 2
         {uniqueItems: true} | [1, 2, 1] | duplicatedValue: 1
         {items: {minimum: 2}} | [2, 1, 0] | reason: "At least one item did not match the sub-schema", itemIndex: 1
         {items: [{}], additionalItems: false} | [1, 2, 3] | reason: "found additional items", additionalItems: [2, 3]
-        {items: [{}, {not: {}}]} | [1, 2] | details: [{index: 1, details: [{operatorName: "not", reason: "child expression matched"}]}]
+        {items: [{}, {not: {}}]} | [1, 2] | details: [{itemIndex: NumberLong(1), details: [{operatorName: "not", reason: "child expression matched"}]}]
         {properties: {a: {}}, additionalProperties: false} | {a: 1, b: 1} | specifiedAs: {additionalProperties: false}, additionalProperties: ["b"]
         {additionalProperties: {type: "null"}} | {b: 1} | failingProperty: "b"
         {patternProperties: {"^a": {type: "null"}}} | {ab: 1} | propertyName: "ab", regexMatched: "^a"
