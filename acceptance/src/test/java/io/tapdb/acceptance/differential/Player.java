@@ -36,6 +36,7 @@ final class Player implements AutoCloseable {
   private static final BsonString TOKEN = new BsonString("token");
   private static final List<BsonString> COLLECTIONS =
       List.of(new BsonString("c"), new BsonString("d"));
+  private static final int NOT_IN_TRANSACTION = 263;
   private static final BsonInt32 STREAM_WAIT_MILLIS = new BsonInt32(10);
 
   private final WireLine line;
@@ -96,7 +97,8 @@ final class Player implements AutoCloseable {
   }
 
   /**
-   * Plays a write in a transaction of its own, which is then aborted, and anything else as usual.
+   * Plays a write in a transaction of its own, which is then aborted. What no transaction takes,
+   * such as a write to a capped collection, is played as usual.
    */
   BsonDocument rehearse(BsonDocument command) {
     if (!Requests.writesDocuments(command)) {
@@ -112,7 +114,7 @@ final class Player implements AutoCloseable {
     send(BsonDocument.parse("{find: 'd', startTransaction: true}"), transaction);
     BsonDocument reply = send(write, transaction);
     send(BsonDocument.parse("{abortTransaction: 1, $db: 'admin'}"), transaction);
-    return reply;
+    return Answers.code(reply) == NOT_IN_TRANSACTION ? play(command) : reply;
   }
 
   private BsonDocument session(BsonValue number) {

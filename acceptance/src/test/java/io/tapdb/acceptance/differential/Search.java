@@ -33,7 +33,10 @@ final class Search {
     try {
       comparison
           .differences(script(rule, seed), verdict -> verdicts.merge(verdict, 1, Integer::sum))
-          .forEach(found -> keep(found, seed));
+          .stream()
+          // the others mostly have the same cause, and shrinking is slow
+          .findFirst()
+          .ifPresent(found -> keep(found, seed));
     } catch (RuntimeException | AssertionError failure) {
       throw new AssertionError("failed with -Dseed=" + seed + " after\n" + report(), failure);
     }

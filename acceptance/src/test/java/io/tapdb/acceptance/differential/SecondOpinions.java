@@ -4,7 +4,10 @@ package io.tapdb.acceptance.differential;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bson.BsonArray;
+import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
+import org.bson.BsonValue;
 
 /** Asks again, to learn whether MongoDB itself has more than one answer to a command. */
 final class SecondOpinions {
@@ -20,6 +23,31 @@ final class SecondOpinions {
 
   /** The quote that covers a difference. */
   Optional<String> covering(Replies replies) {
+    return coveringWhole(replies).or(() -> coveringCause(replies));
+  }
+
+  /** An operator around a tolerated difference hides it, so this asks for the inner part alone. */
+  private Optional<String> coveringCause(Replies replies) {
+    if (!Requests.onlyReads(replies.command())
+        || Answers.code(replies.mongod()) == Answers.code(replies.tapdb())) {
+      return Optional.empty();
+    }
+    List<BsonDocument> least =
+        Shrinker.shrink(
+            List.of(replies.command()),
+            MAX_PARTS,
+            part -> endingWith(replies, part.getFirst()).kind().equals(replies.kind()));
+    Replies cause = endingWith(replies, least.getFirst());
+    return Tolerance.covering(cause).or(() -> coveringWhole(cause));
+  }
+
+  private Replies endingWith(Replies replies, BsonDocument read) {
+    List<BsonDocument> script = new ArrayList<>(replies.script());
+    script.set(script.size() - 1, read);
+    return new Replies(script, mongod.play(read), tapdb.play(read));
+  }
+
+  private Optional<String> coveringWhole(Replies replies) {
     if (byOtherPlans(replies).stream()
         .anyMatch(other -> other.agree() || Tolerance.covering(other).isPresent())) {
       return Optional.of(Tolerance.OTHER_PLAN);
@@ -34,7 +62,7 @@ final class SecondOpinions {
   private List<Replies> byOtherPlans(Replies replies) {
     BsonDocument command = replies.command();
     if (!Requests.onlyReads(command)) {
-      return List.of();
+      return withHiddenIndexes(replies);
     }
     List<BsonDocument> others = new ArrayList<>();
     setEngine("forceClassicEngine");
@@ -45,27 +73,70 @@ final class SecondOpinions {
     disableOptimizer("alwaysOn");
     others.add(mongod.play(command));
     disableOptimizer("off");
+    if (Answers.code(replies.mongod()) == 0 && command.isArray("pipeline")) {
+      others.add(mongod.play(withWholeDocuments(command)));
+    }
     setEngine("trySbeRestricted");
     return others.stream()
         .map(other -> new Replies(replies.script(), other, replies.tapdb()))
         .toList();
   }
 
-  /** Whether MongoDB has TapDB's error too once a part of the command is taken away. */
+  /**
+   * The reply to a write that ends its script, if all is repeated with indexes that no plan uses.
+   */
+  private List<Replies> withHiddenIndexes(Replies replies) {
+    if (replies.leaveSameData()
+        || replies.script().stream().noneMatch(each -> each.isArray("indexes"))) {
+      return List.of();
+    }
+    mongod.reset();
+    BsonDocument last = replies.mongod();
+    for (BsonDocument command : replies.script()) {
+      BsonDocument hiding = command.clone();
+      if (hiding.get("indexes") instanceof BsonArray indexes) {
+        indexes.stream()
+            .filter(BsonValue::isDocument)
+            .forEach(index -> index.asDocument().put("hidden", BsonBoolean.TRUE));
+      }
+      last = mongod.play(hiding);
+    }
+    return List.of(new Replies(replies.script(), last, replies.tapdb()));
+  }
+
+  /** Otherwise MongoDB may drop what later stages do not need before an earlier one has seen it. */
+  private static BsonDocument withWholeDocuments(BsonDocument aggregation) {
+    BsonArray stages = new BsonArray();
+    for (BsonValue stage : aggregation.getArray("pipeline")) {
+      stages.add(stage);
+      stages.add(BsonDocument.parse("{$_internalInhibitOptimization: {}}"));
+    }
+    return aggregation.clone().append("pipeline", stages);
+  }
+
+  /** Whether one server has the error of the other too once a part of the command is taken away. */
   private boolean confirmError(Replies replies) {
     int expected = Answers.code(replies.mongod());
     int code = Answers.code(replies.tapdb());
     if (code == 0 || expected == code) {
       return false;
     }
-    String message = Answers.message(replies.tapdb());
+    return sharesError(replies.command(), replies.tapdb(), tapdb, mongod)
+        || (expected != 0
+            && code != Tolerance.INTERNAL_ERROR
+            && sharesError(replies.command(), replies.mongod(), mongod, tapdb));
+  }
+
+  private static boolean sharesError(
+      BsonDocument command, BsonDocument error, Player failed, Player other) {
+    String message = Answers.message(error);
     List<BsonDocument> least =
         Shrinker.shrink(
-            List.of(replies.command()),
+            List.of(command),
             MAX_PARTS,
-            part -> Answers.message(tapdb.rehearse(part.getFirst())).equals(message));
-    return !least.contains(replies.command())
-        && Answers.code(mongod.rehearse(least.getFirst())) == code;
+            part -> Answers.message(failed.rehearse(part.getFirst())).equals(message));
+    return !least.contains(command)
+        && Answers.code(other.rehearse(least.getFirst())) == Answers.code(error);
   }
 
   private void setEngine(String engine) {

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
+import org.bson.BsonBoolean;
 import org.bson.BsonDateTime;
 import org.bson.BsonDocument;
 import org.bson.BsonNumber;
@@ -29,7 +30,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   static final String SEVERAL_MISTAKES = "with several mistakes";
   static final String AFTER_NULL = "also after a null one";
 
-  private static final int INTERNAL_ERROR = 1;
+  static final int INTERNAL_ERROR = 1;
 
   private static final List<Tolerance> OF_WRITES =
       List.of(
@@ -39,8 +40,12 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               codes(0, 47).and(replies -> inScript(replies, "required.*\\$match"))),
           of(
               "never counts in `nModified`",
-              "^\\{update.*(\\$each|u: (\\[|\\{[^$]))",
+              "^\\{update.*(\\$each|\\$unset: .*\\.[$\\d]|u: (\\[|\\{[^$]))",
               Tolerance::modifiesFewer),
+          of(
+              "never counts in `nModified`",
+              "^\\{update.*\\$(inc|mul)",
+              replies -> Values.text(replies.tapdb()).contains("NaN") && modifiesFewer(replies)),
           of(
               "from the filter as it is written",
               "q: .*(\\$not: \\{\\$n|\\$(in|all): \\[]|\\$in: \\[(.+), \\3]).*upsert: true",
@@ -108,7 +113,22 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               replies ->
                   !replies.mongod().containsKey("hidden_old")
                       && replies.agreeWith(without("hidden_old", "hidden_new"))),
-          of("MongoDB uses ICU 57.1", "^\\{listIndexes", apartFrom(without("version"))),
+          of(
+              "listed as they are stored",
+              "^\\{listIndexes",
+              apartFrom(Tolerance::effectiveOptions)),
+          of(
+              "MongoDB uses ICU 57.1",
+              "^\\{listIndexes",
+              apartFrom(value -> effectiveOptions(without("version").apply(value)))),
+          of(
+              "other arrays for parallel",
+              "",
+              replies ->
+                  inScript(replies, "key: \\{[^}]*\\.[01]")
+                      && Stream.of(replies.mongod(), replies.tapdb())
+                          .flatMap(Answers::messages)
+                          .anyMatch(each -> each.contains("cannot index parallel arrays"))),
           of(
               "has the rules of any other for `_id`",
               "^\\{insert",
@@ -137,10 +157,13 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
       List.of(
           of("A sort finds arrays parallel", "sort: \\{[^}]*\\.[01]", codes(2, 0).or(codes(0, 2))),
           of(
-              "NaN is in no range",
+              "has no NaN and no other type",
               "_id: .*\\$[gl]t",
               codes(0, 0)
-                  .and(replies -> inScript(replies, "clusteredIndex") && inScript(replies, "NaN"))),
+                  .and(
+                      replies ->
+                          inScript(replies, "clusteredIndex")
+                              && inScript(replies, "NaN|_id: \\{}"))),
           of(
               "keep keys of any type as they are",
               "",
@@ -192,7 +215,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               apartFrom(Tolerance::lastDigits)),
           of(
               "Which of equal values or rows is kept",
-              "^\\{aggregate.*\\$(min|max|sortArray)",
+              "^\\{aggregate.*\\$(min|max|sortArray|percentile|median)",
               apartFrom(Answers::withoutNumberType)),
           of(
               "`$dateAdd` loses no second before 1970",
@@ -202,7 +225,14 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "`$ceil` and `$floor` keep the value of huge",
               "\\$(ceil|floor)",
               replies ->
-                  Values.text(replies.mongod()).contains("NaN") && inScript(replies, "1E\\+40")),
+                  Values.text(replies.mongod()).contains("NaN")
+                      && inScript(replies, "1E\\+40|Infinity|E300")),
+          of(
+              "`$round` does not wrap",
+              "\\$round",
+              replies ->
+                  inScript(replies, "-2147483648")
+                      && Values.text(replies.tapdb()).contains("-21474836")),
           of(
               "splits no character",
               "\\$replaceAll",
@@ -267,6 +297,15 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   private static Predicate<Replies> codes(int mongod, int tapdb) {
     return replies ->
         Answers.code(replies.mongod()) == mongod && Answers.code(replies.tapdb()) == tapdb;
+  }
+
+  /** The options of an index in the order of their names, without {@code sparse: false}. */
+  private static BsonValue effectiveOptions(BsonValue value) {
+    if (!(value instanceof BsonDocument index) || !index.containsKey("v")) {
+      return value;
+    }
+    index.remove("sparse", BsonBoolean.FALSE);
+    return Values.withSortedFields(index);
   }
 
   private static BsonValue lastDigits(BsonValue value) {
