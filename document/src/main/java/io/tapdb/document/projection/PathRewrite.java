@@ -40,7 +40,9 @@ record PathRewrite(FieldPath path, boolean firstArray, UnaryOperator<Value> repl
       DocWriter elements = DocWriter.array();
       FieldCursor element = value.doc().fields();
       while (element.next()) {
-        elements.add(value(element.value(), part));
+        // as in MongoDB, the path does not enter an array in an array
+        Value each = element.value();
+        elements.add(each.isArray() ? each : value(each, part));
       }
       return elements.buildArray();
     }

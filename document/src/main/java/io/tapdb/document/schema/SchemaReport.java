@@ -21,10 +21,12 @@ public final class SchemaReport {
   private static final List<String> ORDER =
       List.of(
           ("pattern maxLength minLength multipleOf maximum minimum minItems maxItems uniqueItems"
-                  + " items additionalItems additionalProperties properties patternProperties"
+                  + " items additionalItems properties additionalProperties patternProperties"
                   + " required minProperties maxProperties dependencies allOf anyOf oneOf not enum"
                   + " encrypt type bsonType")
               .split(" "));
+
+  private static final int FIRST_FOR_ANY_TYPE = ORDER.indexOf("allOf");
 
   private final DocWriter out;
   private final ReportBudget budget;
@@ -42,11 +44,20 @@ public final class SchemaReport {
     out.put("title", budget.fit(schema.text().get("title")));
     out.put("description", budget.fit(schema.text().get("description")));
     out.openArray(field);
+    int first = statesOtherType(schema, value) ? FIRST_FOR_ANY_TYPE : 0;
     schema.rules().stream()
+        .filter(rule -> ORDER.indexOf(rule.name()) >= first)
         .filter(rule -> !rule.keyword().accepts(value, work))
         .sorted(Comparator.comparingInt(rule -> ORDER.indexOf(rule.name())))
         .forEach(rule -> budget.entry(() -> rule(schema, rule, value)));
     out.close();
+  }
+
+  /** If a schema has one type, its rules for other types say nothing about a value. */
+  private static boolean statesOtherType(Schema schema, Value value) {
+    return schema.rules().stream()
+        .anyMatch(
+            rule -> rule.keyword() instanceof TypeKeywords.Type type && type.isOneUnlike(value));
   }
 
   private void rule(Schema schema, Schema.Rule rule, Value value) {

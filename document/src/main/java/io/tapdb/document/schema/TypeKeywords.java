@@ -25,10 +25,19 @@ final class TypeKeywords {
           "null",
           BsonTypes.NULL);
 
+  private static final Set<Byte> NUMBERS =
+      Set.of(BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128);
+
   record Type(Set<Byte> types) implements Keyword {
     @Override
     public boolean accepts(Value value, Variables work) {
       return types.contains(value.type());
+    }
+
+    /** Whether it is a single type, and not that of the value; all numbers count as one. */
+    boolean isOneUnlike(Value value) {
+      return (types.size() == 1 || types.equals(NUMBERS))
+          && !(value.isNumber() ? NUMBERS.containsAll(types) : types.contains(value.type()));
     }
   }
 
@@ -54,8 +63,7 @@ final class TypeKeywords {
       if (type != null) {
         types.add(type);
       } else if (name.equals("number")) {
-        types.addAll(
-            List.of(BsonTypes.INT32, BsonTypes.INT64, BsonTypes.DOUBLE, BsonTypes.DECIMAL128));
+        types.addAll(NUMBERS);
       } else if (name.equals("integer")) {
         throw SchemaParser.malformed(
             keyword, "does not support 'integer': use the bsonType 'int' or 'long'");

@@ -62,6 +62,8 @@ class ValidatorTest {
     String rows =
         """
         {bsonType: "int", enum: [1]} | "x" | details: [{operatorName: "enum", specifiedAs: {enum: [1]}, reason: "value was not found in enum", consideredValue: "x"}, {operatorName: "bsonType", specifiedAs: {bsonType: "int"}, reason: "type did not match", consideredValue: "x", consideredType: "string"}]
+        {type: "string", minimum: 2} | 1 | details: [{operatorName: "type", specifiedAs: {type: "string"}, reason: "type did not match", consideredValue: 1, consideredType: "int"}]
+        {additionalProperties: false, properties: {x: {not: {}}}} | {x: 1, y: 1} | details: [{operatorName: "properties", propertiesNotSatisfied: [{propertyName: "x", details: [{operatorName: "not", reason: "child expression matched"}]}]}, {operatorName: "additionalProperties", specifiedAs: {additionalProperties: false}, additionalProperties: ["y"]}]
         {minimum: 2, exclusiveMinimum: false} | 1 | specifiedAs: {minimum: 2}, reason: "comparison failed"
         {maximum: 1, exclusiveMaximum: true} | 1 | specifiedAs: {maximum: 1, exclusiveMaximum: true}, reason: "comparison failed"
         {minLength: 2} | "a" | reason: "specified string length was not satisfied", consideredValue: "a"
