@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.differential;
 
+import static io.tapdb.acceptance.differential.Blurs.inField;
+import static io.tapdb.acceptance.differential.Blurs.without;
+
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bson.BsonArray;
-import org.bson.BsonBoolean;
 import org.bson.BsonDateTime;
+import org.bson.BsonDecimal128;
 import org.bson.BsonDocument;
-import org.bson.BsonNumber;
-import org.bson.BsonString;
 import org.bson.BsonValue;
+import org.bson.types.Decimal128;
 
 /**
  * All the ways in which answers may differ. Each quotes its line under "What differs" in {@code
@@ -66,7 +65,15 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "^\\{getMore",
               replies ->
                   inScript(replies, "\\.(\\$\\[|1\")")
-                      && replies.agreeWith(inField("updateDescription", Tolerance::changedFields))),
+                      && replies.agreeWith(inField("updateDescription", Blurs::changedFields))),
+          of(
+              "a `$rename` onto an equal value",
+              "^\\{getMore",
+              replies ->
+                  inScript(replies, "\\$rename")
+                      && Values.text(replies.tapdb()).length()
+                          < Values.text(replies.mongod()).length()
+                      && replies.agreeWith(inField("updateDescription", Blurs::removalAlone))),
           of(
               "`limit` of a delete",
               "^\\{delete",
@@ -113,14 +120,11 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               replies ->
                   !replies.mongod().containsKey("hidden_old")
                       && replies.agreeWith(without("hidden_old", "hidden_new"))),
-          of(
-              "listed as they are stored",
-              "^\\{listIndexes",
-              apartFrom(Tolerance::effectiveOptions)),
+          of("listed as they are stored", "^\\{listIndexes", apartFrom(Blurs::effectiveOptions)),
           of(
               "MongoDB uses ICU 57.1",
               "^\\{listIndexes",
-              apartFrom(value -> effectiveOptions(without("version").apply(value)))),
+              apartFrom(value -> Blurs.effectiveOptions(without("version").apply(value)))),
           of(
               "other arrays for parallel",
               "",
@@ -212,7 +216,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
           of(
               "Last digits and trailing zeros can differ",
               "\\$(pow|exp|ln|log|sqrt|a?(sin|cos|tan)|stdDev|setWindowFields)",
-              apartFrom(Tolerance::lastDigits)),
+              apartFrom(Blurs::lastDigits)),
           of(
               "Which of equal values or rows is kept",
               "^\\{aggregate.*\\$(min|max|sortArray|percentile|median)",
@@ -233,6 +237,16 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               replies ->
                   inScript(replies, "-2147483648")
                       && Values.text(replies.tapdb()).contains("-21474836")),
+          of("splits no character", "\\$replaceAll: [^}]*find", refusedWith("UTF-8")),
+          of("the code of their kind", "\\$linearFill|\"linear\"", codes(15, 14)),
+          of(
+              "`$pow` keeps the sign",
+              "\\$pow",
+              apartFrom(
+                  value ->
+                      Values.text(value).equals("NumberDecimal(\"-Infinity\")")
+                          ? new BsonDecimal128(Decimal128.POSITIVE_INFINITY)
+                          : value)),
           of(
               "splits no character",
               "\\$replaceAll",
@@ -261,7 +275,7 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
           of(
               "a decimal in `$expMovingAvg`",
               "partitionBy.*\\$expMovingAvg",
-              apartFrom(value -> lastDigits(Answers.withoutNumberType(value)))));
+              apartFrom(value -> Blurs.lastDigits(Answers.withoutNumberType(value)))));
 
   static final List<Tolerance> ALL =
       Stream.of(OF_WRITES, OF_DEFINITIONS, OF_OPTIONS, OF_QUERIES, OF_EXPRESSIONS)
@@ -297,56 +311,6 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   private static Predicate<Replies> codes(int mongod, int tapdb) {
     return replies ->
         Answers.code(replies.mongod()) == mongod && Answers.code(replies.tapdb()) == tapdb;
-  }
-
-  /** The options of an index in the order of their names, without {@code sparse: false}. */
-  private static BsonValue effectiveOptions(BsonValue value) {
-    if (!(value instanceof BsonDocument index) || !index.containsKey("v")) {
-      return value;
-    }
-    index.remove("sparse", BsonBoolean.FALSE);
-    return Values.withSortedFields(index);
-  }
-
-  private static BsonValue lastDigits(BsonValue value) {
-    return value.isDouble() || value.isDecimal128()
-        ? new BsonString(
-            String.format(
-                Locale.ROOT, "%s %.11e", value.getBsonType(), ((BsonNumber) value).doubleValue()))
-        : value;
-  }
-
-  /** The first parts of the paths that an event updates or removes. */
-  private static BsonValue changedFields(BsonValue description) {
-    Stream<String> updated =
-        description.asDocument().getDocument("updatedFields").keySet().stream();
-    Stream<String> removed =
-        description.asDocument().getArray("removedFields").stream()
-            .map(path -> path.asString().getValue());
-    return new BsonArray(
-        Stream.concat(updated, removed)
-            .map(path -> new BsonString(path.split("\\.")[0]))
-            .distinct()
-            .sorted()
-            .toList());
-  }
-
-  private static UnaryOperator<BsonValue> inField(String name, UnaryOperator<BsonValue> blur) {
-    return value -> {
-      if (value instanceof BsonDocument document) {
-        document.computeIfPresent(name, (unused, field) -> blur.apply(field));
-      }
-      return value;
-    };
-  }
-
-  private static UnaryOperator<BsonValue> without(String... names) {
-    return value -> {
-      if (value instanceof BsonDocument document) {
-        document.keySet().removeAll(Set.of(names));
-      }
-      return value;
-    };
   }
 
   private static boolean isASecondLater(Replies replies) {
