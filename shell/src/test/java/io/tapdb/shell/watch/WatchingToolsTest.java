@@ -57,6 +57,8 @@ final class WatchingToolsTest {
                    data: {opsPerSecond: 1}}
                   """));
     }
+    // minutes of work, so that the secondary is still behind however slowly the tests run
+    insert(200);
     Eventually.until(
         () -> {
           insert(1);
