@@ -28,15 +28,17 @@ final class SecondOpinions {
 
   /** An operator around a tolerated difference hides it, so this asks for the inner part alone. */
   private Optional<String> coveringCause(Replies replies) {
-    if (!Requests.onlyReads(replies.command())
-        || Answers.code(replies.mongod()) == Answers.code(replies.tapdb())) {
+    if (!Requests.onlyReads(replies.command())) {
       return Optional.empty();
     }
     List<BsonDocument> least =
         Shrinker.shrink(
             List.of(replies.command()),
             MAX_PARTS,
-            part -> endingWith(replies, part.getFirst()).kind().equals(replies.kind()));
+            part -> {
+              Replies less = endingWith(replies, part.getFirst());
+              return !less.agree() && less.kind().equals(replies.kind());
+            });
     Replies cause = endingWith(replies, least.getFirst());
     return Tolerance.covering(cause).or(() -> coveringWhole(cause));
   }

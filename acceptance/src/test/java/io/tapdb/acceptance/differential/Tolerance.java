@@ -182,6 +182,13 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "(?=.*\\.\\$[\".])(filter|q): .*(\\$all|\\$not: \\{\\$(n|exists)|\\$in: \\[(.+), \\4])",
               replies -> true),
           of(
+              "a hashed index truncates decimals",
+              "\\$(graphL|l)ookup",
+              replies ->
+                  inScript(replies, "hashed")
+                      && inScript(replies, "\\.50")
+                      && replies.agreeWith(without("bag"))),
+          of(
               "a join with an invalid name",
               "\\$unionWith: \"\"",
               refusedWith("not a valid collection name")),
