@@ -33,6 +33,13 @@ final class Blurs {
         : value;
   }
 
+  /** Cuts only a decimal that was rounded. */
+  static BsonValue lastDecimalDigits(BsonValue value) {
+    return value.isDecimal128()
+        ? new BsonString(Values.text(value).replaceFirst("([\\d.]{32})\\d+", "$1"))
+        : value;
+  }
+
   static BsonValue removalAlone(BsonValue description) {
     boolean removes = !description.asDocument().getArray("removedFields").isEmpty();
     return removes ? without("updatedFields").apply(description) : description;

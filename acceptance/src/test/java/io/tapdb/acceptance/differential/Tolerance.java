@@ -225,6 +225,14 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "\\$(pow|exp|ln|log|sqrt|a?(sin|cos|tan)|stdDev|setWindowFields)",
               apartFrom(Blurs::lastDigits)),
           of(
+              "Last digits and trailing zeros can differ",
+              "\\$(sum|avg)",
+              apartFrom(Blurs::lastDecimalDigits)),
+          of(
+              "Fields can be in another order",
+              "\\$setField.*etField",
+              apartFrom(Values::withSortedFields)),
+          of(
               "Which of equal values or rows is kept",
               "^\\{aggregate.*\\$(min|max|sortArray|percentile|median)",
               apartFrom(Answers::withoutNumberType)),
@@ -272,8 +280,11 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               refusedWith("^Failed to optimize")),
           of(
               "an error does not depend on an optimizer",
-              "\\$(setIsSubset|indexOfArray)",
-              codes(17310, 17046).or(codes(17311, 17042)).or(codes(50809, 40090))),
+              "\\$(setIsSubset|setEquals|indexOfArray)",
+              codes(17310, 17046)
+                  .or(codes(17311, 17042))
+                  .or(codes(50809, 40090))
+                  .or(codes(17044, 5887502))),
           of(
               "A null operand gives null even if another is invalid",
               "^\\{aggregate",
