@@ -82,8 +82,10 @@ public record NearFilter(FieldPath path, NearQuery query, Doc operators, WorkMet
         } else if (field.nameIs("$maxDistance")) {
           max = distance(field.name(), field.value(), code.apply(16895), code.apply(16896));
         } else if (!field.nameIs(point) && !field.nameIs("$uniqueDocs")) {
+          boolean isOtherOperator = NAMES.contains(point) && !NAMES.contains(field.name());
           throw new TapdbException(
-              code.apply(34413), "invalid argument in geo near query: " + field.name());
+              isOtherOperator ? AnyErrorCode.of(34413) : code.apply(34413),
+              "invalid argument in geo near query: " + field.name());
         }
       }
     }

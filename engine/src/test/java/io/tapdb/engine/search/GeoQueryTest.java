@@ -191,6 +191,7 @@ class GeoQueryTest {
             {g: {$nearSphere: [0, 0]}, h: {$nearSphere: [0, 0]}} | 2
             {g: {$nearSphere: [0, 0]}, $text: {$search: 'a'}} | 2
             {g: {$nearSphere: [0, 0], $gt: 1}} | 34413
+            {g: {$near: {$geometry: {type: 'Point', coordinates: [0, 0]}}, $eq: 1}} | 34413
             {g: {$near: {$geometry: {type: 'Point', coordinates: [0, 0]}}, $nearSphere: [0, 0]}} | 2
             {g: {$nearSphere: [0, 0], $maxDistance: -1}} | 16896
             {g: {$nearSphere: [0, 0], $minDistance: 'x'}} | 16893
