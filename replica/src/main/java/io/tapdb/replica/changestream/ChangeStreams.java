@@ -136,6 +136,8 @@ public final class ChangeStreams {
     }
 
     Tail.Reader reader = tail.open(begin(request));
+    // the first batch does not wait, and clients expect their acknowledged writes in it
+    reader.demandStable();
     ChangeRows[] rows = new ChangeRows[1];
     LeadingFilter[] filter = new LeadingFilter[1];
     try {

@@ -219,6 +219,7 @@ public final class Tail {
   /** Reads stable entries in order: from memory if they are there, otherwise from disk. */
   public final class Reader implements AutoCloseable {
     private long at;
+    private long demanded;
     private DiskEntries own;
     private boolean closed;
 
@@ -229,6 +230,11 @@ public final class Tail {
     /** The timestamp of the last entry that was read. */
     public long at() {
       return at;
+    }
+
+    /** Has {@link #next} return all that is stable now, even before the tail has read it. */
+    void demandStable() {
+      demanded = stable();
     }
 
     /** Continues after a later timestamp, up to which there is nothing of interest. */
@@ -246,7 +252,8 @@ public final class Tail {
      */
     public StableEntry next() throws IOException {
       Map.Entry<Long, StableEntry> next = window.higherEntry(at);
-      if (Long.compareUnsigned(from, at) <= 0) {
+      boolean isAhead = next == null && Long.compareUnsigned(at, demanded) < 0;
+      if (Long.compareUnsigned(from, at) <= 0 && !isAhead) {
         own = null;
         if (next == null) {
           return null;

@@ -63,6 +63,25 @@ class TailTest {
   }
 
   @Test
+  void aReaderThatDemandsItIsAheadOfALateTail() throws IOException {
+    insert("c", 1);
+    Tail late =
+        new Tail(node.context().data(), node.node()::durable, node.threads(), StreamRules.SOUND);
+    try (Tail.Reader reader = late.open(now())) {
+      node.threads().settle();
+      insert("c", 2);
+      assertThat(ids(reader)).isEmpty();
+      reader.demandStable();
+      assertThat(ids(reader)).containsExactly("2");
+
+      insert("c", 3);
+      late.moved();
+      node.threads().settle();
+      assertThat(ids(reader)).containsExactly("3");
+    }
+  }
+
+  @Test
   void onlyThoseAreCalledWhoWaitForTheScopeOfAChange() {
     insert("c", 1);
     List<String> called = new ArrayList<>();
