@@ -36,6 +36,7 @@ final class Player implements AutoCloseable {
   private static final BsonString TOKEN = new BsonString("token");
   private static final List<BsonString> COLLECTIONS =
       List.of(new BsonString("c"), new BsonString("d"));
+  private static final int MAX_EMPTY_POLLS = 1000;
   private static final int NOT_IN_TRANSACTION = 263;
   private static final BsonInt32 STREAM_WAIT_MILLIS = new BsonInt32(10);
 
@@ -140,13 +141,17 @@ final class Player implements AutoCloseable {
     return reply.append(Answers.RESULTS, results);
   }
 
-  /** Acknowledged writes are committed, so a stream has shown them all when it runs dry. */
+  /**
+   * Reads until the stream has run dry behind the last write; a busy server runs dry earlier too.
+   */
   private BsonDocument events() {
     if (stream == null) {
       return new BsonDocument();
     }
     BsonArray events =
         stream.remove("firstBatch") instanceof BsonArray first ? first : new BsonArray();
+    long written = require("{ping: 1}").getTimestamp("operationTime").getValue();
+    int pollsLeft = MAX_EMPTY_POLLS;
     boolean hasMore = true;
     while (hasMore && isOpen(stream)) {
       BsonDocument reply = send(getMore(stream).append("maxTimeMS", STREAM_WAIT_MILLIS));
@@ -154,13 +159,21 @@ final class Player implements AutoCloseable {
       if (stream == null) {
         return reply;
       }
-      hasMore = events.addAll(stream.getArray("nextBatch"));
+      hasMore =
+          events.addAll(stream.getArray("nextBatch"))
+              || (isOpen(stream) && timeOf(stream) < written && pollsLeft-- > 0);
     }
     if (!events.isEmpty()) {
       token = events.get(0).asDocument().get("_id");
     }
     return new BsonDocument(Answers.RESULTS, events)
         .append("open", BsonBoolean.valueOf(isOpen(stream)));
+  }
+
+  /** A token begins with one byte and a timestamp. */
+  private static long timeOf(BsonDocument cursor) {
+    String token = cursor.getDocument("postBatchResumeToken").getString("_data").getValue();
+    return Long.parseUnsignedLong(token.substring(2, 18), 16);
   }
 
   private void closeStream() {
