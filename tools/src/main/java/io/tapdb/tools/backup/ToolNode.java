@@ -83,7 +83,7 @@ public final class ToolNode implements Rehearsal.Stage {
   }
 
   /** The same in the temporary directory of the system. */
-  static ToolNode scratch() throws IOException {
+  public static ToolNode scratch() throws IOException {
     Path directory = Files.createTempDirectory(PREFIX);
     try {
       return start(directory);

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.definitions;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Says what TapDB would refuse of a definition that MongoDB lists. It has no rules of its own: an
+ * empty node gets the commands that the set would get.
+ */
+public final class Refusals {
+  /**
+   * Something that cannot be created.
+   *
+   * @param index the name of the index; null if the collection or view itself is refused
+   */
+  public record Refusal(String index, String reason) {
+    @Override
+    public String toString() {
+      return index == null ? reason : "the index " + index + ": " + reason;
+    }
+  }
+
+  private Refusals() {}
+
+  /**
+   * Tries one collection or view. The indexes of one that is refused are not tried.
+   *
+   * @param stage an empty node, which is empty again afterwards
+   * @param indexes as {@code listIndexes} shows them
+   */
+  public static List<Refusal> of(Rehearsal.Stage stage, Listed listed, List<Doc> indexes) {
+    String database = listed.namespace().database();
+    String name = listed.namespace().collection();
+    String reason = reason(stage, database, listed.create(name));
+    if (reason != null) {
+      return List.of(new Refusal(null, reason));
+    }
+    List<Refusal> refusals = new ArrayList<>();
+    for (Doc index : listed.secondary(indexes)) {
+      reason = reason(stage, database, listed.createIndexes(name, List.of(index)));
+      if (reason != null) {
+        refusals.add(new Refusal(index.get("name").string(), reason));
+      }
+    }
+    stage.write(database, new DocWriter().put("drop", name).build());
+    return refusals;
+  }
+
+  private static String reason(Endpoint stage, String database, Doc command) {
+    try {
+      stage.write(database, command);
+      return null;
+    } catch (TapdbException refused) {
+      if (refused.code() == ErrorCode.OUT_OF_DISK_SPACE) {
+        throw refused;
+      }
+      return refused.getMessage();
+    }
+  }
+}
