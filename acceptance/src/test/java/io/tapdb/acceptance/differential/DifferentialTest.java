@@ -3,17 +3,12 @@ package io.tapdb.acceptance.differential;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.Ports;
-import io.tapdb.testkit.Eventually;
+import io.tapdb.perf.product.MongoDb;
+import io.tapdb.perf.product.Product;
+import io.tapdb.perf.product.ServerSet;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * TAPDB_MONGOD} names MongoDB's program; without it the test is skipped.
  */
 class DifferentialTest {
-  private static final String MONGOD = System.getenv("TAPDB_MONGOD");
   private static final int SEEDS = 1000;
+  private static final String OPLOG = "--oplogSize=200";
 
   @TempDir private Path directory;
 
@@ -43,11 +38,12 @@ class DifferentialTest {
   }
 
   private void run(Duration length, long maxSeeds) throws IOException {
-    assumeTrue(MONGOD != null, "not run, because TAPDB_MONGOD names no mongod");
-    try (ChildProcess mongod = startMongod();
-        ChildProcess node = NodeUnderTest.process(options("tapdb"));
-        Player onMongod = initiate(mongod);
-        Player onNode = initiate(node)) {
+    assumeTrue(MongoDb.installed().isPresent(), MongoDb.MISSING);
+    try (ServerSet mongod = startMongod();
+        ServerSet node =
+            ServerSet.start(Product.TAPDB, directory.resolve("tapdb/rs0"), 1, 2048, OPLOG);
+        Player onMongod = new Player(mongod.process(0).port());
+        Player onNode = new Player(node.process(0).port())) {
       Search search = new Search(new Comparison(onMongod, onNode));
       boolean keepsGoing = Boolean.getBoolean("keepGoing");
       long first = Long.getLong("seed", 1);
@@ -66,39 +62,19 @@ class DifferentialTest {
     }
   }
 
-  private ChildProcess startMongod() throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                MONGOD,
-                "--nounixsocket",
-                "--wiredTigerCacheSizeGB=0.5",
-                // for the fail point that turns the optimizer off
-                "--setParameter=enableTestCommands=1",
-                // or the files of dropped collections stay open for minutes
-                "--setParameter=minSnapshotHistoryWindowInSeconds=1",
-                "--syncdelay=5",
-                // or transactions fail on a busy machine
-                "--setParameter=maxTransactionLockRequestTimeoutMillis=10000"));
-    command.addAll(options("mongod"));
-    // with the quotes of its JSON log, so that it is not taken for a node and validated
-    return ChildProcess.start(command, Map.of(), "\"Waiting for connections\"");
-  }
-
-  private List<String> options(String name) throws IOException {
-    return List.of(
-        "--dbpath=" + Files.createDirectory(directory.resolve(name)),
-        "--bind_ip=127.0.0.1",
-        "--port=" + Ports.next(),
-        "--replSet=rs0",
-        "--oplogSize=200");
-  }
-
-  private static Player initiate(ChildProcess server) throws IOException {
-    Player player = new Player(server.port());
-    String member = "{_id: 0, host: '127.0.0.1:" + server.port() + "'}";
-    player.require("{replSetInitiate: {_id: 'rs0', members: [" + member + "]}, $db: 'admin'}");
-    Eventually.until(() -> player.require("{hello: 1}").getBoolean("isWritablePrimary").getValue());
-    return player;
+  private ServerSet startMongod() throws IOException {
+    return ServerSet.start(
+        MongoDb.installed().orElseThrow(),
+        directory.resolve("mongod/rs0"),
+        1,
+        2048,
+        OPLOG,
+        // for the fail point that turns the optimizer off
+        "--setParameter=enableTestCommands=1",
+        // or the files of dropped collections stay open for minutes
+        "--setParameter=minSnapshotHistoryWindowInSeconds=1",
+        "--syncdelay=5",
+        // or transactions fail on a busy machine
+        "--setParameter=maxTransactionLockRequestTimeoutMillis=10000");
   }
 }

@@ -156,13 +156,18 @@ public final class ChildProcess implements AutoCloseable {
         .join();
   }
 
+  /** In a test, throws if this is a running node with a damaged collection. */
+  public void validate() {
+    if (isNode && isAlive()) {
+      FinalValidation.at(port);
+    }
+  }
+
   /** Stops the process and waits for its end. */
   @Override
   public void close() {
     try {
-      if (isNode && isAlive()) {
-        FinalValidation.at(port);
-      }
+      validate();
     } finally {
       stop();
     }
