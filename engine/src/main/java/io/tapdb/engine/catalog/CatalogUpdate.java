@@ -71,7 +71,10 @@ public final class CatalogUpdate {
         .filter(Value::isDocument)
         .map(Value::doc)
         .anyMatch(
-            each -> each.has(CollectionEntry.ENGINE) || each.has(CollectionEntry.INDEX_DEFAULTS));
+            each ->
+                each.has(CollectionEntry.ENGINE)
+                    || each.has(CollectionEntry.INDEX_DEFAULTS)
+                    || each.has("timeseries"));
   }
 
   private Outcome apply() {

@@ -30,6 +30,7 @@ final class CollectionOptions {
    * @return those to store, which {@code listCollections} shows
    */
   static Doc check(Doc given) {
+    TimeSeriesOptions.checkGiven(given);
     DocWriter kept = new DocWriter();
     boolean capped = OptionType.isSet("create.capped", given.get("capped"));
     Value clustered = ClusteredOptions.stored(given, capped);
@@ -55,7 +56,7 @@ final class CollectionOptions {
         case CollectionEntry.STORAGE, EngineOptions.OWN, EngineOptions.OF_INDEXES -> {}
         case Retention.DISCARD, Retention.MAX_DOCUMENT_BYTES, Retention.EXPIRY_SWITCH -> {}
         case Retention.ALLOW_DELETE, Retention.ALLOW_PURGE -> {}
-        case "timeseries" -> throw noTimeSeries();
+        case TimeSeriesOptions.OPTION -> {}
         case PreImages.OPTION -> {
           if (enablesImages(field.value())) {
             kept.put(PreImages.OPTION, field.value());
@@ -77,19 +78,20 @@ final class CollectionOptions {
     kept.put(CollectionEntry.CLUSTERED_INDEX, clustered);
     EngineOptions.check(given, kept);
     RetentionOptions.check(given, capped, kept);
-    return kept.put(Collation.FIELD, Collation.in(given).stored()).build();
+    kept.put(Collation.FIELD, Collation.in(given).stored());
+    Value series = given.get(TimeSeriesOptions.OPTION);
+    if (!series.isMissing()) {
+      kept.put(TimeSeriesOptions.OPTION, TimeSeriesOptions.stored("create", series));
+    }
+    Doc stored = kept.build();
+    TimeSeriesOptions.checkStored(stored);
+    return stored;
   }
 
   private static boolean enablesImages(Value option) {
     return OptionFields.of(PreImages.OPTION, option, Set.of("enabled"))
         .required("enabled", OptionType.BOOLEAN)
         .bool();
-  }
-
-  private static TapdbException noTimeSeries() {
-    return new TapdbException(
-        ErrorCode.INVALID_OPTIONS,
-        "the option 'timeseries' of create is not supported: documents are stored one by one, not in buckets; use an ordinary collection with an index on the meta and time fields, and a TTL index for expiry");
   }
 
   /** The present options with some of them replaced, to store. */

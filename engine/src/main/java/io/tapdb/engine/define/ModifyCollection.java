@@ -70,6 +70,9 @@ public final class ModifyCollection implements WriteTask<Doc> {
           command.put("index", unique.apply(asked.apply(index, answer), asked, answer));
         }
         case "dryRun" -> {}
+        case TimeSeriesOptions.OPTION ->
+            options.put(field.name(), TimeSeriesOptions.changed(collection, field.value()));
+        case TimeSeriesOptions.MIXED_TYPES -> TimeSeriesOptions.require(collection, field.name());
         case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> options.copy(field);
         case Retention.DISCARD, Retention.MAX_DOCUMENT_BYTES -> options.copy(field);
         case Retention.ALLOW_DELETE, Retention.ALLOW_PURGE, Retention.EXPIRY_SWITCH ->

@@ -216,7 +216,7 @@ class DefinitionsTest {
             {index: {name: "ab", foo: true}} | 40415 | BSON field 'collMod.index.foo' is an unknown field.
             {cappedSize: 5000} | 72 | Collection must be capped
             {cappedMax: 5000} | 72 | Collection must be capped
-            {timeseries: {}} | 72 | the option 'timeseries' of collMod is not supported
+            {timeseries: {}} | 72 | the option 'timeseries' is only for time series collections
             """)) {
       assertThat(failsWith(Integer.parseInt(row[1]), row[0], () -> definer.modify(row[0])))
           .as(row[0])

@@ -56,6 +56,9 @@ public final class FeatureLevel {
   /** Names that earlier versions refuse, such as {@code system.js}. */
   public static final int NAMES = 5;
 
+  /** Time series collections, which are stored in blocks of columns. */
+  public static final int TIME_SERIES = 5;
+
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
 

@@ -81,8 +81,7 @@ class CollectionCommandsTest {
     node.fails(2, "{create: 'c', idIndex: {key: {a: 1}, name: 'a_1'}}");
     assertThat(node.fails(72, "{create: 'v', pipeline: []}")).contains("viewOn");
     assertThat(node.fails(72, "{create: 'c', encryptedFields: {}}")).contains("encryptedFields");
-    assertThat(node.fails(72, "{create: 'c', timeseries: {timeField: 't'}}"))
-        .contains("timeseries");
+
     node.fails(73, "{create: 'system.foo'}");
     node.fails(73, "{create: ''}");
     node.fails(73, "{create: '.a'}");

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Listings;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.define.TimeSeriesOptions;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -55,6 +56,7 @@ public final class CollModCommand extends Command {
           "allowDelete",
           "allowPurge",
           "timeseries",
+          TimeSeriesOptions.MIXED_TYPES,
           "cappedSize",
           "cappedMax",
           "mirror",
@@ -75,6 +77,7 @@ public final class CollModCommand extends Command {
           "cappedSize",
           "cappedMax",
           "timeseries",
+          TimeSeriesOptions.MIXED_TYPES,
           "dryRun");
 
   private final NodeData data;

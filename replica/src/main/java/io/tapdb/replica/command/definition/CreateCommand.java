@@ -12,6 +12,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.define.CreateView;
 import io.tapdb.engine.define.EngineOptions;
+import io.tapdb.engine.define.TimeSeriesOptions;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.replica.command.Acknowledgement;
@@ -114,6 +115,11 @@ public final class CreateCommand extends Command {
       throw new TapdbException(
           ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
           "Cannot create a view in a multi-document transaction");
+    }
+    if (invocation.transaction() != null && options.has(TimeSeriesOptions.OPTION)) {
+      throw new TapdbException(
+          ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
+          "Cannot create a time series collection in a multi-document transaction");
     }
     Runnable trial =
         () -> data.engine().catalogChanges().tryCreate(namespace, options, invocation.operation());

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Nesting;
 import io.tapdb.document.update.DocumentLimits;
 import io.tapdb.engine.define.CreateView;
+import io.tapdb.engine.define.TimeSeriesOptions;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.level.FeatureLevel;
@@ -68,6 +69,10 @@ final class DefinitionGate {
       Doc options,
       Runnable trial,
       Runnable command) {
+    if (options.has(TimeSeriesOptions.OPTION)) {
+      pass(levels, FeatureLevel.TIME_SERIES, invocation, "time series collections", trial, command);
+      return;
+    }
     boolean images = PreImages.areAsked(namespace, options.get(PreImages.OPTION));
     String carried = DefinitionNeeds.ofCarriedOptions(List.of(options));
     if (carried != null && !CreateView.isAsked(options)) {

@@ -146,7 +146,5 @@ class ClusteredCollectionsTest {
         40414 {create: 'd', clusteredIndex: {key: {_id: 1}}}
         40415 {create: 'd', clusteredIndex: {key: {_id: 1}, unique: true, sparse: true}}
         """);
-    assertThat(node.fails(72, "{create: 'd', timeseries: {timeField: 't'}, expireAfterSeconds: 1}"))
-        .contains("timeseries", "TTL index");
   }
 }

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.define;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.Retention;
+import java.util.List;
+import java.util.Set;
+
+/** Validates the option {@code timeseries} of {@code create}, {@code collMod} and {@code $out}. */
+public final class TimeSeriesOptions {
+  public static final String OPTION = "timeseries";
+
+  /** An option of {@code collMod} that {@code mongorestore} sets. Columns take any types here. */
+  public static final String MIXED_TYPES = "timeseriesBucketsMayHaveMixedSchemaData";
+
+  private static final String TIME_FIELD = "timeField";
+  private static final String META_FIELD = "metaField";
+  private static final Set<String> CHANGEABLE =
+      Set.of(Bucketing.GRANULARITY, Bucketing.ROUNDING, Bucketing.SPAN);
+  private static final Set<String> FIELDS =
+      Set.of(TIME_FIELD, META_FIELD, Bucketing.GRANULARITY, Bucketing.ROUNDING, Bucketing.SPAN);
+
+  /** The stored options that a time series collection cannot have. */
+  private static final List<String> EXCLUDED =
+      List.of(
+          "capped",
+          CollectionEntry.STORAGE,
+          Retention.MAX_DOCUMENT_BYTES,
+          Retention.ALLOW_DELETE,
+          Retention.ALLOW_PURGE);
+
+  private TimeSeriesOptions() {}
+
+  /**
+   * The option as it is stored and shown.
+   *
+   * @param command names it in messages
+   */
+  public static Doc stored(String command, Value option) {
+    OptionFields given = OptionFields.of(command + "." + OPTION, option, FIELDS);
+    Value time = given.required(TIME_FIELD, OptionType.STRING);
+    Value meta = given.optional(META_FIELD, OptionType.STRING);
+    Bucketing bucketing = Bucketing.of(given, Bucketing.DEFAULT);
+    checkName(TIME_FIELD, time);
+    if (!meta.isMissing()) {
+      checkName(META_FIELD, meta);
+      if (meta.sameBytes(time) || meta.string().equals("_id")) {
+        throw invalid("'metaField' can be neither the 'timeField' nor \"_id\"");
+      }
+    }
+    return with(given, bucketing);
+  }
+
+  /** Refuses the options of {@code create} that describe an index on {@code _id}. */
+  static void checkGiven(Doc options) {
+    refuseBeside(options, List.of(CollectionEntry.CLUSTERED_INDEX, "idIndex"));
+  }
+
+  /** Refuses the others that do not go with it, once their defaults have been left out. */
+  static void checkStored(Doc options) {
+    refuseBeside(options, EXCLUDED);
+  }
+
+  /** The option after a {@code collMod}. */
+  static Doc changed(CollectionEntry collection, Value change) {
+    OptionFields asked = OptionFields.of("collMod." + OPTION, change, CHANGEABLE);
+    require(collection, OPTION);
+    OptionFields present = new OptionFields(OPTION, collection.options().get(OPTION).doc());
+    Bucketing before = Bucketing.of(present, Bucketing.DEFAULT);
+    Bucketing after = Bucketing.of(asked, before);
+    after.checkFollows(before);
+    return with(present, after);
+  }
+
+  /** Refuses an option of {@code collMod} for an ordinary collection. */
+  static void require(CollectionEntry collection, String option) {
+    if (!collection.options().has(OPTION)) {
+      throw invalid("the option '" + option + "' is only for time series collections");
+    }
+  }
+
+  private static Doc with(OptionFields names, Bucketing bucketing) {
+    return new DocWriter()
+        .put(TIME_FIELD, names.required(TIME_FIELD, OptionType.STRING))
+        .put(META_FIELD, names.optional(META_FIELD, OptionType.STRING))
+        .copyAll(bucketing.stored())
+        .build();
+  }
+
+  private static void checkName(String option, Value given) {
+    String name = given.string();
+    if (name.contains(".")) {
+      throw invalid("'" + option + "' must be a top-level field, without a '.': " + given);
+    }
+    if (name.isEmpty() || name.startsWith("$") || name.contains("\0")) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE,
+          "'" + option + "' cannot be empty, begin with '$' or contain a null byte: " + given);
+    }
+  }
+
+  private static void refuseBeside(Doc options, List<String> others) {
+    for (String other : others) {
+      if (options.has(OPTION) && options.has(other)) {
+        throw invalid("'timeseries' is not allowed with '" + other + "'");
+      }
+    }
+  }
+
+  private static TapdbException invalid(String message) {
+    return new TapdbException(ErrorCode.INVALID_OPTIONS, message);
+  }
+}
