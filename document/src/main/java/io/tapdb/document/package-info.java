@@ -10,6 +10,7 @@
  *   <li>{@code io}: a thread for a long call of a library
  *   <li>{@code bson}: values and documents read in place, their order, keys of indexes
  *   <li>{@code collation}: the order of strings in a language
+ *   <li>{@code bucket}: the form in which MongoDB stores and dumps time series
  *   <li>{@code geo}, {@code text}: shapes and distances; words, their stems and scores
  *   <li>{@code sort}, {@code regex}, {@code expression}, {@code schema}, {@code filter}, {@code
  *       projection}, {@code window}, {@code aggregate}, {@code update}: the query language, one

@@ -47,6 +47,15 @@ public final class BsonCheck {
     return problem.startsWith(TOO_DEEP);
   }
 
+  /**
+   * The size of the value of that type at the offset; -1 unless a valid one fits before the end.
+   */
+  public static int valueSize(byte type, byte[] bytes, int offset, int end, int maxDepth) {
+    BsonCheck check = new BsonCheck(bytes, maxDepth);
+    int size = check.nested(type, offset, end, 0) == null ? check.size(type, offset, end) : -1;
+    return size <= end - offset ? size : -1;
+  }
+
   private String document(int start, int limit, int depth) {
     if (depth > maxDepth) {
       return TOO_DEEP + maxDepth + " levels";
