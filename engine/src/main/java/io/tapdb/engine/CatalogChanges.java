@@ -31,6 +31,7 @@ import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
 import io.tapdb.oplog.OpTime;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 
 /** All DDL operations. Thread-safe. */
@@ -72,6 +73,18 @@ public final class CatalogChanges {
     sets.apply(namespace)
         .writer(transaction)
         .submit(new StoppableTask<>(task, operation), false, listener);
+  }
+
+  /** Creates a collection with the UUID that it has in a dump. */
+  public void createAs(
+      UUID uuid,
+      Namespace namespace,
+      Doc options,
+      Operation operation,
+      WriteListener<Boolean> listener) {
+    CreateCollection creation =
+        new CreateCollection(namespace, fixStarts(namespace, options), uuid, parser(operation));
+    submit(namespace, creation::planWithGivenUuid, operation, listener);
   }
 
   /** Throws what {@link #create} would fail with now; changes nothing. */

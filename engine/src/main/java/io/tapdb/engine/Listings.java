@@ -145,7 +145,8 @@ public final class Listings {
     return catalog(Namespace.viewList(database)).viewsIn(database);
   }
 
-  private Catalog catalog(Namespace namespace) {
+  /** The newest catalog that has, or would have, that collection. */
+  public Catalog catalog(Namespace namespace) {
     try (ReadView readView = set(namespace).readView()) {
       return readView.catalog();
     }

@@ -7,6 +7,7 @@ import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.QueryOptions;
+import io.tapdb.replica.command.ReplayDispatcher;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.WriteServices;
 import io.tapdb.replica.command.admin.AutoCompactCommand;
@@ -94,6 +95,7 @@ import io.tapdb.replica.command.feed.FeedHoldCommand;
 import io.tapdb.replica.command.feed.ReaderCommand;
 import io.tapdb.replica.command.link.CollectionLinks;
 import io.tapdb.replica.command.link.LinkCommands;
+import io.tapdb.replica.command.replay.ApplyOpsCommand;
 import io.tapdb.replica.command.replset.HelloCommand;
 import io.tapdb.replica.command.replset.MemoryDocumentsCommand;
 import io.tapdb.replica.command.replset.ReplSetAbortPrimaryCatchUpCommand;
@@ -219,6 +221,10 @@ public final class Commands {
     CommandTable table = new CommandTable(commands);
     table.add(new MirroredReadCommand(node.requestHooks().mirror(), node.clock(), table));
     table.add(new ListCommandsCommand(table));
+    table.add(
+        new ApplyOpsCommand(
+            all.writeServices(),
+            new ReplayDispatcher(node, table, DispatcherAssembly.lastSteps(node))));
     table.add(new ExplainCommand(all.reads, all.options, all.explanations(), table));
     ServerStatusCommand status =
         new ServerStatusCommand(

@@ -58,14 +58,13 @@ public final class DispatcherAssembly {
             node.access().isEnforced(),
             node.process()::zone,
             node.bugs());
-    Steps steps = new Steps(steps(node, commands, queue, admission), node.bugs());
+    Steps steps = new Steps(steps(node, commands, queue), node.bugs());
     return new CommandDispatcher(
         node.limits(), node.operations(), node.counters(), queue, steps, end);
   }
 
   /** The steps in their order. Those that only a set needs are left out on a standalone node. */
-  private static List<Step> steps(
-      NodeContext node, CommandTable commands, RequestQueue queue, Admission admission) {
+  private static List<Step> steps(NodeContext node, CommandTable commands, RequestQueue queue) {
     boolean inSet = node.member().isInSet();
     List<Step> steps = new ArrayList<>();
     steps.add(new LookupStep(commands, node.counters()));
@@ -96,7 +95,14 @@ public final class DispatcherAssembly {
       steps.add(new TicketStep(node.requestHooks().flow()));
     }
     steps.add(new PlacementStep(queue));
-    steps.add(new AdmissionStep(admission));
+    steps.addAll(lastSteps(node));
+    return steps;
+  }
+
+  /** The steps of a request that is on its thread, and of each command that it replays. */
+  static List<Step> lastSteps(NodeContext node) {
+    List<Step> steps = new ArrayList<>();
+    steps.add(new AdmissionStep(new Admission(node.member())));
     steps.add(
         new JobStep(
             node.data(),

@@ -123,7 +123,7 @@ final class DiffApplier {
         : Value.of(document(before.doc(), diff));
   }
 
-  private static boolean isOfArray(Doc diff) {
+  static boolean isOfArray(Doc diff) {
     FieldCursor first = diff.fields();
     return first.next() && first.nameIs("a") && first.type() == BsonTypes.BOOLEAN;
   }

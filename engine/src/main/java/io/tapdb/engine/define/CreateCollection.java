@@ -75,6 +75,24 @@ public final class CreateCollection implements WriteTask<Boolean> {
     return new Planned<>(PlanBuilder.nothing(readView), false);
   }
 
+  /** The same if a client has chosen the UUID, so that another collection may have it. */
+  public Planned<Boolean> planWithGivenUuid(ReadView readView) {
+    CollectionEntry owner = readView.catalog().find(uuid);
+    if (owner == null
+        ? readView.catalog().find(namespace) != null
+        : !owner.namespace().equals(namespace)) {
+      throw new TapdbException(
+          ErrorCode.NAMESPACE_EXISTS,
+          "cannot create "
+              + namespace
+              + " with the UUID "
+              + uuid
+              + ": another collection has that "
+              + (owner == null ? "name" : "UUID"));
+    }
+    return owner == null ? plan(readView) : new Planned<>(PlanBuilder.nothing(readView), false);
+  }
+
   /** Adds the step that creates a collection, and returns the collection as later steps see it. */
   public static CollectionEntry create(
       PlanBuilder plan, Namespace namespace, Doc options, UUID uuid) {

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.ArrayPosition;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.update.LoggedUpdate;
 import io.tapdb.document.update.Update;
 import io.tapdb.document.update.UpdateOptions;
 import io.tapdb.document.update.Upsert;
@@ -56,7 +57,10 @@ final class ParsedUpdate {
             query.collation(),
             statement.arrayFilters(),
             statement.multi());
-    this.update = Update.parse(statement.update(), options);
+    this.update =
+        context.validation().isReplay()
+            ? new LoggedUpdate(statement.update().doc(), options)
+            : Update.parse(statement.update(), options);
     if (statement.multi() && update.isReplacement()) {
       throw new TapdbException(
           ErrorCode.FAILED_TO_PARSE, "multi update is not supported for replacement-style update");

@@ -43,6 +43,7 @@ public final class ValidationRequest {
   private final boolean bypasses;
   private final boolean keepsEmptyTimestamps;
   private ConfigCheck ofConfig = (namespace, before, document) -> document;
+  private boolean isReplay;
   private int reported;
   private Map<Subject, Warning> warnings = Map.of();
 
@@ -79,8 +80,18 @@ public final class ValidationRequest {
     return namespace.database().equals("config") ? ofConfig.admit(namespace, before, after) : after;
   }
 
+  /** Says, before the first write, whether documents and updates are those of oplog entries. */
+  public ValidationRequest replaying(boolean replays) {
+    isReplay = replays;
+    return this;
+  }
+
+  public boolean isReplay() {
+    return isReplay;
+  }
+
   public boolean keepsEmptyTimestamps() {
-    return keepsEmptyTimestamps;
+    return keepsEmptyTimestamps || isReplay;
   }
 
   public boolean bypasses() {

@@ -40,6 +40,7 @@ public final class Invocation {
   private volatile ReplySink sink;
   private InternalErrors errors;
   private Command found;
+  private ReplayedCommand replayed;
   private GenericFields fields;
   private Clearance clearance = Clearance.UNRESTRICTED;
   private Supplier<ZoneId> serverZone = () -> ZoneOffset.UTC;
@@ -104,6 +105,20 @@ public final class Invocation {
     return new Invocation(operation, reply -> {}, (ended, reply, failure) -> {});
   }
 
+  /** A run within this one, with its sender, its memory and its limit of time. */
+  Invocation replaying(ReplayedCommand command, Consumer innerEnd) {
+    Invocation inner = new Invocation(operation, reply -> {}, innerEnd);
+    inner.replayed = command;
+    inner.clearance = clearance;
+    inner.serverZone = serverZone;
+    return inner;
+  }
+
+  /** What it replays for {@code applyOps}; null for the request of a client. */
+  public ReplayedCommand replayed() {
+    return replayed;
+  }
+
   /** Says which command the request names; called before the first step. */
   void found(Command command) {
     found = command;
@@ -155,11 +170,11 @@ public final class Invocation {
   }
 
   public Doc command() {
-    return operation.command();
+    return replayed == null ? operation.command() : replayed.command();
   }
 
   public String database() {
-    return operation.database();
+    return replayed == null ? operation.database() : replayed.database();
   }
 
   public Connection connection() {

@@ -20,6 +20,7 @@ final class ValidationFields {
     return new ValidationRequest(
             isSet(command.get("bypassDocumentValidation")),
             isSet(command.get("bypassEmptyTsReplacement")))
+        .replaying(invocation.replayed() != null)
         .checkingConfig(
             (namespace, before, after) ->
                 ClonePrivileges.checkConfigWrite(

@@ -11,6 +11,7 @@ public enum Action {
   ANY_ACTION("anyAction"),
   APPEND_OPLOG_NOTE("appendOplogNote"),
   APPLICATION_MESSAGE("applicationMessage"),
+  APPLY_OPS("applyOps"),
   AUTH_SCHEMA_UPGRADE("authSchemaUpgrade"),
   BYPASS_DEFAULT_MAX_TIME_MS("bypassDefaultMaxTimeMS"),
   BYPASS_DOCUMENT_VALIDATION("bypassDocumentValidation"),

@@ -61,6 +61,7 @@ class AdmissionTest {
           "createIndexes",
           "dropIndexes",
           "appendOplogNote",
+          "applyOps",
           "skipReplicationTask",
           "startReplication",
           "stopReplication",

@@ -46,6 +46,7 @@ class CommandAccessTest {
           Action.GRANT_ROLE,
           Action.REVOKE_ROLE,
           Action.APPEND_OPLOG_NOTE,
+          Action.APPLY_OPS,
           Action.SET_CLUSTER_PARAMETER,
           Action.QUERY_SETTINGS,
           Action.SET_USER_WRITE_BLOCK_MODE,

@@ -115,7 +115,8 @@ public final class BuiltinRoles {
     Map<String, Grants> roles = new HashMap<>();
     roles.put("readAnyDatabase", sum(data("", READ), listing));
     roles.put("readWriteAnyDatabase", sum(readWrite(""), listing));
-    roles.put("dbAdminAnyDatabase", sum(dbAdmin(""), listing));
+    roles.put(
+        "dbAdminAnyDatabase", sum(dbAdmin(""), listing, on(Resource.CLUSTER, actions("applyOps"))));
     roles.put(
         "userAdminAnyDatabase",
         sum(
@@ -210,7 +211,8 @@ public final class BuiltinRoles {
         on(
             Resource.CLUSTER,
             actions(
-                "bypassWriteBlockingMode forceUUID getParameter setUserWriteBlockMode useUUID")));
+                "applyOps bypassWriteBlockingMode forceUUID getParameter"
+                    + " setUserWriteBlockMode useUUID")));
   }
 
   private static Grants on(Resource resource, Set<Action> actions) {

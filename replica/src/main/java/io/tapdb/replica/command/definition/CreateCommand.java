@@ -28,6 +28,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.FeatureLevels;
 import java.util.Set;
+import java.util.UUID;
 
 /** Creates a collection. */
 public final class CreateCommand extends Command {
@@ -147,6 +148,13 @@ public final class CreateCommand extends Command {
 
     @Override
     public void write(Doc options, Doc remarks) {
+      UUID uuid = invocation.replayed() == null ? null : invocation.replayed().uuid();
+      if (uuid != null) {
+        data.engine()
+            .catalogChanges()
+            .createAs(uuid, namespace, options, invocation.operation(), reply(remarks));
+        return;
+      }
       data.engine()
           .catalogChanges()
           .create(

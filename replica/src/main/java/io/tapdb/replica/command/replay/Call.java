@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.replay;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.command.ReplayedCommand;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * A command that an entry becomes.
+ *
+ * @param harmless the errors which only say that the data are ahead of the entry
+ */
+record Call(ReplayedCommand command, Set<ErrorCode> harmless) {
+  static Call of(String database, DocWriter command, ErrorCode... harmless) {
+    return new Call(new ReplayedCommand(database, finished(command), null), Set.of(harmless));
+  }
+
+  static Call creating(UUID uuid, String database, DocWriter command) {
+    return new Call(new ReplayedCommand(database, finished(command), uuid), Set.of());
+  }
+
+  /** The request waits for its own write concern once, at its end. */
+  private static Doc finished(DocWriter command) {
+    return command.open("writeConcern").put("w", 1).put("j", false).close().build();
+  }
+
+  /** Begins a command about a collection. */
+  static DocWriter begin(String command, Namespace collection) {
+    return new DocWriter().put(command, collection.collection());
+  }
+
+  boolean is(String name) {
+    return name.equals(command.command().firstName());
+  }
+}
