@@ -10,6 +10,7 @@ import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.node.Leftovers;
 import io.tapdb.perf.query.GrowthBenchmark;
 import io.tapdb.perf.query.QueryBenchmark;
+import io.tapdb.perf.series.SeriesBenchmark;
 import io.tapdb.perf.set.FailoverBenchmark;
 import io.tapdb.perf.set.FlowBenchmark;
 import io.tapdb.perf.set.LinkBenchmark;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Option;
       StreamBenchmark.class,
       QueryBenchmark.class,
       GrowthBenchmark.class,
+      SeriesBenchmark.class,
       CollectionsBenchmark.class,
       WriteBenchmark.class,
       AgainstBenchmark.class,
