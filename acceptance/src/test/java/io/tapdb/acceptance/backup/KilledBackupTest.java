@@ -4,8 +4,8 @@ package io.tapdb.acceptance.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.backup.BackupTool;
 import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.perf.node.ToolProcess;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.server.config.DataDirectory;
@@ -64,7 +64,7 @@ class KilledBackupTest {
   private TestCluster set;
   private ChangingLoad load;
   private FoldedOplog history;
-  private BackupTool follower;
+  private ToolProcess follower;
 
   @Test
   void eachVictimOnce() throws Exception {
@@ -139,16 +139,16 @@ class KilledBackupTest {
   }
 
   /** The load waits while Java starts, until the tool has locked the directory. */
-  private BackupTool start(Path dir, String lock, String option) throws Exception {
+  private ToolProcess start(Path dir, String lock, String option) throws Exception {
     Files.deleteIfExists(dir.resolve(lock));
-    BackupTool tool = BackupTool.start("backup", set.uri(PATIENT), "--dir", dir, option);
+    ToolProcess tool = ToolProcess.start("backup", set.uri(PATIENT), "--dir", dir, option);
     load.pausedFor(() -> pauseAfter(() -> Files.exists(dir.resolve(lock)) || !tool.isAlive(), 1));
     return tool;
   }
 
   /** Returns whether it has called the backup complete. */
   private boolean backUpAndKillTool(Path dir) throws Exception {
-    try (BackupTool tool = start(dir, "backup.lock", "--keep=2")) {
+    try (ToolProcess tool = start(dir, "backup.lock", "--keep=2")) {
       pauseAfter(() -> tool.hasSaid("Starting backup") || !tool.isAlive(), 400);
       kill(tool);
       assertThat(tool.hasSaid("Starting backup")).as("%s", tool.lines()).isTrue();
@@ -202,7 +202,7 @@ class KilledBackupTest {
     load.pausedFor(() -> compare(restore(followedDir(), false, 0), followed));
   }
 
-  private static void kill(BackupTool tool) throws InterruptedException {
+  private static void kill(ToolProcess tool) throws InterruptedException {
     tool.close();
     var unused = tool.exitCode();
   }
@@ -233,7 +233,7 @@ class KilledBackupTest {
 
   /** Returns whether a node would start on the directory. */
   private boolean survivesKill(Path dir, Path dbpath) throws Exception {
-    try (BackupTool tool = BackupTool.start("restore", "--dir", dir, "--dbpath", dbpath)) {
+    try (ToolProcess tool = ToolProcess.start("restore", "--dir", dir, "--dbpath", dbpath)) {
       pauseAfter(() -> tool.hasSaid("Starting restore") || !tool.isAlive(), 3000);
       kill(tool);
     }

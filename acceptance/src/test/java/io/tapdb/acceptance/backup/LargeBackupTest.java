@@ -3,9 +3,9 @@ package io.tapdb.acceptance.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.perf.backup.BackupTool;
 import io.tapdb.perf.backup.Orders;
 import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.perf.node.ToolProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ class LargeBackupTest {
       hash = hash(source);
 
       List<String> lines =
-          BackupTool.run("backup", source.uri(), "--dir", dir, "--no-progress").lines();
+          ToolProcess.run("backup", source.uri(), "--dir", dir, "--no-progress").lines();
 
       assertThat(lines).anyMatch(line -> line.matches("Starting backup .* with \\d+ data blocks"));
       assertThat(lines).anyMatch(line -> line.endsWith("/s, 100%"));
@@ -37,7 +37,7 @@ class LargeBackupTest {
       System.out.println(lines.getLast());
     }
     Path dbpath = directory.resolve("restored");
-    String last = BackupTool.run("restore", "--dir", dir, "--dbpath", dbpath).lines().getLast();
+    String last = ToolProcess.run("restore", "--dir", dir, "--dbpath", dbpath).lines().getLast();
     assertThat(last).startsWith("Restored 1 collection with 208128 documents");
     System.out.println(last);
     try (NodeUnderTest restored = NodeUnderTest.start(dbpath)) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.acceptance.SharedSet;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
-import io.tapdb.perf.backup.BackupTool;
+import io.tapdb.perf.node.ToolProcess;
 import io.tapdb.perf.set.TestCluster;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -28,11 +28,11 @@ class RunningSetBackupTest {
       orders.createIndex(new Document("n", 1));
       String before = set.hash(0, "shop");
       String uri = set.uri("").replace("/test?", "/?");
-      BackupTool.run("backup", uri, "--dir", directory);
+      ToolProcess.run("backup", uri, "--dir", directory);
       orders.drop();
       assertThat(set.hash(0, "shop")).isNotEqualTo(before);
 
-      BackupTool.run("restore", uri, "--dir", directory, "--ns", "shop.orders");
+      ToolProcess.run("restore", uri, "--dir", directory, "--ns", "shop.orders");
       set.awaitEqual();
       assertThat(IntStream.range(0, set.size()).mapToObj(member -> set.hash(member, "shop")))
           .containsOnly(before);

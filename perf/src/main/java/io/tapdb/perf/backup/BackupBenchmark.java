@@ -7,6 +7,7 @@ import io.tapdb.perf.load.Alternation;
 import io.tapdb.perf.load.BusyClients;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
+import io.tapdb.perf.node.ToolProcess;
 import io.tapdb.perf.query.PostgresServer;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TemporaryDirectory;
@@ -200,7 +201,7 @@ public final class BackupBenchmark implements Callable<Integer> {
 
     private double firstBackup(Alternation times) throws IOException, InterruptedException {
       ours.delete();
-      BackupTool tool = ours.backup();
+      ToolProcess tool = ours.backup();
       report.line("  " + tool.lines().getLast());
       times.add(WITH_START, tool.seconds());
       return tool.reportedSeconds();

@@ -2,6 +2,7 @@
 package io.tapdb.perf.backup;
 
 import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.perf.node.ToolProcess;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,14 +36,14 @@ final class SetBackups {
     }
   }
 
-  BackupTool backup() throws IOException, InterruptedException {
-    return BackupTool.run("backup", set.uri(""), "--dir", dir);
+  ToolProcess backup() throws IOException, InterruptedException {
+    return ToolProcess.run("backup", set.uri(""), "--dir", dir);
   }
 
   /** Seconds for a backup of the collection alone. */
   double partial() throws IOException, InterruptedException {
     Path part = directory.resolve("part");
-    double seconds = BackupTool.run("backup", set.uri(""), "--dir", part, "--ns", NS).seconds();
+    double seconds = ToolProcess.run("backup", set.uri(""), "--dir", part, "--ns", NS).seconds();
     NodeUnderTest.delete(part);
     return seconds;
   }
@@ -57,7 +58,7 @@ final class SetBackups {
   /** Seconds until a node serves the restored directory. */
   double intoDirectory() throws IOException, InterruptedException {
     Path dbpath = directory.resolve("restored");
-    double seconds = BackupTool.run("restore", "--dir", dir, "--dbpath", dbpath).seconds();
+    double seconds = ToolProcess.run("restore", "--dir", dir, "--dbpath", dbpath).seconds();
     try (NodeUnderTest node = NodeUnderTest.start(dbpath)) {
       seconds += node.readyAfter().toNanos() / 1e9;
       Document command = new Document("dbHash", 1);
@@ -82,7 +83,7 @@ final class SetBackups {
   private double copy(TestCluster to, String option, Object source)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
-    BackupTool.run("restore", to.uri(""), option, source, "--ns", NS, "--drop");
+    ToolProcess.run("restore", to.uri(""), option, source, "--ns", NS, "--drop");
     to.awaitEqual();
     double seconds = (System.nanoTime() - begun) / 1e9;
     check(option, () -> to.hash(to.awaitPrimary(), Orders.DATABASE));

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.perf.backup;
+package io.tapdb.perf.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tapdb.perf.node.NodeUnderTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.List;
@@ -13,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** {@code tapdb backup} or {@code tapdb restore} in a process of its own. */
-public final class BackupTool implements AutoCloseable {
+/** A tool such as {@code tapdb backup} in a process of its own. */
+public final class ToolProcess implements AutoCloseable {
   private static final Pattern SECONDS = Pattern.compile(" in ([0-9.]+) s\\b");
   private static final int TIMEOUT_MINUTES = 10;
 
@@ -24,7 +23,7 @@ public final class BackupTool implements AutoCloseable {
   private final Thread reader;
   private double seconds;
 
-  private BackupTool(Process process) {
+  private ToolProcess(Process process) {
     this.process = process;
     this.reader = Thread.ofPlatform().daemon().start(this::read);
   }
@@ -32,15 +31,15 @@ public final class BackupTool implements AutoCloseable {
   /**
    * Starts a tool through the launcher of the benchmarks, or else through that of this checkout.
    */
-  public static BackupTool start(Object... arguments) throws IOException {
+  public static ToolProcess start(Object... arguments) throws IOException {
     List<String> command = NodeUnderTest.command(NodeUnderTest.launcher(), arguments[0].toString());
     Stream.of(arguments).skip(1).map(String::valueOf).forEach(command::add);
-    return new BackupTool(new ProcessBuilder(command).redirectErrorStream(true).start());
+    return new ToolProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
   }
 
   /** Runs a tool to its end, which must be a success. */
-  public static BackupTool run(Object... arguments) throws IOException, InterruptedException {
-    BackupTool tool = start(arguments);
+  public static ToolProcess run(Object... arguments) throws IOException, InterruptedException {
+    ToolProcess tool = start(arguments);
     if (!tool.process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
       tool.close();
     }
@@ -68,6 +67,10 @@ public final class BackupTool implements AutoCloseable {
     return code;
   }
 
+  public long pid() {
+    return process.pid();
+  }
+
   public boolean isAlive() {
     return process.isAlive();
   }
@@ -83,12 +86,12 @@ public final class BackupTool implements AutoCloseable {
   }
 
   /** From the start of the process to its end. */
-  double seconds() {
+  public double seconds() {
     return seconds;
   }
 
   /** The time in its last line, which leaves out the start of Java. */
-  double reportedSeconds() {
+  public double reportedSeconds() {
     Matcher reported = SECONDS.matcher(lines.getLast());
     return reported.find() ? Double.parseDouble(reported.group(1)) : seconds;
   }
