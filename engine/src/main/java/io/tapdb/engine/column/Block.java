@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.column;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import java.util.Arrays;
+
+/**
+ * Some hundred measurements in key order, as columns. Used by one thread at a time.
+ *
+ * <p>A row has a <i>shape</i>: the columns of its fields in their order, a nested document before
+ * what it holds. So fields may be missing, change their order or change their type, at the cost of
+ * a few bits.
+ *
+ * <p>The bytes are: the format; the names of the columns; the shapes; the series with their sizes
+ * and numbers; shape, time and record id of each row; and the values of each column after their
+ * length.
+ */
+public final class Block {
+  static final byte FORMAT = 1;
+
+  private final byte[] bytes;
+  private final Column[] columns;
+  private final int[][] shapes;
+  private final byte[][] series;
+  private final long[] seriesEnds;
+  private final long[] seriesNumbers;
+
+  /** Empty if there is one shape. */
+  private final long[] shapeOfRow;
+
+  private final long[] times;
+  private final long[] recordIds;
+  private final ByteSink scratch = new ByteSink(256);
+
+  /** The fields that were asked for last, and what they leave of each shape. */
+  private Fields selection = Fields.ALL;
+
+  private int[][] selectedShapes;
+
+  public Block(byte[] bytes) {
+    this.bytes = bytes;
+    ByteSource in = new ByteSource(bytes, 0);
+    if (in.nextByte() != FORMAT) {
+      throw new IllegalStateException("a block has the unknown format " + bytes[0]);
+    }
+    columns = new Column[in.nextCount()];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = new Column(this, in);
+    }
+    shapes = new int[in.nextCount()][];
+    for (int i = 0; i < shapes.length; i++) {
+      shapes[i] = readShape(in);
+    }
+    selectedShapes = shapes;
+    series = BytesCodec.read(in);
+    seriesEnds = IntegerCodec.read(in, series.length);
+    for (int i = 1; i < series.length; i++) {
+      seriesEnds[i] += seriesEnds[i - 1];
+    }
+    seriesNumbers = IntegerCodec.read(in, series.length);
+    int size = (int) seriesEnds[series.length - 1];
+    shapeOfRow = IntegerCodec.read(in, shapes.length > 1 ? size : 0);
+    times = IntegerCodec.read(in, size);
+    recordIds = IntegerCodec.read(in, size);
+    int[][] rows = shapes.length > 1 ? rowsOfColumns() : new int[columns.length][];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i].place(in.skip(in.nextCount()), rows[i]);
+    }
+  }
+
+  private static int[] readShape(ByteSource in) {
+    long[] numbers = IntegerCodec.read(in, in.nextCount());
+    int[] shape = new int[numbers.length];
+    for (int i = 0; i < shape.length; i++) {
+      shape[i] = (int) numbers[i];
+    }
+    return shape;
+  }
+
+  /** Null for a column that all rows have. */
+  private int[][] rowsOfColumns() {
+    int[] counts = new int[columns.length];
+    for (int row = 0; row < size(); row++) {
+      for (int column : shape(row)) {
+        counts[column]++;
+      }
+    }
+    int[][] rows = new int[columns.length][];
+    Arrays.setAll(rows, column -> counts[column] == size() ? null : new int[counts[column]]);
+    for (int row = size() - 1; row >= 0; row--) {
+      for (int column : shape(row)) {
+        if (rows[column] != null) {
+          rows[column][--counts[column]] = row;
+        }
+      }
+    }
+    return rows;
+  }
+
+  public int size() {
+    return times.length;
+  }
+
+  public int seriesCount() {
+    return series.length;
+  }
+
+  /** The rows of one of its series. */
+  public Slice slice(int index) {
+    return new BlockSlice(
+        this, series[index], index == 0 ? 0 : (int) seriesEnds[index - 1], (int) seriesEnds[index]);
+  }
+
+  /** The number by which a {@link LocatorPage} refers to one of its series. */
+  long seriesNumber(int index) {
+    return seriesNumbers[index];
+  }
+
+  long time(int row) {
+    return times[row];
+  }
+
+  public long recordId(int row) {
+    return recordIds[row];
+  }
+
+  byte[] bytes() {
+    return bytes;
+  }
+
+  int columnCount() {
+    return columns.length;
+  }
+
+  Column column(int number) {
+    return columns[number];
+  }
+
+  int[] shape(int row) {
+    return shapes[shapeNumber(row)];
+  }
+
+  private int shapeNumber(int row) {
+    return shapes.length == 1 ? 0 : (int) shapeOfRow[row];
+  }
+
+  /** The first later row with another shape, or the limit. */
+  int endOfShape(int row, int limit) {
+    int end = shapes.length == 1 ? limit : row + 1;
+    while (end < limit && shapeOfRow[end] == shapeOfRow[row]) {
+      end++;
+    }
+    return end;
+  }
+
+  Value value(Column column, int row) {
+    return column.value(column.indexOf(row), scratch);
+  }
+
+  /** A document with at least these fields of a row. */
+  public Doc document(int row, Fields fields) {
+    int[] shape = selected(shapeNumber(row), fields);
+    if (shape.length == 1 && columns[shape[0]].type == Column.WHOLE) {
+      return new Doc(columns[shape[0]].bytes(columns[shape[0]].indexOf(row)));
+    }
+    scratch.clear();
+    writeDocument(row, shape, 0, Column.ROOT);
+    return new Doc(scratch.toByteArray());
+  }
+
+  private int[] selected(int shape, Fields fields) {
+    if (fields != selection) {
+      selection = fields;
+      selectedShapes = new int[shapes.length][];
+    }
+    if (selectedShapes[shape] == null) {
+      int[] kept = shapes[shape].clone();
+      int count = 0;
+      boolean keeps = true;
+      for (int number : shapes[shape]) {
+        Column column = columns[number];
+        keeps =
+            column.parent == Column.ROOT
+                ? column.type == Column.WHOLE || fields.includes(column)
+                : keeps;
+        if (keeps) {
+          kept[count++] = number;
+        }
+      }
+      selectedShapes[shape] = Arrays.copyOf(kept, count);
+    }
+    return selectedShapes[shape];
+  }
+
+  /** Writes the fields that have one parent, and returns the place in the shape after them. */
+  private int writeDocument(int row, int[] shape, int from, int parent) {
+    int begin = scratch.beginDocument();
+    int next = from;
+    while (next < shape.length && columns[shape[next]].parent == parent) {
+      int number = shape[next++];
+      Column column = columns[number];
+      scratch.put(bytes, column.headAt, column.headLength);
+      if (column.layout == Layout.NESTED) {
+        next = writeDocument(row, shape, next, number);
+      } else {
+        column.write(column.indexOf(row), scratch);
+      }
+    }
+    scratch.endDocument(begin);
+    return next;
+  }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.column;
+
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import java.util.Set;
+import java.util.function.IntFunction;
+
+/** The rows of a block from one up to another. */
+record BlockSlice(Block block, byte[] series, int from, int to) implements Slice {
+  @Override
+  public int size() {
+    return to - from;
+  }
+
+  @Override
+  public long time(int row) {
+    return block.time(from + row);
+  }
+
+  @Override
+  public long recordId(int row) {
+    return block.recordId(from + row);
+  }
+
+  @Override
+  public Doc document(int row, Fields fields) {
+    return block.document(from + row, fields);
+  }
+
+  @Override
+  public IntFunction<Value> values(String name) {
+    return row -> value(name, from + row);
+  }
+
+  private Value value(String name, int row) {
+    for (int number : block.shape(row)) {
+      Column column = block.column(number);
+      if (holds(column, Column.ROOT, name)) {
+        return column.layout == Layout.NESTED || column.type == Column.WHOLE
+            ? block.document(row, Fields.of(Set.of(name))).get(name)
+            : block.value(column, row);
+      }
+    }
+    return Value.MISSING;
+  }
+
+  private static boolean holds(Column column, int parent, String name) {
+    return column.parent == parent && (column.type == Column.WHOLE || column.name().equals(name));
+  }
+
+  @Override
+  public boolean isConstant(String name) {
+    for (int first = from, end; first < to; first = end) {
+      end = block.endOfShape(first, to);
+      if (!isConstant(name, first, end)
+          || (first > from && !value(name, first).sameBytes(value(name, from)))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The same for rows of one shape. */
+  private boolean isConstant(String name, int first, int end) {
+    boolean isInside = false;
+    for (int number : block.shape(first)) {
+      Column column = block.column(number);
+      isInside = column.parent == Column.ROOT ? holds(column, Column.ROOT, name) : isInside;
+      if (isInside && !column.isConstant(first, end)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public boolean mayHave(String path, Value low, Value high) {
+    return mayHave(Column.ROOT, path, low, high);
+  }
+
+  private boolean mayHave(int parent, String path, Value low, Value high) {
+    int dot = path.indexOf('.');
+    String name = dot < 0 ? path : path.substring(0, dot);
+    for (int number = parent + 1; number < block.columnCount(); number++) {
+      Column column = block.column(number);
+      boolean may =
+          holds(column, parent, name)
+              && switch (column.type) {
+                case Column.WHOLE, BsonTypes.ARRAY -> true;
+                case BsonTypes.DOCUMENT ->
+                    dot < 0
+                        ? column.mayHave(low, high)
+                        : column.layout != Layout.NESTED
+                            || mayHave(number, path.substring(dot + 1), low, high);
+                default -> dot < 0 && column.mayHave(low, high);
+              };
+      if (may) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public long documentBytes() {
+    long bytes = 0;
+    for (int first = from, end; first < to; first = end) {
+      end = block.endOfShape(first, to);
+      for (int number : block.shape(first)) {
+        Column column = block.column(number);
+        bytes += (long) (end - first) * (column.headLength + column.layout.length());
+        for (int row = first; column.layout == Layout.BYTES && row < end; row++) {
+          bytes += column.bytes(column.indexOf(row)).length;
+        }
+      }
+    }
+    return bytes;
+  }
+
+  @Override
+  public Slice part(int first, int end) {
+    return first < end ? new BlockSlice(block, series, from + first, from + end) : null;
+  }
+}

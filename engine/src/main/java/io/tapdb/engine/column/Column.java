@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.column;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Value;
+import java.util.Arrays;
+
+/** One column of a {@link Block}; its values are decoded when the first is asked for. */
+final class Column {
+  /** The parent of top-level fields. */
+  static final int ROOT = -1;
+
+  /** The type of the column for documents that are not taken apart. */
+  static final byte WHOLE = BsonTypes.MISSING;
+
+  private static final int COUNTER_PART = 2;
+
+  final int parent;
+  final byte type;
+  final Layout layout;
+
+  /** Where the block's bytes have the type and the name, as they begin a field in BSON. */
+  final int headAt;
+
+  final int headLength;
+  private final Block block;
+  private int valuesAt;
+  private int count;
+
+  /** The rows that have a value; null if all have. */
+  private int[] rows;
+
+  private long[][] parts;
+  private byte[][] dictionary;
+  private String name;
+
+  Column(Block block, ByteSource in) {
+    this.block = block;
+    this.parent = in.nextCount() - 1;
+    int length = in.nextCount();
+    this.headLength = length / 2;
+    this.headAt = in.skip(headLength);
+    this.type = in.bytes()[headAt];
+    this.layout = Layout.of(type, length % 2 == 1);
+  }
+
+  /** Dates tend to follow the time of their row, and the counters of ObjectIds its record id. */
+  static boolean mayFollowKey(byte type, int part) {
+    return type == BsonTypes.DATE || (type == BsonTypes.OBJECT_ID && part == COUNTER_PART);
+  }
+
+  /** Says where its values are, and in which rows; null for all. */
+  void place(int at, int[] inRows) {
+    valuesAt = at;
+    rows = inRows;
+    count = inRows == null ? block.size() : inRows.length;
+  }
+
+  String name() {
+    if (name == null) {
+      name = new String(block.bytes(), headAt + 1, headLength - 2, UTF_8);
+    }
+    return name;
+  }
+
+  boolean isInEveryRow() {
+    return rows == null;
+  }
+
+  /** Which of its values is that of a row; negative if the row has none. */
+  int indexOf(int row) {
+    return rows == null ? row : Arrays.binarySearch(rows, row);
+  }
+
+  long[][] parts() {
+    if (parts == null) {
+      parts = decode();
+    }
+    return parts;
+  }
+
+  private long[][] decode() {
+    ByteSource in =
+        new ByteSource(block.bytes(), valuesAt + (layout.hasBounds() ? 2 * Float.BYTES : 0));
+    dictionary = layout == Layout.BYTES ? BytesCodec.read(in) : null;
+    long[][] decoded = new long[layout.parts][];
+    for (int part = 0; part < decoded.length; part++) {
+      boolean isRelative = rows == null && mayFollowKey(type, part) && in.nextByte() == 1;
+      decoded[part] =
+          layout == Layout.DOUBLE ? DoubleCodec.read(in, count) : IntegerCodec.read(in, count);
+      for (int row = 0; isRelative && row < count; row++) {
+        decoded[part][row] += type == BsonTypes.DATE ? block.time(row) : block.recordId(row);
+      }
+    }
+    return decoded;
+  }
+
+  /** A value of {@link Layout#BYTES}; not to be changed. */
+  byte[] bytes(int index) {
+    int code = (int) parts()[0][index];
+    return dictionary[code];
+  }
+
+  /** Appends a value that is not {@link Layout#NESTED}. */
+  void write(int index, ByteSink out) {
+    if (layout == Layout.BYTES) {
+      byte[] value = bytes(index);
+      out.put(value, 0, value.length);
+    } else {
+      layout.join(parts(), index, out);
+    }
+  }
+
+  /** A value that is not {@link Layout#NESTED}. */
+  Value value(int index, ByteSink scratch) {
+    if (layout != Layout.BYTES) {
+      layout.join(parts(), index, scratch.clear());
+    }
+    byte[] value = layout == Layout.BYTES ? bytes(index) : scratch.toByteArray();
+    return Value.of(type, value, 0, value.length);
+  }
+
+  /** Whether some rows, all of which have a value, have the same one. */
+  boolean isConstant(int fromRow, int toRow) {
+    int first = indexOf(fromRow);
+    int last = first + toRow - fromRow - 1;
+    for (long[] part : parts()) {
+      if (!Arrays.equals(part, first, last, part, first + 1, last + 1)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** False if its type, or its minimum and maximum, show that it has no value in a closed range. */
+  boolean mayHave(Value low, Value high) {
+    int above = BsonTypes.rank(type) - BsonTypes.rank(low.type());
+    int below = BsonTypes.rank(high.type()) - BsonTypes.rank(type);
+    if (above < 0 || below < 0) {
+      return false;
+    }
+    // timestamps are unsigned
+    return !layout.hasBounds()
+        || type == BsonTypes.TIMESTAMP
+        || ((above > 0 || Layout.magnitude(low) <= bound(1))
+            && (below > 0 || Layout.magnitude(high) >= bound(0)));
+  }
+
+  private float bound(int which) {
+    return Float.intBitsToFloat(
+        (int) ByteSource.fixed(block.bytes(), valuesAt + which * Float.BYTES, Float.BYTES));
+  }
+}

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The stored format of time series: measurements in compressed columns. Nothing here knows a store.
+ *
+ * <p>A {@code BlockWriter} takes documents apart into a column for each path and type, and a {@link
+ * io.tapdb.engine.column.Block} gives them back byte for byte. Every column ends up as integers,
+ * which {@code IntegerCodec} compresses. Queries read a {@link io.tapdb.engine.column.Slice} at a
+ * time.
+ */
+package io.tapdb.engine.column;
