@@ -96,16 +96,36 @@ public final class CatalogUpdate {
   }
 
   private Outcome create() {
+    TimeSeries series = TimeSeries.of(command);
+    if (series != null) {
+      return createSeries(series);
+    }
     int next = before.nextTable() + (command.has(CollectionEntry.STORAGE) ? Tables.IN_MEMORY : 0);
-    CollectionEntry created =
-        new CollectionEntry(
-            new Namespace(database, command.get("create").string()),
-            uuid,
-            Tables.id(next, Tables.RECORDS),
-            command.without("create"),
-            List.of(IndexEntry.of(idIndex(), Tables.id(next + 1, Tables.POINT), false)),
-            timestamp);
-    return changed(created, 2);
+    IndexEntry byId = IndexEntry.of(idIndex(), Tables.id(next + 1, Tables.POINT), false);
+    return changed(created(Tables.id(next, Tables.RECORDS), List.of(byId)), 2);
+  }
+
+  private Outcome createSeries(TimeSeries series) {
+    int skipped = before.nextTable() % 2;
+    int even = before.nextTable() + skipped;
+    Value collation = command.get(Collation.FIELD);
+    List<IndexEntry> indexes = new ArrayList<>();
+    indexes.add(
+        IndexEntry.of(series.orderSpec(collation), Tables.id(even + 1, Tables.SERIES), false));
+    if (series.metaField() != null) {
+      indexes.add(
+          IndexEntry.of(series.defaultIndex(collation), Tables.id(even + 2, Tables.RANGE), false)
+              .asAliasIf(true));
+    }
+    return changed(
+        created(Tables.id(even, Tables.SERIES), List.copyOf(indexes)),
+        skipped + 1 + indexes.size());
+  }
+
+  private CollectionEntry created(int recordTable, List<IndexEntry> indexes) {
+    Namespace name = new Namespace(database, command.get("create").string());
+    return new CollectionEntry(
+        name, uuid, recordTable, command.without("create"), indexes, timestamp);
   }
 
   /** The entry contains the complete definition. */
@@ -196,7 +216,8 @@ public final class CatalogUpdate {
     List<IndexEntry> indexes = new ArrayList<>(collection.indexes());
     int next = before.nextTable() + (collection.isInMemory() ? Tables.IN_MEMORY : 0);
     for (Doc spec : specs) {
-      indexes.add(IndexEntry.of(spec, Tables.id(next++, Tables.RANGE), building));
+      IndexEntry index = IndexEntry.of(spec, Tables.id(next++, Tables.RANGE), building);
+      indexes.add(index.asAliasIf(TimeSeries.followsOrder(collection, index)));
     }
     return changed(collection.withIndexes(indexes, timestamp), specs.size());
   }

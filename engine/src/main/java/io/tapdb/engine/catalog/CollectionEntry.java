@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
  * @param uuid its identity, which renaming does not change
  * @param recordTable the table of its documents
  * @param options the options it was created with
- * @param indexes the one on {@code _id} first
+ * @param indexes the one on {@code _id} first or, of a time series collection, its stored order
  * @param version timestamp of the last change to any of the above that plans rely on
  */
 public record CollectionEntry(
@@ -68,6 +68,15 @@ public record CollectionEntry(
     return Tables.isInMemory(recordTable);
   }
 
+  public boolean isTimeSeries() {
+    return Tables.isSeriesRecords(recordTable);
+  }
+
+  /** Null unless it is a time series collection. */
+  public TimeSeries timeSeries() {
+    return TimeSeries.of(options);
+  }
+
   public IndexEntry idIndex() {
     return indexes.getFirst();
   }
@@ -80,7 +89,7 @@ public record CollectionEntry(
   /** The index of that name, or null. */
   public IndexEntry index(String name) {
     for (IndexEntry index : indexes) {
-      if (index.name().equals(name)) {
+      if (index.name().equals(name) && !index.isSeriesOrder()) {
         return index;
       }
     }

@@ -12,6 +12,7 @@ import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.index.KeySource;
 import io.tapdb.engine.index.PartialFilter;
+import io.tapdb.engine.index.SeriesKeys;
 import java.util.List;
 
 /**
@@ -79,17 +80,31 @@ public record IndexDefinition(
   }
 
   IndexDefinition withFields(List<IndexField> fields) {
+    return withKeys(new Renamed(fields, keys));
+  }
+
+  IndexDefinition asSeriesOrder() {
+    return withKeys(new SeriesKeys(keys.fields(), collation));
+  }
+
+  IndexDefinition asAlias() {
+    return withKeys(new NoKeys(keys.fields()));
+  }
+
+  boolean isAlias() {
+    return keys instanceof NoKeys;
+  }
+
+  private IndexDefinition withKeys(KeySource source) {
     return new IndexDefinition(
-        name,
-        spec,
-        kind,
-        new Renamed(fields, keys),
-        partial,
-        collation,
-        unique,
-        refusesDuplicates,
-        sparse,
-        hidden);
+        name, spec, kind, source, partial, collation, unique, refusesDuplicates, sparse, hidden);
+  }
+
+  private record NoKeys(List<IndexField> fields) implements KeySource {
+    @Override
+    public IndexKeys of(Doc document, KeyMeter meter) {
+      return IndexKeys.NONE;
+    }
   }
 
   private record Renamed(List<IndexField> fields, KeySource source) implements KeySource {

@@ -10,6 +10,7 @@ import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.index.PartialFilter;
+import io.tapdb.engine.store.Tables;
 import java.util.List;
 
 /**
@@ -25,7 +26,9 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
 
   /** A finished or unfinished index of that validated specification. */
   public static IndexEntry of(Doc spec, int table, boolean building) {
-    return new IndexEntry(IndexDefinition.of(spec), table, building, 0);
+    IndexDefinition definition = IndexDefinition.of(spec);
+    return new IndexEntry(
+        Tables.isSeriesOrder(table) ? definition.asSeriesOrder() : definition, table, building, 0);
   }
 
   /**
@@ -86,6 +89,20 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
     return name().equals(ID_NAME);
   }
 
+  /** Whether it is the stored order of a time series collection, which clients do not see. */
+  public boolean isSeriesOrder() {
+    return Tables.isSeriesOrder(table);
+  }
+
+  /** Whether it is only a name for that order, and has no keys. */
+  public boolean isAlias() {
+    return definition.isAlias();
+  }
+
+  IndexEntry asAliasIf(boolean isAlias) {
+    return isAlias ? new IndexEntry(definition.asAlias(), table, building, multikey) : this;
+  }
+
   /** Whether two documents may not share a key. */
   public boolean unique() {
     return definition.unique();
@@ -136,7 +153,8 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
   }
 
   IndexEntry withSpec(Doc changed) {
-    return new IndexEntry(IndexDefinition.of(changed), table, building, multikey);
+    return new IndexEntry(IndexDefinition.of(changed), table, building, multikey)
+        .asAliasIf(isAlias());
   }
 
   Doc encode() {
@@ -145,12 +163,13 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
         .put("table", table)
         .put("building", building)
         .put("multikey", multikey)
+        .put("alias", isAlias() ? Value.TRUE : Value.MISSING)
         .build();
   }
 
   static IndexEntry decode(Doc row) {
     IndexEntry index =
         of(row.get("spec").doc(), row.get("table").int32(), row.get("building").bool());
-    return index.withMultikey(row.get("multikey").int64());
+    return index.withMultikey(row.get("multikey").int64()).asAliasIf(row.has("alias"));
   }
 }

@@ -57,11 +57,14 @@ public record FillIndexes(
     List<IndexFill> fills = new ArrayList<>();
     for (int i = 0; i < present.indexes().size(); i++) {
       IndexEntry index = present.indexes().get(i);
-      if (index.building() && tables.contains(index.table())) {
+      if (index.building() && tables.contains(index.table()) && !index.isAlias()) {
         fills.add(plan.beginFill(present, i));
       }
     }
-    Progress progress = collect(view, present, plan, fills);
+    Progress progress =
+        fills.isEmpty() && present.isTimeSeries()
+            ? new Progress(afterRecordId, 0, true)
+            : collect(view, present, plan, fills);
     if (progress.done()) {
       // merges the runs of keys now, rather than in the first query
       tables.forEach(table -> view.snapshot().scan(table, KeyRange.ALL, false).close());

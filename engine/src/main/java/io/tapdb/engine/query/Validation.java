@@ -177,12 +177,17 @@ public final class Validation {
     if (!point) {
       System.arraycopy(Tables.recordKey(recordId), 0, whole, key.length, Long.BYTES);
     }
-    byte[] entry = view.snapshot().get(index.table(), whole);
-    boolean there = entry != null && (!point || Tables.recordId(entry, 0) == recordId);
-    if (!there) {
+    if (!(point
+        ? pointsTo(index, key, recordId)
+        : view.snapshot().hasPrefix(index.table(), whole))) {
       note(missing, entry(index, recordId));
       find("index '" + index.name() + "' lacks a key of record " + recordId);
     }
+  }
+
+  private boolean pointsTo(IndexEntry index, byte[] key, long recordId) {
+    byte[] entry = view.snapshot().get(index.table(), key);
+    return entry != null && Tables.recordId(entry, 0) == recordId;
   }
 
   /** Looks up the record of a key. */

@@ -30,6 +30,9 @@ final class CachedBase {
   /** That page, if it has been found or read. */
   private RecordPage page;
 
+  /** Of the time series collection that was read last. */
+  private SeriesRecords measurements;
+
   CachedBase(VersionStore store, View view) {
     this.store = store;
     this.view = view;
@@ -65,11 +68,13 @@ final class CachedBase {
   }
 
   private static boolean isCacheable(int table) {
-    return Tables.kind(table) != Tables.RANGE && !Tables.isInMemory(table);
+    return Tables.kind(table) != Tables.RANGE
+        && !Tables.isInMemory(table)
+        && !Tables.isSeriesRecords(table);
   }
 
   private static boolean hasPages(int table) {
-    return Tables.kind(table) == Tables.RECORDS && !Tables.isInMemory(table);
+    return Tables.kind(table) == Tables.RECORDS && isCacheable(table);
   }
 
   /** Pages are cached under an id that no table has. */
@@ -80,7 +85,9 @@ final class CachedBase {
   /** The value of the key, or null; see {@link Snapshot#memoryOnly}. */
   byte[] get(int table, byte[] key, boolean memoryOnly) {
     if (!isCacheable(table)) {
-      return read(table, key, memoryOnly);
+      return Tables.isSeriesRecords(table)
+          ? measurement(table, Tables.recordId(key), memoryOnly)
+          : read(table, key, memoryOnly);
     }
     byte[] cached = valid(store.cache().get(table, key));
     store.cache().count(cached != null);
@@ -116,6 +123,16 @@ final class CachedBase {
       cache(table, number, page);
     }
     return page != null ? page.get(recordId) : read(table, key, memoryOnly);
+  }
+
+  private byte[] measurement(int table, long recordId, boolean memoryOnly) {
+    if (memoryOnly) {
+      throw WouldBlock.INSTANCE;
+    }
+    if (measurements == null || measurements.table() != table) {
+      measurements = new SeriesRecords(view.base(), table);
+    }
+    return measurements.get(recordId);
   }
 
   private byte[] read(int table, byte[] key, boolean memoryOnly) {
@@ -157,6 +174,9 @@ final class CachedBase {
    * @param caches whether the records that it reads are to be cached, if the whole table fits
    */
   EntryCursor scan(int table, KeyRange range, boolean reverse, boolean caches) {
+    if (Tables.isSeriesRecords(table)) {
+      return new SeriesRecords(view.base(), table).scan(range, reverse);
+    }
     return hasPages(table) && !reverse && isOfRecord(range.low()) && isOfRecord(range.high())
         ? new PagedScan(this, table, range, caches && fits(table))
         : view.base().scan(table, range, reverse);

@@ -15,8 +15,9 @@ import java.util.TreeMap;
  * The entries that one flush writes: the newest version of every key of a layer, in order of table
  * and key, including the store's own bookkeeping table.
  */
-final class FlushEntries implements StableStore.Entries {
+final class FlushEntries implements StableStore.Entries, AutoCloseable {
   private final SealedLayer sealed;
+  private final StableSnapshot before;
   private final Set<Integer> dropped;
   private final Iterator<Integer> tables;
   private final Iterator<Map.Entry<byte[], byte[]>> bookkeeping;
@@ -28,8 +29,10 @@ final class FlushEntries implements StableStore.Entries {
    * Prepares the entries.
    *
    * @param emptied tables whose content has been deleted, so that their markers can be removed
+   * @param before the state that the flush changes
    */
-  FlushEntries(SealedLayer sealed, Collection<Integer> emptied) {
+  FlushEntries(SealedLayer sealed, Collection<Integer> emptied, StableSnapshot before) {
+    this.before = before;
     this.sealed = sealed;
     this.dropped = new HashSet<>(sealed.dropped());
     TreeMap<byte[], byte[]> rows = new TreeMap<>(java.util.Arrays::compareUnsigned);
@@ -54,7 +57,7 @@ final class FlushEntries implements StableStore.Entries {
       if (cursor != null && cursor.next()) {
         return true;
       }
-      closeCursor();
+      close();
       if (table == Tables.COUNTERS && bookkeeping.hasNext()) {
         row = bookkeeping.next();
         return true;
@@ -64,13 +67,17 @@ final class FlushEntries implements StableStore.Entries {
         return false;
       }
       table = tables.next();
-      if (table != Tables.COUNTERS && !dropped.contains(table)) {
+      if (table != Tables.COUNTERS && !dropped.contains(table) && !Tables.isSeriesRecords(table)) {
         cursor = sealed.layer().cursor(table, KeyRange.ALL, false, sealed.last().timestamp());
+        if (cursor != null && Tables.isSeriesOrder(table)) {
+          cursor = new SeriesFlush(cursor, new SeriesTable(before, table));
+        }
       }
     }
   }
 
-  private void closeCursor() {
+  @Override
+  public void close() {
     if (cursor != null) {
       cursor.close();
       cursor = null;

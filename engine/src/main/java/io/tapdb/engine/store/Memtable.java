@@ -41,7 +41,8 @@ final class Memtable implements Layer {
   void put(int table, byte[] key, long timestamp, byte[] value) {
     Version before = section(table).put(key, timestamp, value);
     boolean replaced = before != null && before.timestamp == timestamp;
-    heapBytes = heapBytes + bytes(key, value) - (replaced ? bytes(key, before.value) : 0);
+    heapBytes =
+        heapBytes + bytes(table, key, value) - (replaced ? bytes(table, key, before.value) : 0);
     lastTimestamp = timestamp;
   }
 
@@ -78,8 +79,11 @@ final class Memtable implements Layer {
     return section;
   }
 
-  private static int bytes(byte[] key, byte[] value) {
-    return ENTRY_BYTES + key.length + (value == null ? 0 : value.length);
+  /** The two tables of a time series collection share each document. */
+  private static int bytes(int table, byte[] key, byte[] value) {
+    return ENTRY_BYTES
+        + key.length
+        + (value == null || Tables.isSeriesOrder(table) ? 0 : value.length);
   }
 
   /** Notes that the counts of the collection changed here; commit lane only. */

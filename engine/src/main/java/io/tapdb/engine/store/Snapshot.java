@@ -138,12 +138,19 @@ public final class Snapshot implements AutoCloseable {
     return scan(table, range, reverse, true);
   }
 
-  private EntryCursor scan(int table, KeyRange range, boolean reverse, boolean caches) {
+  /** Iterates over measurements in their stored order; to be closed before this snapshot. */
+  public SeriesCursor series(int table, KeyRange range, boolean reverse) {
+    MergedCursor rows = new MergedCursor(unflushed(table, range, reverse), reverse, true);
+    // nothing cheap tells how many measurements a range has
+    records += FEW_RECORDS + 1;
+    return new SeriesCursor(
+        rows, new StoredSlices(new SeriesTable(view.base(), table), range, reverse), reverse);
+  }
+
+  /** A cursor for each layer that has the table, newest first. */
+  private List<EntryCursor> unflushed(int table, KeyRange range, boolean reverse) {
     if (memoryOnly) {
       throw WouldBlock.INSTANCE;
-    }
-    if (Tables.kind(table) == Tables.RECORDS) {
-      records += totals(table).records();
     }
     List<EntryCursor> cursors = new ArrayList<>(view.layers().size() + 2);
     EntryCursor written = own == null ? null : own.cursor(table, range, reverse, timestamp);
@@ -155,6 +162,17 @@ public final class Snapshot implements AutoCloseable {
       if (cursor != null) {
         cursors.add(cursor);
       }
+    }
+    return cursors;
+  }
+
+  private EntryCursor scan(int table, KeyRange range, boolean reverse, boolean caches) {
+    if (Tables.isSeriesOrder(table)) {
+      return new SeriesRows(series(table, range, reverse), reverse);
+    }
+    List<EntryCursor> cursors = unflushed(table, range, reverse);
+    if (Tables.kind(table) == Tables.RECORDS) {
+      records += totals(table).records();
     }
     EntryCursor stored = base.scan(table, range, reverse, caches);
     if (cursors.isEmpty()) {

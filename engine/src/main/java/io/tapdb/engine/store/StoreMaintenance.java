@@ -206,7 +206,10 @@ public final class StoreMaintenance {
   }
 
   private void flush(SealedLayer oldest, long nowMillis) throws IOException {
-    stableStore.flush(new FlushEntries(oldest, droppedTables.emptied()), oldest.last());
+    try (StableSnapshot before = stableStore.snapshot();
+        FlushEntries entries = new FlushEntries(oldest, droppedTables.emptied(), before)) {
+      stableStore.flush(entries, oldest.last());
+    }
     droppedTables.flushed(oldest.dropped());
     counters.forget(oldest.dropped());
     longRuns.set(0);

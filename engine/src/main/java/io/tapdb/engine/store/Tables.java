@@ -21,6 +21,13 @@ public final class Tables {
   /** Keys are bytes, read in ranges: any other index, and the catalog. */
   public static final int RANGE = 2;
 
+  /**
+   * The two tables of a time series collection: an even number for its {@link #RECORDS}, and the
+   * next for the same documents as a {@link #RANGE} by series and time. Only the second reaches the
+   * stable store, as a {@link SeriesTable}.
+   */
+  public static final int SERIES = 3;
+
   /** The table that holds the catalog. */
   public static final int CATALOG = id(0, RANGE);
 
@@ -70,8 +77,23 @@ public final class Tables {
     return (table >>> 2) / IN_MEMORY == 1;
   }
 
+  /** What its keys are like: {@link #RECORDS}, {@link #POINT} or {@link #RANGE}. */
   public static int kind(int table) {
-    return table & 3;
+    int kind = table & 3;
+    return kind != SERIES ? kind : isSeriesOrder(table) ? RANGE : RECORDS;
+  }
+
+  public static boolean isSeriesRecords(int table) {
+    return (table & 7) == id(0, SERIES);
+  }
+
+  public static boolean isSeriesOrder(int table) {
+    return (table & 7) == id(1, SERIES);
+  }
+
+  /** The second table of a time series collection. */
+  public static int seriesOrder(int recordTable) {
+    return recordTable + id(1, 0);
   }
 
   /** The key of a record: its id, most significant byte first. */

@@ -50,12 +50,13 @@ final class DocumentWrite {
       boolean limited) {
     this.collection = collection;
     this.before = before;
-    this.after = after;
+    // a measurement is also the value of its key in the stored order, and both share one array
+    this.after = after != null && collection.isTimeSeries() ? after.detached() : after;
     this.multikey = new long[collection.indexes().size()];
     this.bytes = after == null ? 0 : after.length();
     DocumentKeys stored = new DocumentKeys(before, memory, false);
     DocumentKeys unchecked = new DocumentKeys(before, memory, limited);
-    DocumentKeys now = new DocumentKeys(after, memory, limited);
+    DocumentKeys now = new DocumentKeys(this.after, memory, limited);
     for (int i = 0; i < multikey.length; i++) {
       IndexEntry index = collection.indexes().get(i);
       if (before == null || after == null || !index.hasSameKeys(before, after)) {

@@ -64,7 +64,7 @@ class FlushEntriesTest {
           twin.put(Tables.COUNTERS, counters);
           List<String> expected = new ArrayList<>();
           twin.forEach((table, rows) -> rows.forEach((k, v) -> expected.add(row(table, k, v))));
-          assertThat(drain(new FlushEntries(sealed(memtable, Map.of(RECORDS, totals)), List.of())))
+          assertThat(drain(entries(sealed(memtable, Map.of(RECORDS, totals)), List.of())))
               .isEqualTo(expected);
         });
   }
@@ -76,10 +76,7 @@ class FlushEntriesTest {
     memtable.put(INDEX, new byte[] {5}, 1, new byte[] {2});
     memtable.put(Tables.CATALOG, new byte[] {9}, 2, null);
     CollectionTotals totals = new CollectionTotals(1, 1, 1, 1, 0);
-    assertThat(
-            drain(
-                new FlushEntries(
-                    sealed(memtable, Map.of(RECORDS, totals), RECORDS, IDS), List.of(7))))
+    assertThat(drain(entries(sealed(memtable, Map.of(RECORDS, totals), RECORDS, IDS), List.of(7))))
         .containsExactly(
             row(Tables.CATALOG, new byte[] {9}, null),
             row(Tables.COUNTERS, CollectionTotals.key(RECORDS), null),
@@ -94,7 +91,7 @@ class FlushEntriesTest {
   void aTableThatIsDroppedWhileItsNoteGoesKeepsTheNewNote() {
     Memtable memtable = new Memtable(0);
     memtable.put(Tables.CATALOG, new byte[] {9}, 2, null);
-    assertThat(drain(new FlushEntries(sealed(memtable, Map.of(), IDS), List.of(IDS))))
+    assertThat(drain(entries(sealed(memtable, Map.of(), IDS), List.of(IDS))))
         .contains(row(Tables.COUNTERS, DroppedTables.note(IDS), new byte[0]))
         .hasSize(3);
   }
@@ -104,10 +101,14 @@ class FlushEntriesTest {
     Memtable memtable = new Memtable(0);
     memtable.put(INDEX, new byte[] {5}, 1, new byte[0]);
     CollectionTotals totals = new CollectionTotals(-3, 1L << 40, 12, 7L << 32, 5);
-    assertThat(drain(new FlushEntries(sealed(memtable, Map.of(RECORDS, totals)), List.of())))
+    assertThat(drain(entries(sealed(memtable, Map.of(RECORDS, totals)), List.of())))
         .containsExactly(
             row(Tables.COUNTERS, CollectionTotals.key(RECORDS), totals.encode()),
             row(INDEX, new byte[] {5}, new byte[0]));
     assertThat(CollectionTotals.decode(totals.encode(), 5)).isEqualTo(totals);
+  }
+
+  private static FlushEntries entries(SealedLayer sealed, List<Integer> emptied) {
+    return new FlushEntries(sealed, emptied, new HeapStableStore().snapshot());
   }
 }
