@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.store.Tables;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -29,7 +31,14 @@ final class Garbage {
 
   private record Counts(long entries, long deletions, long droppedRanges) {}
 
-  private record File(byte[] first, byte[] last, long sequence, Counts counts) {
+  private record File(
+      byte[] first, byte[] last, long sequence, int level, long bytes, Counts counts) {
+    boolean hasTimeSeries() {
+      return Stream.of(first, last)
+          .anyMatch(
+              key -> key.length >= RocksKeys.PREFIX && Tables.isSeriesOrder(RocksKeys.table(key)));
+    }
+
     boolean overlaps(byte[] low, byte[] high) {
       return Arrays.compareUnsigned(first, high) <= 0 && Arrays.compareUnsigned(low, last) <= 0;
     }
@@ -71,7 +80,32 @@ final class Garbage {
                     >= sum(all, file.first(), file.last()).entries())
         .map(File::first)
         .findFirst()
-        .orElse(null);
+        .orElseGet(() -> replacingBlocks(ripe, all));
+  }
+
+  /**
+   * A flush replaces blocks of a time series, and no tombstone counts those. So the files above
+   * others stand for what is replaced.
+   */
+  private static byte[] replacingBlocks(List<File> ripe, List<File> all) {
+    List<File> upper =
+        ripe.stream()
+            .filter(File::hasTimeSeries)
+            .sorted(Comparator.comparingInt(File::level))
+            .limit(MAX_WEIGHED)
+            .toList();
+    for (File file : upper) {
+      List<File> stack =
+          all.stream().filter(each -> each.overlaps(file.first(), file.last())).toList();
+      int bottom = stack.stream().mapToInt(File::level).max().orElseThrow();
+      long above =
+          stack.stream().filter(each -> each.level() < bottom).mapToLong(File::bytes).sum();
+      if (file.level() < bottom
+          && above * REWRITTEN_PER_DELETED >= stack.stream().mapToLong(File::bytes).sum()) {
+        return file.first();
+      }
+    }
+    return null;
   }
 
   /** Whether files of some size have only keys from {@code low} and below {@code high}. */
@@ -120,7 +154,14 @@ final class Garbage {
       Counts counts = counted.computeIfAbsent(file.fileName(), name -> count(file.path() + name));
       if (counts != null) {
         present.put(file.fileName(), counts);
-        files.add(new File(file.smallestKey(), file.largestKey(), file.largestSeqno(), counts));
+        files.add(
+            new File(
+                file.smallestKey(),
+                file.largestKey(),
+                file.largestSeqno(),
+                file.level(),
+                file.size(),
+                counts));
       }
     }
     counted = present;

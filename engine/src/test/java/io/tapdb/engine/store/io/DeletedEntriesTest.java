@@ -246,4 +246,17 @@ class DeletedEntriesTest {
       throw new UncheckedIOException(failed);
     }
   }
+
+  @Test
+  void theSpaceOfReplacedBlocksComesBackToo() throws IOException {
+    int series = Tables.id(23, Tables.SERIES);
+    write(series, 0, ROWS, true);
+    long once = fileBytes();
+    write(series, 0, ROWS, true);
+    write(series, 0, ROWS, true);
+
+    store.reclaim();
+
+    assertThat(fileBytes()).isLessThan(once + ALMOST_NOTHING);
+  }
 }
