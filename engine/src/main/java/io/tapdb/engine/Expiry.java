@@ -9,6 +9,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.catalog.Trait;
+import io.tapdb.engine.modify.ExpireBlocks;
 import io.tapdb.engine.modify.ExpireByAge;
 import io.tapdb.engine.modify.TtlCheck;
 import io.tapdb.engine.query.Queries;
@@ -79,6 +80,11 @@ public final class Expiry {
     (collection.namespace().isLocal() ? local : replicated)
         .lane()
         .submit(new StoppableTask<>(task, new OwnOperation()), false, listener);
+  }
+
+  /** Deletes some expired blocks of a replicated time series collection. */
+  public void expire(ExpireBlocks task, WriteListener<ExpireBlocks.Outcome> listener) {
+    replicated.lane().submit(new StoppableTask<>(task, new OwnOperation()), false, listener);
   }
 
   /** Looks at some age marks, and has those removed that have no documents left. */

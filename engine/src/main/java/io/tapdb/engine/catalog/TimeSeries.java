@@ -20,7 +20,7 @@ public record TimeSeries(String timeField, String metaField, long maxSpanSeconds
   public static final String OPTION = "timeseries";
 
   /** The stored order has a name that no index of a user can have. */
-  private static final String ORDER_NAME = "*";
+  static final String ORDER_NAME = "*";
 
   /** Reads the stored options of a collection; null if it is no time series collection. */
   public static TimeSeries of(Doc options) {

@@ -37,16 +37,22 @@ public record TtlRule(
         .build();
   }
 
-  /** The TTL indexes, and the index on {@code _id} of a clustered collection that expires. */
+  /** Whether it is the expiry of a time series collection, which goes block by block. */
+  public boolean isOfBlocks() {
+    return index.equals(TimeSeries.ORDER_NAME);
+  }
+
+  /** The TTL indexes, and the first index of a clustered or time series collection that expires. */
   public static List<TtlRule> of(CollectionEntry collection) {
     List<TtlRule> found = new ArrayList<>();
     Value seconds = collection.options().get(CollectionEntry.EXPIRY);
-    if (seconds.isNumber() && collection.isClustered()) {
+    if (seconds.isNumber() && (collection.isClustered() || collection.isTimeSeries())) {
+      IndexEntry first = collection.indexes().getFirst();
       found.add(
           new TtlRule(
               collection.namespace(),
-              "_id",
-              IndexEntry.ID_NAME,
+              first.fields().getLast().path().text(),
+              first.name(),
               seconds.int64(),
               false,
               Doc.EMPTY,

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.TtlRule;
+import io.tapdb.engine.modify.ExpireBlocks;
 import io.tapdb.engine.request.DeleteResult;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.write.WriteListener;
@@ -73,11 +74,21 @@ public final class TtlMonitor {
     }
   }
 
+  private void goOn(Deque<TtlRule> left, TtlRule rule, byte[] from) {
+    if (from == null || stopped || !node.data().use(() -> expireBlocks(left, rule, from))) {
+      goOn(left);
+    }
+  }
+
   /** Processes one index after another, so that a pass causes little load at any time. */
   private void next(Deque<TtlRule> left) {
     TtlRule index = left.poll();
     if (index == null || stopped || !leads()) {
       pause();
+      return;
+    }
+    if (index.isOfBlocks()) {
+      expireBlocks(left, index, null);
       return;
     }
     Doc filter = index.filter(node.clock().millis());
@@ -90,6 +101,23 @@ public final class TtlMonitor {
       node.engine().writes().expire(expired, listener(left, index));
     } catch (RuntimeException failure) {
       failed(left, index, failure);
+    }
+  }
+
+  private void expireBlocks(Deque<TtlRule> left, TtlRule rule, byte[] from) {
+    WriteListener<ExpireBlocks.Outcome> listener =
+        WriteListener.of(
+            (outcome, at) -> {
+              node.counters().ttlDeleted.add(outcome.removed());
+              node.workers().execute(() -> goOn(left, rule, outcome.next()));
+            },
+            failure -> failed(left, rule, failure));
+    try {
+      node.engine()
+          .expiry()
+          .expire(new ExpireBlocks(rule.namespace(), from, node.clock().millis()), listener);
+    } catch (RuntimeException failure) {
+      failed(left, rule, failure);
     }
   }
 

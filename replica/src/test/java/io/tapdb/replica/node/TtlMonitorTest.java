@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,5 +110,21 @@ class TtlMonitorTest {
     node.ok("{insert: 'c', documents: [{_id: 20, at: " + date(1000) + "}]}");
     node.threads().advance(PASS);
     assertThat(ids()).contains(20);
+  }
+
+  @Test
+  void measurementsExpireInEverySeries() {
+    node.ok("{create: 's', timeseries: {timeField: 't', metaField: 'm'}, expireAfterSeconds: 500}");
+    List<String> points =
+        IntStream.range(0, 1400)
+            .mapToObj(i -> "{m: " + i / 2 + ", t: " + date(i % 2 * 10_000L) + "}")
+            .toList();
+    node.ok("{insert: 's', documents: " + points + "}");
+
+    node.threads().advance(PASS);
+
+    assertThat(show(node.ok("{count: 's'}"), "n")).isEqualTo("700");
+    assertThat(node.find("{find: 's', filter: {t: {$lt: " + date(500) + "}}}")).isEmpty();
+    node.checkValid("s");
   }
 }
