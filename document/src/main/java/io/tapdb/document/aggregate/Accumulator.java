@@ -15,6 +15,11 @@ interface Accumulator {
     return start();
   }
 
+  /** Whether its folds have {@link Fold#addColumn}. */
+  default boolean readsColumn() {
+    return false;
+  }
+
   /** Adds the paths that it reads from each row. */
   void addDependencies(Dependencies needed);
 
@@ -26,6 +31,11 @@ interface Accumulator {
      * @return the growth in bytes of the memory held
      */
     long add(Doc row, Variables variables);
+
+    /** Adds a range of rows without their documents; returns the growth as {@link #add} does. */
+    default long addColumn(SeriesBatches.Batch batch, int from, int to) {
+      throw new IllegalStateException("this accumulator needs documents");
+    }
 
     /** Removes a row that has been added; only percentiles can. */
     default void remove(Doc row, Variables variables) {

@@ -33,18 +33,35 @@ final class GroupFields {
     private final Accumulator.Fold[] folds;
 
     private Folds(Function<Accumulator, Accumulator.Fold> start) {
-      this.folds = accumulators.stream().map(start).toArray(Accumulator.Fold[]::new);
+      this.folds = new Accumulator.Fold[accumulators.size()];
+      for (int i = 0; i < folds.length; i++) {
+        folds[i] = start.apply(accumulators.get(i));
+      }
     }
 
     /** Adds a row; returns the growth in bytes of the memory held. */
     long add(Doc row, Variables variables, Operation operation) {
       long grown = 0;
       for (Accumulator.Fold fold : folds) {
-        grown += fold.add(row, variables);
-        if (grown >= MemoryClaim.STEP_BYTES) {
-          // each may keep a copy of the row before the caller counts any
-          operation.memory().growReusable(grown, "the accumulators of a group");
-        }
+        grown = charged(grown + fold.add(row, variables), operation);
+      }
+      return grown;
+    }
+
+    /** The same for a range of rows, if the accumulators {@link #readColumns}. */
+    long addColumns(SeriesBatches.Batch batch, int from, int to, Operation operation) {
+      long grown = 0;
+      for (Accumulator.Fold fold : folds) {
+        operation.meter().count((long) Long.BYTES * (to - from));
+        grown = charged(grown + fold.addColumn(batch, from, to), operation);
+      }
+      return grown;
+    }
+
+    /** Each accumulator may keep a copy of the row before the caller counts any. */
+    private static long charged(long grown, Operation operation) {
+      if (grown >= MemoryClaim.STEP_BYTES) {
+        operation.memory().growReusable(grown, "the accumulators of a group");
       }
       return grown;
     }
@@ -122,6 +139,11 @@ final class GroupFields {
     }
     names.add(name);
     accumulators.add(parser.parse(operand, context));
+  }
+
+  /** Whether no accumulator needs rows as documents. */
+  boolean readColumns() {
+    return accumulators.stream().allMatch(Accumulator::readsColumn);
   }
 
   boolean isEmpty() {

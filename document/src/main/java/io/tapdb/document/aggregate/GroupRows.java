@@ -20,7 +20,7 @@ import java.util.Map;
  * where the table left it. So each group sees its rows in order, and only one at a time grows
  * beyond the limit.
  */
-final class GroupRows extends TransformedRows {
+sealed class GroupRows extends TransformedRows permits SeriesGroupRows {
   /** The key of a group, encoded so that equal numbers of different types have the same bytes. */
   private static final class Key implements Comparable<Key> {
     private final byte[] bytes;
@@ -57,6 +57,7 @@ final class GroupRows extends TransformedRows {
   private final LinkedHashMap<Key, Entry> table = new LinkedHashMap<>();
   private long bytes;
   private boolean consumed;
+  private boolean full;
 
   /** The rows that the table did not take; once there are some, it starts no new group. */
   private ValueSorter overflow;
@@ -70,9 +71,8 @@ final class GroupRows extends TransformedRows {
 
   @Override
   public Doc next() {
-    if (!consumed) {
-      consumed = true;
-      consume();
+    if (!consumed && table.isEmpty() && (overflow == null || !overflow.hasRow())) {
+      fill();
     }
     step();
     if (overflow != null && overflow.hasRow()) {
@@ -86,32 +86,60 @@ final class GroupRows extends TransformedRows {
     return first.getValue().folds().document(first.getValue().id(), operation());
   }
 
-  private void consume() {
-    long limit = context.memoryBytes();
-    boolean full = false;
-    for (Doc row = pull(); row != null; row = pull()) {
-      Value id = group.idOf(row, variables);
-      // its key is written, and both are copied
-      chargeInTransit(2L * id.length());
-      // once full, nothing is added, so the table cannot shrink and take later rows again
-      Entry entry = full ? null : entryOf(id);
-      if (entry != null) {
-        bytes += entry.folds().add(row, variables, operation());
-        if (bytes > limit && context.spill() == null) {
-          throw context.memoryLimitExceeded("$group");
-        }
-        full = !hasRoom() || bytes - limit > limit / 2;
-      } else {
-        if (overflow == null) {
-          overflow = new ValueSorter(group.collation(), context.smallSorter());
-        }
-        overflow.add(id, row);
-      }
+  private void fill() {
+    closeOverflow();
+    full = false;
+    consumed = !consume();
+    if (consumed) {
+      closeInput();
     }
-    closeInput();
     if (overflow != null) {
       overflow.advance();
     }
+  }
+
+  /** Adds all rows of at least one group; returns whether further groups may follow. */
+  boolean consume() {
+    for (Doc row = pull(); row != null; row = pull()) {
+      add(row);
+    }
+    return false;
+  }
+
+  /** Adds a row; returns its group, or null if the table did not take it. */
+  final GroupFields.Folds add(Doc row) {
+    Value id = group.idOf(row, variables);
+    // its key is written, and both are copied
+    chargeInTransit(2L * id.length());
+    Entry entry = full ? null : entryOf(id);
+    if (entry != null) {
+      addTo(entry.folds(), row);
+      return entry.folds();
+    }
+    if (overflow == null) {
+      overflow = new ValueSorter(group.collation(), context.smallSorter());
+    }
+    overflow.add(id, row);
+    return null;
+  }
+
+  final void addTo(GroupFields.Folds folds, Doc row) {
+    grow(folds.add(row, variables, operation()));
+  }
+
+  /** Counts what a group in the table has grown by. */
+  final void grow(long grown) {
+    long limit = context.memoryBytes();
+    bytes += grown;
+    if (bytes > limit && context.spill() == null) {
+      throw context.memoryLimitExceeded("$group");
+    }
+    full = !hasRoom() || bytes - limit > limit / 2;
+  }
+
+  /** Once full, nothing is added, so the table cannot shrink and take later rows again. */
+  final boolean isFull() {
+    return full;
   }
 
   /** Counts the table; false if further rows had better go to the disk. */
@@ -168,12 +196,16 @@ final class GroupRows extends TransformedRows {
     }
   }
 
-  @Override
-  public void close() {
+  private void closeOverflow() {
     if (overflow != null) {
       overflow.close();
       overflow = null;
     }
+  }
+
+  @Override
+  public void close() {
+    closeOverflow();
     super.close();
   }
 }

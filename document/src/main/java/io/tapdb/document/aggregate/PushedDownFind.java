@@ -52,6 +52,13 @@ public record PushedDownFind(
         : null;
   }
 
+  /** What the remaining stages need of a time series collection; null unless they group it. */
+  public SeriesDemand seriesDemand() {
+    return !rest.stages().isEmpty() && rest.stages().getFirst() instanceof SeriesGroup group
+        ? group.demand()
+        : null;
+  }
+
   /** Splits the conditions on metadata off the first filter: only the rows of a find have any. */
   private static List<Stage> metadataAfterFind(List<Stage> stages) {
     if (stages.isEmpty()

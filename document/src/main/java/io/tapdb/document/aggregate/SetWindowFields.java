@@ -32,7 +32,7 @@ import java.util.List;
  */
 final class SetWindowFields implements Stage {
   /** The field in which a computed partition key is sorted. */
-  private static final String KEY_FIELD = "__internal_setWindowFields_partition_key";
+  static final String KEY_FIELD = "__internal_setWindowFields_partition_key";
 
   private final Doc description;
   private final Expression partitionBy;
@@ -88,21 +88,28 @@ final class SetWindowFields implements Stage {
     if (key.isString() && !key.string().startsWith("$$")) {
       return sorted(key.string().substring(1), order, output, context);
     }
-    // inside of an operator, an object is a value and not a list of fields to set
-    Doc computed =
-        new DocWriter()
-            .open(KEY_FIELD)
-            .openArray("$ifNull")
-            .add(key)
-            .add(Value.NULL)
-            .close()
-            .close()
-            .build();
+
     List<Stage> stages = new ArrayList<>();
-    stages.add(ProjectionStage.addFields(Value.of(computed), context));
+    stages.add(ProjectionStage.addFields(computing(key), context));
     stages.addAll(sorted(KEY_FIELD, order, output, context));
     stages.add(ProjectionStage.unset(Value.of(KEY_FIELD), context));
     return stages;
+  }
+
+  private static Value computing(Value key) {
+    // inside of an operator, an object is a value and not a list of fields to set
+    DocWriter fields = new DocWriter().open(KEY_FIELD).openArray("$ifNull");
+    return Value.of(fields.add(key).add(Value.NULL).close().close().build());
+  }
+
+  /** The partition key if that is what a stage adds to its rows; otherwise a missing value. */
+  static Value keyComputedBy(ProjectionStage stage) {
+    if (!stage.name().equals("$addFields")) {
+      return Value.MISSING;
+    }
+    Value operands = FieldPath.of(KEY_FIELD + ".$ifNull").valueIn(stage.specification().doc());
+    Value key = operands.isArray() ? operands.doc().get("0") : Value.NULL;
+    return computing(key).sameBytes(stage.specification()) ? key : Value.MISSING;
   }
 
   private static List<Stage> sorted(

@@ -25,7 +25,11 @@ abstract class TransformedRows implements Rows {
   /** The next input row, or null. */
   final Doc pull() {
     step();
-    Doc row = input.next();
+    return counted(input.next());
+  }
+
+  /** Counts the work and memory of a row of the input, which may be null. */
+  final Doc counted(Doc row) {
     int bytes = row == null ? 0 : row.length();
     meter.pass(bytes);
     chargeInTransit(bytes);

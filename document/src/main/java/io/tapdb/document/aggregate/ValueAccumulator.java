@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** An accumulator over the values of one expression. */
@@ -23,12 +24,30 @@ record ValueAccumulator(Expression expression, Supplier<ValueFold> folds) implem
   }
 
   @Override
+  public boolean readsColumn() {
+    Value constant = expression.constant();
+    return constant == null ? expression.topField() != null : constant.isNumber();
+  }
+
+  @Override
   public Fold start() {
     ValueFold fold = folds.get();
     return new Fold() {
       @Override
       public long add(Doc row, Variables variables) {
         return fold.add(expression.evaluate(row, variables));
+      }
+
+      @Override
+      public long addColumn(SeriesBatches.Batch batch, int from, int to) {
+        Value constant = expression.constant();
+        IntFunction<Value> values =
+            constant == null ? batch.values(expression.topField()) : row -> constant;
+        long grown = 0;
+        for (int row = from; row < to; row++) {
+          grown += fold.add(values.apply(row));
+        }
+        return grown;
       }
 
       @Override

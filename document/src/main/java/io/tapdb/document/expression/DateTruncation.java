@@ -3,12 +3,14 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
+import java.util.function.LongUnaryOperator;
 
 /**
  * {@code $dateTrunc}: the start of the bin that a date falls in. Bins are counted from the start of
@@ -54,6 +56,18 @@ final class DateTruncation {
       int ofCalendar = bin > LARGE_BIN ? 5439006 : 5976500;
       throw Dates.overflow(unit.isCalendar() ? ofCalendar : 5439002);
     }
+  }
+
+  /** For constant options: how many milliseconds from a date on are certainly in its bin. */
+  static LongUnaryOperator restOfBin(Doc options, Zone zone) {
+    DateUnit unit = DateUnit.of(options.get("unit"));
+    if (unit.isCalendar()) {
+      return date -> zone.restOf(DateUnit.DAY, date);
+    }
+    long size = options.has("binSize") ? binSize(options.get("binSize")) : 1;
+    long bin = Math.multiplyExact(size, unit.millis());
+    long reference = zone.startOf(REFERENCE);
+    return date -> bin - Math.floorMod(date - reference, bin);
   }
 
   private static long binSize(Value size) {

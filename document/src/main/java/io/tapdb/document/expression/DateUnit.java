@@ -24,6 +24,7 @@ enum DateUnit {
 
   private static final int YEARS_OF_ALL_DATES = 584_942_418;
 
+  private final String keyword = name().toLowerCase(Locale.ROOT);
   private final int months;
   private final long millis;
 
@@ -40,7 +41,7 @@ enum DateUnit {
     }
     String text = name.string();
     for (DateUnit unit : values()) {
-      if (unit.name().toLowerCase(Locale.ROOT).equals(text)) {
+      if (unit.keyword.equals(text)) {
         return unit;
       }
     }

@@ -20,4 +20,9 @@ public interface Expression {
   default Value constant() {
     return null;
   }
+
+  /** The name of a field at the top of the document if this is just its value, otherwise null. */
+  default String topField() {
+    return null;
+  }
 }

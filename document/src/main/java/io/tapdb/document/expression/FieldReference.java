@@ -39,6 +39,11 @@ final class FieldReference implements Expression {
     return under(value, 0, variables);
   }
 
+  @Override
+  public String topField() {
+    return base == RootReference.ROOT && last == 0 ? path.first() : null;
+  }
+
   private Value under(Value value, int part, Variables variables) {
     if (value.isDocument()) {
       return in(value.doc(), part, variables);

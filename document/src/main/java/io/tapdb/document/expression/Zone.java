@@ -10,6 +10,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -66,6 +67,14 @@ record Zone(ZoneId region, int shiftSeconds) {
 
   int offsetSeconds(long date) {
     return regionOffset(date).getTotalSeconds() + shiftSeconds;
+  }
+
+  /** The milliseconds until the local minute, hour or day ends, or until clocks are changed. */
+  long restOf(DateUnit unit, long date) {
+    long length = unit.millis();
+    long rest = length - Math.floorMod(date % length + offsetSeconds(date) * 1000L, length);
+    ZoneOffsetTransition change = region.getRules().nextTransition(Instant.ofEpochMilli(date));
+    return change == null ? rest : Math.clamp(change.toEpochSecond() * 1000 - date, 1, rest);
   }
 
   private ZoneOffset regionOffset(long date) {

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** A validated sort pattern such as {@code {a: 1, "b.c": -1}}. Immutable. */
 public final class SortPattern {
@@ -41,7 +42,15 @@ public final class SortPattern {
   private final Collation collation;
   private final boolean readsMetadata;
 
+  /** Adds computed fields to a document before its key is taken; null if there are none. */
+  private final UnaryOperator<Doc> computed;
+
   private SortPattern(List<Part> parts, Collation collation) {
+    this(parts, collation, null);
+  }
+
+  private SortPattern(List<Part> parts, Collation collation, UnaryOperator<Doc> computed) {
+    this.computed = computed;
     this.collation = collation;
     this.parts = List.copyOf(parts);
     this.readsMetadata = parts.stream().anyMatch(part -> part.metadata() != null);
@@ -133,6 +142,16 @@ public final class SortPattern {
     return sign < 0;
   }
 
+  /** The order that documents would have after a change. */
+  public SortPattern after(UnaryOperator<Doc> change) {
+    return new SortPattern(parts, collation, change);
+  }
+
+  /** Whether it was made by {@link #after}. */
+  public boolean isComputed() {
+    return computed != null;
+  }
+
   public List<Part> parts() {
     return parts;
   }
@@ -157,7 +176,7 @@ public final class SortPattern {
 
   private Value[] smallestOf(Doc document) {
     Smallest smallest = new Smallest();
-    tuplesOf(document, smallest);
+    tuplesOf(computed == null ? document : computed.apply(document), smallest);
     return smallest.least;
   }
 
@@ -168,7 +187,7 @@ public final class SortPattern {
   Predicate<Doc> certainlyAfter(Doc document) {
     Part first = parts.getFirst();
     // with more parts, a document may have parallel arrays, which is an error
-    if (readsMetadata || parts.size() > 2 || first.path().size() > 1) {
+    if (readsMetadata || isComputed() || parts.size() > 2 || first.path().size() > 1) {
       return any -> false;
     }
     String name = first.path().part(0);
