@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.sort.HeapSpill;
 import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.DeleteResult;
@@ -190,7 +191,7 @@ public final class TestEngine {
                   new HeapSpillStore(),
                   new CaffeineCache(1 << 20),
                   localBase,
-                  () -> null,
+                  HeapSpill::new,
                   journal,
                   () -> Instant.ofEpochMilli(millis),
                   Seeds.random(42),

@@ -72,6 +72,22 @@ public final class Intervals {
   }
 
   public boolean contains(Value value) {
+    int at = firstReaching(value);
+    return at < list.size() && list.get(at).contains(value);
+  }
+
+  /** The nearest interval above or below a value that is in none; null if there is no such. */
+  public Interval nextFrom(Value value, boolean downward) {
+    int above = firstReaching(value);
+    if (above < list.size() && BsonOrder.equal(list.get(above).high(), value)) {
+      above++;
+    }
+    int at = downward ? above - 1 : above;
+    return at >= 0 && at < list.size() ? list.get(at) : null;
+  }
+
+  /** The position of the first interval whose upper end is not less than a value. */
+  private int firstReaching(Value value) {
     int from = 0;
     int to = list.size();
     while (from < to) {
@@ -82,7 +98,7 @@ public final class Intervals {
         to = middle;
       }
     }
-    return from < list.size() && list.get(from).contains(value);
+    return from;
   }
 
   /** Whether each of the intervals is a single value. */

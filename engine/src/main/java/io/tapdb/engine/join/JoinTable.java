@@ -12,8 +12,10 @@ import io.tapdb.document.filter.Intervals;
 import io.tapdb.engine.index.FieldValues;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.plan.CollectionScan;
+import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.SeriesScan;
 import io.tapdb.engine.plan.Stage;
 import java.util.Arrays;
 import java.util.List;
@@ -54,7 +56,11 @@ final class JoinTable {
     JoinTable table = new JoinTable(collation.metered(reader.operation().meter()), maxBytes, room);
     List<IndexField> fields = List.of(new IndexField(path, false, IndexField.Form.VALUE));
     Row row = new Row();
-    try (Stage scan = new CollectionScan(reader.collection(), null, false).open(reader)) {
+    PlanNode all =
+        reader.collection().isTimeSeries()
+            ? SeriesScan.of(path.first())
+            : new CollectionScan(reader.collection(), null, false);
+    try (Stage scan = all.open(reader)) {
       while (!table.overflowed && scan.next(row)) {
         FieldValues.expand(fields, row.document, values -> table.add(values[0], row.recordId));
       }

@@ -40,6 +40,11 @@ public record CollectionScan(
   }
 
   @Override
+  public boolean scansCollection() {
+    return true;
+  }
+
+  @Override
   public Stage open(Reader reader) {
     return collection.isClustered()
         ? new ClusteredScan(this, reader, filter, backward)

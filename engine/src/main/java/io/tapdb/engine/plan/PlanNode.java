@@ -30,6 +30,11 @@ public interface PlanNode {
     return null;
   }
 
+  /** Whether the step itself counts as a collection scan. */
+  default boolean scansCollection() {
+    return false;
+  }
+
   /** Opens the step for execution. */
   Stage open(Reader reader);
 

@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.SeriesCursor;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +27,9 @@ public class Reader implements AutoCloseable {
 
   /** What an open cursor of the store takes, mostly outside the heap: a block of each level. */
   private static final int CURSOR_BYTES = 64 << 10;
+
+  /** The same with the decoded columns of a block. */
+  private static final int SERIES_CURSOR_BYTES = 3 * CURSOR_BYTES;
 
   private final Supplier<ReadView> views;
   private final CollectionEntry collection;
@@ -180,6 +184,18 @@ public class Reader implements AutoCloseable {
     return cursor;
   }
 
+  /**
+   * The measurements of a time series collection; to be given back by {@link #close(SeriesCursor)}.
+   */
+  SeriesCursor series(KeyRange range, boolean reverse) {
+    number();
+    hold(SERIES_CURSOR_BYTES);
+    SeriesCursor cursor =
+        view.snapshot().series(collection.indexes().getFirst().table(), range, reverse);
+    cursor.whileSkipping(() -> operation.checkForInterrupt());
+    return cursor;
+  }
+
   /** Closes the snapshot; cursors have been closed or will not be used again. */
   public void detach() {
     if (view != null && !pinned) {
@@ -240,6 +256,11 @@ public class Reader implements AutoCloseable {
   /** Closes what {@link #scan} has opened. */
   void close(EntryCursor cursor) {
     hold(-CURSOR_BYTES);
+    cursor.close();
+  }
+
+  void close(SeriesCursor cursor) {
+    hold(-SERIES_CURSOR_BYTES);
     cursor.close();
   }
 

@@ -26,6 +26,10 @@ public final class StageStats {
           into.putCount("keysExamined", keysExamined)
               .putCount("seeks", seeks)
               .putCount("dupsDropped", duplicatesDropped);
+      case "SERIES_SCAN" ->
+          into.putCount("keysExamined", keysExamined)
+              .putCount("seeks", seeks)
+              .putCount("docsExamined", docsExamined);
       case "COUNT_SCAN" -> into.putCount("keysExamined", keysExamined);
       case "FETCH", "COLLSCAN", "TEXT_OR" -> into.putCount("docsExamined", docsExamined);
       case "IDHACK", "GEO_NEAR_2D", "GEO_NEAR_2DSPHERE" ->

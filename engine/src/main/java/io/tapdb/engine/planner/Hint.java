@@ -69,13 +69,13 @@ record Hint(IndexEntry index, int natural) {
     return !index.building() && !index.hidden();
   }
 
-  /** The indexes that the query may use. */
+  /** The indexes whose keys the query may read. */
   List<IndexEntry> allowed(CollectionEntry collection) {
     if (this != NONE) {
-      return index == null ? List.of() : List.of(index);
+      return index == null || index.isAlias() ? List.of() : List.of(index);
     }
     List<IndexEntry> allowed = new ArrayList<>(collection.indexes());
-    allowed.removeIf(each -> !isUsable(each));
+    allowed.removeIf(each -> !isUsable(each) || each.isAlias());
     return allowed;
   }
 }

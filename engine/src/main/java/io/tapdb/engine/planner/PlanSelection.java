@@ -53,9 +53,7 @@ public final class PlanSelection {
   public QueryPlan toRun(Reader reader) {
     PlanCache.Entry known = known();
     if (known == null) {
-      PlanTrial.Outcome best = trial.run(reader).getFirst();
-      remember(best.candidate(), best.examined());
-      return QueryPlan.of(best.candidate());
+      return byTrial(reader);
     }
     Candidate cached =
         candidates.stream()
@@ -65,6 +63,13 @@ public final class PlanSelection {
     long budget = Math.max(NEGLIGIBLE, TOLERANCE * known.works());
     return new QueryPlan(
         new CachedPlan(cached, budget, trial.enough(cached), this), List.of(), List.of(), true);
+  }
+
+  /** The winner of a new trial, which is cached. */
+  public QueryPlan byTrial(Reader reader) {
+    PlanTrial.Outcome best = trial.run(reader).getFirst();
+    remember(best.candidate(), best.examined());
+    return QueryPlan.of(best.candidate());
   }
 
   /** The winner of a new trial, with its rivals and what each did; it is not cached. */

@@ -117,6 +117,9 @@ public final class Planner {
     if (branches.isRequired()) {
       return branches.all();
     }
+    if (hint.index() != null && hint.index().isAlias()) {
+      return List.of(byScan(false));
+    }
     if (options.keys().isBounded()) {
       return List.of(between(options.keys()));
     }
@@ -124,7 +127,7 @@ public final class Planner {
       // only in the natural order do new documents come after all that have been read
       return List.of(byScan(hint.natural() < 0));
     }
-    Access byId = hint.index() == null ? paths.byId() : null;
+    Access byId = hint.index() == null && !collection.isTimeSeries() ? paths.byId() : null;
     if (byId != null) {
       return List.of(byId);
     }
@@ -134,7 +137,17 @@ public final class Planner {
     if (distinct != null) {
       return List.of(distinct);
     }
+    return rivals(uses, branches);
+  }
+
+  private List<Access> rivals(List<IndexAccess> uses, OrAccess branches) {
     List<Access> found = new ArrayList<>();
+    if (collection.isTimeSeries() && hint.index() == null && allowed == null) {
+      SeriesAccess series = new SeriesAccess(scope(), hint, options.keys());
+      if (series.isLikeIndex()) {
+        found.add(series.access(scanDirection(), memory));
+      }
+    }
     for (IndexAccess use : uses) {
       if (use.choice().isBounded() || (spec.sort() != null && use.isOrdered())) {
         found.add(use.access());
@@ -154,10 +167,16 @@ public final class Planner {
 
   private Access byScan(boolean backward) {
     List<Filter> conditions = paths.scope().conditions();
-    if (!options.allowScan() && !conditions.isEmpty() && !isInternal(collection.namespace())) {
+    SeriesAccess series =
+        collection.isTimeSeries() ? new SeriesAccess(scope(), hint, options.keys()) : null;
+    boolean searches = !conditions.isEmpty() && (series == null || !series.isLikeIndex());
+    if (!options.allowScan() && searches && !isInternal(collection.namespace())) {
       throw new TapdbException(
           ErrorCode.NO_QUERY_EXECUTION_PLANS,
           "error processing query: it needs a collection scan, and 'notablescan' is set");
+    }
+    if (series != null) {
+      return series.access(backward ? -1 : 1, memory);
     }
     Filter filter = conditions.isEmpty() ? null : Filters.and(conditions);
     return new Access(

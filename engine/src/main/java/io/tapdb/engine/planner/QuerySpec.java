@@ -2,6 +2,7 @@
 package io.tapdb.engine.planner;
 
 import io.tapdb.document.aggregate.OnePerValue;
+import io.tapdb.document.aggregate.SeriesDemand;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
@@ -19,6 +20,7 @@ import io.tapdb.document.sort.SortPattern;
  * @param needed the fields of a document that are used afterwards
  * @param collation by which the filter and the sort compare strings
  * @param onePerValue which documents may be left out, or null if all are needed
+ * @param ofSeries what a group needs of a time series collection, or null
  */
 public record QuerySpec(
     Filter filter,
@@ -28,14 +30,15 @@ public record QuerySpec(
     Value hint,
     Dependencies needed,
     Collation collation,
-    OnePerValue onePerValue) {
+    OnePerValue onePerValue,
+    SeriesDemand ofSeries) {
 
   /** The query for one branch of the filter, which returns whole documents. */
   QuerySpec branch(Filter part, SortPattern order) {
     Dependencies whole = new Dependencies();
     whole.addAll(needed);
     whole.addWhole();
-    return new QuerySpec(part, order, 0, 0, hint, whole, collation, null);
+    return new QuerySpec(part, order, 0, 0, hint, whole, collation, null, null);
   }
 
   /** Whether the documents are only counted. */

@@ -7,7 +7,6 @@ import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PipelineContext;
-import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.aggregate.StageContext;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
@@ -138,8 +137,7 @@ public final class Aggregations {
     if (pipeline.hasSource()) {
       return pipeline.run(PipelineSources.NONE, sources.context());
     }
-    PushedDownFind part = pipeline.findPart();
-    return part.rest().run(sources.documents(find(request), part), sources.context());
+    return sources.run(find(request), pipeline.findPart());
   }
 
   private Pipeline parse(AggregateRequest request, ParseContext given) {

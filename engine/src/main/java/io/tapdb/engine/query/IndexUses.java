@@ -7,7 +7,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.SortRows;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ public final class IndexUses {
   void add(CollectionEntry collection, PlanNode node, boolean tailable) {
     if (node.index() != null) {
       add(new Key(collection.uuid(), node.index().table(), false));
-    } else if (node instanceof CollectionScan) {
+    } else if (node.scansCollection()) {
       add(new Key(collection.uuid(), collection.recordTable(), tailable));
       (tailable ? tailedScans : scans).increment();
     } else if (node instanceof SortRows) {

@@ -2,7 +2,6 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Stage;
 import java.util.Set;
@@ -19,7 +18,7 @@ final class JoinStatistics {
   /** Adds a plan that is about to run. */
   void planned(PlanNode plan) {
     joined = true;
-    if (plan instanceof CollectionScan) {
+    if (plan.scansCollection()) {
       scans++;
     } else if (plan.index() != null) {
       indexes.add(plan.index().name());

@@ -73,7 +73,15 @@ public final class ParsedQuery {
     SearchRules.checkFind(request.options(), filter, sort, needed);
     QuerySpec spec =
         new QuerySpec(
-            filter, sort, request.skip(), request.limit(), hint, needed, context.collation(), null);
+            filter,
+            sort,
+            request.skip(),
+            request.limit(),
+            hint,
+            needed,
+            context.collation(),
+            null,
+            null);
     ParsedQuery query = new ParsedQuery(request, filter, sort, projection, spec);
     query.parsedBytes = context.cost().bytes();
     return query;
@@ -103,7 +111,8 @@ public final class ParsedQuery {
             request.hint(),
             needed,
             request.options().effectiveCollation(),
-            part.onePerValue());
+            part.onePerValue(),
+            part.seriesDemand());
     return new ParsedQuery(request, part.filter(), part.sort(), null, spec);
   }
 
@@ -147,8 +156,31 @@ public final class ParsedQuery {
             spec.hint(),
             new Dependencies(),
             spec.collation(),
+            null,
             null);
     return new ParsedQuery(request, filter, null, null, counting);
+  }
+
+  /** The same query with record ids that outlast a sort, as metadata. */
+  ParsedQuery withRecordIds() {
+    if (sort == null) {
+      return this;
+    }
+    Dependencies needed = new Dependencies();
+    needed.addAll(spec.needed());
+    needed.add(Metadata.RECORD_ID);
+    QuerySpec marked =
+        new QuerySpec(
+            filter,
+            sort,
+            spec.skip(),
+            spec.limit(),
+            spec.hint(),
+            needed,
+            spec.collation(),
+            null,
+            null);
+    return new ParsedQuery(request, filter, sort, projection, marked);
   }
 
   /** The same query if only the different values at a path are needed. */
@@ -161,7 +193,7 @@ public final class ParsedQuery {
         filter,
         null,
         null,
-        new QuerySpec(filter, null, 0, 0, spec.hint(), needed, spec.collation(), one));
+        new QuerySpec(filter, null, 0, 0, spec.hint(), needed, spec.collation(), one, null));
   }
 
   /** The plan with the projection on top, as it is explained. */

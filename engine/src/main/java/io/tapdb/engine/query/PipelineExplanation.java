@@ -37,7 +37,9 @@ final class PipelineExplanation {
   }
 
   /** Explains a pipeline that begins with a collection. */
-  Doc ofCollection(FindRequest request, PushedDownFind part, ReadView view, Verbosity verbosity) {
+  Doc ofCollection(FindRequest request, PushedDownFind find, ReadView view, Verbosity verbosity) {
+    PushedDownFind part =
+        SeriesInput.adapt(find, view.find(request.namespace()), request, context.operation());
     ParsedQuery query = ParsedQuery.of(request, part);
     Reader reader = Queries.borrowed(request, view, context.operation());
     QueryPlan plan = queries.plans().toExplain(query, reader);
@@ -50,7 +52,8 @@ final class PipelineExplanation {
       CountedRows documents = new CountedRows(null, found);
       long start = clock.millis();
       ran.add(documents);
-      ran.addAll(run(documents, rest, true));
+      ran.addAll(run(SeriesInput.of(documents, found.stage()), rest, true));
+      documents.count = found.stage().stats().advanced;
       beginning.ran(found.stage(), clock.millis() - start);
     } else {
       ran.add(new CountedRows(null, PipelineSources.NONE));

@@ -117,7 +117,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     }
     PushedDownFind part = whole.findPart();
     FindRequest request = FindRequest.of(source.collection(), Doc.EMPTY, options);
-    return part.rest().run(documents(request, part, tables), context);
+    return run(request, part, tables);
   }
 
   @Override
@@ -125,19 +125,28 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     return randomReads;
   }
 
-  /** The documents found by the plan for the beginning of a pipeline. */
-  Rows documents(FindRequest request, PushedDownFind part) {
-    return documents(request, part, null);
+  /** The results of a pipeline whose beginning is a find. */
+  Rows run(FindRequest request, PushedDownFind part) {
+    return run(request, part, null);
   }
 
-  private Rows documents(FindRequest request, PushedDownFind part, JoinTables joins) {
+  private Rows run(FindRequest request, PushedDownFind part, JoinTables joins) {
+    Beginning beginning = begin(request, part, joins);
+    return beginning.rest().run(beginning.documents(), context);
+  }
+
+  /** The documents found by a plan, and the stages that remain. */
+  private record Beginning(Rows documents, Pipeline rest) {}
+
+  private Beginning begin(FindRequest request, PushedDownFind find, JoinTables joins) {
     ReadView view = views.open();
     try {
       CollectionEntry collection = view.find(request.namespace());
       if (collection == null) {
         views.close(view);
-        return NONE;
+        return new Beginning(NONE, find.rest());
       }
+      PushedDownFind part = SeriesInput.adapt(find, collection, request, operation);
       ParsedQuery query = ParsedQuery.of(request, part);
 
       Reader reader = views.reader(view, collection);
@@ -148,7 +157,8 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
         statistics.planned(plan.root());
         statistics.hashed(tables.scanned() - hashed);
       }
-      return register(new PlanRows(reader, plan.root().open(reader)));
+      PlanRows rows = new PlanRows(reader, plan.root().open(reader));
+      return new Beginning(SeriesInput.of(register(rows), rows.stage()), part.rest());
     } catch (RuntimeException | StackOverflowError failed) {
       views.close(view);
       throw failed;

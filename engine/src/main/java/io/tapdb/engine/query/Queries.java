@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.aggregate.PathValues;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.sort.Spill;
@@ -106,7 +107,8 @@ public final class Queries {
     }
     try (Reader reader = Reader.borrowed(view, collection)) {
       reader.operation(operation);
-      QueryPlan plan = plans.choose(query, reader, null);
+      QueryPlan plan =
+          plans.choose(collection.isTimeSeries() ? query.withRecordIds() : query, reader, null);
       Found found = first(plan, reader);
       // not before: an attempt that needs the disk begins again on a worker
       plans.uses().add(collection, plan.root(), false);
@@ -144,7 +146,8 @@ public final class Queries {
     reader.operation(operation);
     try {
       long last = first.snapshot().lastRecordId(collection.recordTable());
-      return RecordIds.of(plans.toRun(query, reader).root(), query.filter(), reader, last);
+      ParsedQuery planned = collection.isTimeSeries() ? query.countingOnly() : query;
+      return RecordIds.of(plans.toRun(planned, reader).root(), query.filter(), reader, last);
     } catch (RuntimeException | StackOverflowError failed) {
       reader.close();
       throw failed;
@@ -294,8 +297,11 @@ public final class Queries {
     return reader;
   }
 
-  /** A sort returns documents only; their ids lead back to the records. */
+  /** A sort returns documents only; their ids lead back to the records, where ids are unique. */
   private static long recordId(Doc document, CollectionEntry collection, Reader reader) {
+    if (collection.isTimeSeries()) {
+      return Metadata.RECORD_ID.of(document).int64();
+    }
     byte[] key =
         collection.collation().metered(reader.operation().meter()).keyOf(document.get("_id"));
     return Tables.recordId(reader.get(collection.idIndex().table(), key), 0);

@@ -61,9 +61,12 @@ public final class QueryPlans {
     List<Candidate> candidates = planner.candidates();
     Candidate first = candidates.getFirst();
     Candidate hashed = joins == null ? null : joins.plan(planner, first.isScan(), reader);
-    return hashed == null && candidates.size() > 1
-        ? selection(query, reader, candidates).toRun(reader)
-        : QueryPlan.of(hashed == null ? first : hashed);
+    if (hashed != null || candidates.size() == 1) {
+      return QueryPlan.of(hashed == null ? first : hashed);
+    }
+    PlanSelection selection = selection(query, reader, candidates);
+    // a group that reads columns needs the scan itself, not a cached plan that may be replaced
+    return query.spec().ofSeries() == null ? selection.toRun(reader) : selection.byTrial(reader);
   }
 
   /**

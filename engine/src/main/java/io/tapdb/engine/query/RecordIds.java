@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.RecordIdSet;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
 import java.util.Arrays;
@@ -12,11 +14,11 @@ import java.util.Arrays;
 /**
  * The records for a write of many documents, in chunks.
  *
- * <p>Records found through an index are all collected before the first is changed, so that a
- * document which the write moves within the index is not changed twice. A collection scan can
- * continue between chunks, since records keep their positions; it ends at the record that was the
- * last one at the beginning. If an index finds too many records to collect, a collection scan is
- * used instead.
+ * <p>Records found through an index, or in the order of time series, are all collected before the
+ * first is changed, so that a document which the write moves within the index is not changed twice.
+ * A collection scan can continue between chunks, since records keep their positions; it ends at the
+ * record that was the last one at the beginning. If an index finds too many records to collect, a
+ * collection scan is used instead.
  */
 public final class RecordIds implements AutoCloseable {
   private static final int MAX_COLLECTED = 4_000_000;
@@ -50,8 +52,14 @@ public final class RecordIds implements AutoCloseable {
 
   private boolean collect(PlanNode plan) {
     Row row = new Row();
-    try (Stage stage = plan.open(reader)) {
+    try (Stage stage = plan.open(reader);
+        QueryMemory.Part memory = reader.memory().part("the records of a write")) {
+      // another write may move a measurement ahead of the scan
+      RecordIdSet seen = reader.collection().isTimeSeries() ? new RecordIdSet(memory) : null;
       while (stage.next(row)) {
+        if (seen != null && !seen.add(row.recordId)) {
+          continue;
+        }
         if (count == MAX_COLLECTED) {
           return false;
         }
