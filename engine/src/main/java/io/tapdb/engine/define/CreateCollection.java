@@ -26,6 +26,9 @@ public final class CreateCollection implements WriteTask<Boolean> {
           new Namespace("admin", "system.users"),
           new Namespace("admin", "system.roles"));
 
+  /** The field of the no-op which tells links that a UUID may have been another collection's. */
+  public static final String GIVEN_UUID = "givenUuid";
+
   private static final int MAX_TABLES = Tables.IN_MEMORY;
 
   private final Namespace namespace;
@@ -55,6 +58,10 @@ public final class CreateCollection implements WriteTask<Boolean> {
 
   @Override
   public Planned<Boolean> plan(ReadView readView) {
+    return plan(readView, new PlanBuilder(readView));
+  }
+
+  private Planned<Boolean> plan(ReadView readView, PlanBuilder plan) {
     CollectionEntry present = readView.catalog().find(namespace);
     if (present == null) {
       ViewEntry view = readView.catalog().view(namespace);
@@ -62,7 +69,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
         throw CreateView.exists(view);
       }
       LinkGraph.checkNoCycle(readView.catalog(), namespace, options);
-      PlanBuilder plan = new PlanBuilder(readView);
+
       create(plan, namespace, options, uuid);
       return new Planned<>(plan.build(), true);
     }
@@ -90,7 +97,12 @@ public final class CreateCollection implements WriteTask<Boolean> {
               + ": another collection has that "
               + (owner == null ? "name" : "UUID"));
     }
-    return owner == null ? plan(readView) : new Planned<>(PlanBuilder.nothing(readView), false);
+    PlanBuilder plan = new PlanBuilder(readView);
+    if (owner != null) {
+      return new Planned<>(plan.build(), false);
+    }
+    plan.noop(new DocWriter().put(GIVEN_UUID, CollectionEntry.valueOf(uuid)).build());
+    return plan(readView, plan);
   }
 
   /** Adds the step that creates a collection, and returns the collection as later steps see it. */

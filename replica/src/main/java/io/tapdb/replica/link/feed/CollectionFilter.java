@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.feed;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.oplog.OpTime;
 import java.util.function.Consumer;
@@ -46,7 +49,11 @@ final class CollectionFilter implements EntryFilter {
 
   @Override
   public Doc sent(OpTime at, Doc operation, int number, boolean alone) {
-    if (!operation.get("ui").sameBytes(uuid) || !position.covers(operation.get("rid").int64())) {
+    Value collection = operation.get("ui");
+    if (collection.isMissing() && !uuid.isMissing()) {
+      checkNotRestored(operation.get("o").doc());
+    }
+    if (!collection.sameBytes(uuid) || !position.covers(operation.get("rid").int64())) {
       return null;
     }
     checkName(operation.get("ns"));
@@ -57,6 +64,16 @@ final class CollectionFilter implements EntryFilter {
       case "d" -> deleted(change);
       default -> null;
     };
+  }
+
+  /** With the same UUID, its record ids would be taken for those that the reader has. */
+  private void checkNotRestored(Doc note) {
+    if (note.get(CreateCollection.GIVEN_UUID).sameBytes(uuid)) {
+      throw new TapdbException(
+          ErrorCode.COLLECTION_UUID_MISMATCH,
+          subject.namespace()
+              + " was dropped and restored with its old UUID; define the link anew");
+    }
   }
 
   /** A position can name any collection, and a collection can have had other names. */
