@@ -18,6 +18,8 @@ public final class LeftOut {
       case "$listCachedAndActiveUsers" -> ": use usersInfo and $currentOp";
       case "$operationMetrics" -> ": resources are not counted by database; use top";
 
+      case "encryptedFields" -> ": this server has no Queryable Encryption; decrypt such data";
+      case "geoHaystack" -> ": MongoDB 5.0 has removed it too; use a 2d index";
       default -> "";
     };
   }

@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -114,19 +115,21 @@ public final class Listings {
     return new DocWriter()
         .put("name", collection.namespace().collection())
         .put("type", "collection")
-        .put("options", LinkOptions.shown(collection.options()))
+        .put("options", Collation.shownIn(LinkOptions.shown(collection.options())))
         .open("info")
         .put("readOnly", false)
         .put("uuid", collection.uuidValue())
         .close()
         .put(
             "idIndex",
-            collection.isClustered() ? Value.MISSING : Value.of(collection.idIndex().spec()))
+            collection.isClustered()
+                ? Value.MISSING
+                : Value.of(Collation.shownIn(collection.idIndex().spec())))
         .build();
   }
 
   private static Doc row(ViewEntry view) {
-    return readOnly(view.namespace(), "view", view.options());
+    return readOnly(view.namespace(), "view", Collation.shownIn(view.options()));
   }
 
   /** The row of {@code listCollections} for something that cannot be written to. */
@@ -175,6 +178,7 @@ public final class Listings {
         : collection.indexes().stream()
             .filter(index -> !index.building())
             .map(collection::shownSpec)
+            .map(Collation::shownIn)
             .toList();
   }
 

@@ -122,10 +122,6 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
                       && replies.agreeWith(without("hidden_old", "hidden_new"))),
           of("listed as they are stored", "^\\{listIndexes", apartFrom(Blurs::effectiveOptions)),
           of(
-              "MongoDB uses ICU 57.1",
-              "^\\{listIndexes",
-              apartFrom(value -> Blurs.effectiveOptions(without("version").apply(value)))),
-          of(
               "other arrays for parallel",
               "",
               replies ->

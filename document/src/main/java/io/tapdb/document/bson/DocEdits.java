@@ -25,6 +25,22 @@ public final class DocEdits {
     this.size = base.length();
   }
 
+  /** A document with another value in a field, which is added at the end if it is missing. */
+  public static Doc with(Doc document, String name, Value value) {
+    FieldCursor field = document.fields();
+    while (field.next()) {
+      if (field.nameIs(name)) {
+        DocEdits edits = new DocEdits(document);
+        edits.replace(field, value);
+        return edits.build();
+      }
+    }
+    return new DocWriter(document.length() + value.length() + 32)
+        .copyAll(document)
+        .put(name, value)
+        .build();
+  }
+
   /** Replaces the value of the field at the cursor; a missing value removes the field. */
   public void replace(FieldCursor field, Value value) {
     if (edits == values.length) {

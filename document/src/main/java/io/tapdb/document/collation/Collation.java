@@ -7,6 +7,7 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.KeyWriter;
@@ -51,6 +52,17 @@ public final class Collation implements Comparator<Value> {
   /** The collation in stored options or a stored index specification. */
   public static Collation in(Doc definition) {
     return of(definition.get(FIELD));
+  }
+
+  /**
+   * Stored options or a stored index specification as clients get them: with the collation under
+   * MongoDB's version and name, since it refuses any other in a dump.
+   */
+  public static Doc shownIn(Doc definition) {
+    Value stored = definition.get(FIELD);
+    return stored.isDocument()
+        ? DocEdits.with(definition, FIELD, Value.of(CollationOptions.shown(stored.doc())))
+        : definition;
   }
 
   /** The collation with this specification; the simple one if it is missing or empty. */
@@ -129,7 +141,7 @@ public final class Collation implements Comparator<Value> {
     return strings == null;
   }
 
-  /** The specification with every option and the version, as it is stored and shown. */
+  /** The specification with every option and the version, as it is stored. */
   public Doc spec() {
     return spec;
   }

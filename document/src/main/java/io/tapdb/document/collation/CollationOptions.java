@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
@@ -97,6 +98,17 @@ record CollationOptions(String locale, Map<String, Object> values) {
           ErrorCode.BAD_VALUE, "collation.strength must be from 1 to 5, not " + value);
     }
     return (int) strength;
+  }
+
+  /** A stored specification as MongoDB would list it. */
+  static Doc shown(Doc stored) {
+    Doc shown = DocEdits.with(stored, "version", Value.of(MONGODB_VERSION));
+    for (Map.Entry<String, String> renamed : RENAMED.entrySet()) {
+      if (stored.get("locale").sameBytes(Value.of(renamed.getValue()))) {
+        return DocEdits.with(shown, "locale", Value.of(renamed.getKey()));
+      }
+    }
+    return shown;
   }
 
   private static void checkVersion(String version) {

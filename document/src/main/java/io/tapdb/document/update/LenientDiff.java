@@ -10,6 +10,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,7 +32,7 @@ record LenientDiff(UpdateContext context, WorkMeter meter) {
       Change change = changes.get(field.name());
       if (change == null) {
         after.copy(field);
-      } else if (change.section == 'u' || change.section == 's') {
+      } else if (change.section != 'd' && change.section != 'i') {
         checkSize(after.put(field, changed(field.value(), changes.remove(field.name()))));
       }
     }
@@ -54,7 +55,7 @@ record LenientDiff(UpdateContext context, WorkMeter meter) {
         require(changes.put(name.substring(1), new Change('s', section.value())) == null, name);
         continue;
       }
-      require(name.equals("d") || name.equals("u") || name.equals("i"), name);
+      require(name.length() == 1 && "duib".contains(name), name);
       FieldCursor field = section.value().doc().fields();
       while (field.next()) {
         require(
@@ -69,11 +70,32 @@ record LenientDiff(UpdateContext context, WorkMeter meter) {
     if (change.section == 'u') {
       return change.value;
     }
+    if (change.section == 'b') {
+      return spliced(before, change.value);
+    }
     Doc diff = change.value.doc();
     if (DiffApplier.isOfArray(diff)) {
       return before.isArray() ? array(before.doc(), diff) : Value.NULL;
     }
     return before.isDocument() ? Value.of(document(before.doc(), diff)) : Value.NULL;
+  }
+
+  /** MongoDB 8.0 logs the growth of a compressed column as the bytes from an offset on. */
+  private static Value spliced(Value before, Value change) {
+    require(change.isDocument(), "b");
+    Value offset = change.doc().get("o");
+    Value data = change.doc().get("d");
+    require(
+        offset.type() == BsonTypes.INT32 && offset.int32() >= 0 && data.type() == BsonTypes.BINARY,
+        "b");
+    byte[] old = before.type() == BsonTypes.BINARY ? before.binaryData() : null;
+    if (old == null || offset.int32() > old.length) {
+      return before;
+    }
+    byte[] added = data.binaryData();
+    byte[] after = Arrays.copyOf(old, Math.max(old.length, offset.int32() + added.length));
+    System.arraycopy(added, 0, after, offset.int32(), added.length);
+    return Value.binary(before.binarySubtype(), after);
   }
 
   private Value array(Doc before, Doc diff) {

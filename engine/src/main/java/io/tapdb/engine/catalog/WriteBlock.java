@@ -15,7 +15,7 @@ import io.tapdb.document.bson.DocWriter;
  */
 public record WriteBlock(String reason, long version) {
   /** The name of the logged command. */
-  static final String COMMAND = "setUserWriteBlockMode";
+  public static final String COMMAND = "setUserWriteBlockMode";
 
   static final WriteBlock NONE = new WriteBlock(null, 0);
 

@@ -2,6 +2,7 @@
 package io.tapdb.engine.define;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -66,10 +67,7 @@ final class CollectionOptions {
           IndexSpecs.checkIdIndex(field.value());
           IndexCollations.checkIdIndex(field.value().doc(), Collation.in(given));
         }
-        default ->
-            throw new TapdbException(
-                ErrorCode.INVALID_OPTIONS,
-                "the option '" + field.name() + "' of create is not supported");
+        default -> throw unsupported(field.name());
       }
     }
     ValidationOptions.check(given, kept);
@@ -86,6 +84,12 @@ final class CollectionOptions {
     Doc stored = kept.build();
     TimeSeriesOptions.checkStored(stored);
     return stored;
+  }
+
+  private static TapdbException unsupported(String option) {
+    return new TapdbException(
+        ErrorCode.INVALID_OPTIONS,
+        "the option '" + option + "' of create is not supported" + LeftOut.because(option));
   }
 
   private static boolean enablesImages(Value option) {

@@ -2,6 +2,7 @@
 package io.tapdb.engine.index;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -67,7 +68,13 @@ public final class KeyPatterns {
           "A wildcard index is written as {'" + path + ".$**': 1}");
     }
     if (direction.isString()) {
-      throw refused("Unknown index plugin '" + direction.string() + "' in field '" + path + "'");
+      throw refused(
+          "Unknown index plugin '"
+              + direction.string()
+              + "' in field '"
+              + path
+              + "'"
+              + LeftOut.because(direction.string()));
     }
     if (!direction.isNumber() || Numbers.isNaN(direction) || Numbers.toDouble(direction) == 0) {
       throw refused(

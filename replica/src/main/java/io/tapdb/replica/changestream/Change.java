@@ -6,7 +6,9 @@ import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.replica.data.ShownEntries;
+import io.tapdb.document.collation.Collation;
+import io.tapdb.replica.data.ModifyDescription;
+import io.tapdb.replica.data.ShownCommands;
 import java.lang.ref.WeakReference;
 import java.util.Base64;
 import java.util.Set;
@@ -267,14 +269,17 @@ final class Change {
     switch (type) {
       case "create" ->
           event
-              .put("operationDescription", ShownEntries.withIdIndex(command).without("create"))
+              .put("operationDescription", ShownCommands.withIdIndex(command).without("create"))
               .put("nsType", isOfView() ? "view" : "collection");
       case "createIndexes", "dropIndexes" -> {
         event.open("operationDescription");
         if (about.isDocument()) {
-          event.copyAll(about.doc());
+          event.putDocs("indexes", ShownCommands.specs(about.doc()));
         } else if (command.has("createIndexes")) {
-          event.openArray("indexes").add(command.without(command.firstName())).close();
+          event
+              .openArray("indexes")
+              .add(Collation.shownIn(command).without("createIndexes"))
+              .close();
         }
         event.close();
       }

@@ -14,6 +14,7 @@ import java.util.Set;
 public final class OplogSecrets {
   static final Resource USERS = Resource.collection("admin", "system.users");
 
+  private static final Value NO_OP = Value.of("n");
   private static final Value OF_USERS = Value.of("admin.system.users");
   private static final Value OF_RESTORE = Value.of("admin.tempusers");
   private static final Value OF_SET = Value.of("admin.system.version");
@@ -70,7 +71,9 @@ public final class OplogSecrets {
   }
 
   private static boolean hasSecrets(Doc operation) {
-    Value namespace = operation.get("ns");
+    // a change of the set's settings is shown inside a no-op
+    Value inner = operation.get("op").sameBytes(NO_OP) ? operation.get("o2") : Value.MISSING;
+    Value namespace = (inner.isDocument() ? inner.doc() : operation).get("ns");
     return namespace.sameBytes(OF_USERS)
         || namespace.sameBytes(OF_RESTORE)
         || namespace.sameBytes(OF_SET)

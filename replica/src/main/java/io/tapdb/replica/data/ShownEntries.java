@@ -1,79 +1,90 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.data;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.catalog.CollectionEntry;
-import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.write.TransactionParts;
+import io.tapdb.replica.identity.Identity;
 import java.util.List;
 
-/** Oplog entries as clients read them, with what MongoDB logs and members derive for themselves. */
-public final class ShownEntries {
+/**
+ * Oplog entries as clients read them: in MongoDB's shapes, so that its tools can replay them.
+ * Members and links read the entries as they are logged.
+ */
+final class ShownEntries {
+  static final String OPERATIONS = "applyOps";
+
   private static final Value COMMAND = Value.of("c");
-  private static final String OPERATIONS = "applyOps";
-  private static final String ID_INDEX = "idIndex";
+  private static final Value NO_USER = Identity.uidOf(null);
+
+  /** Settings of the set, also raised levels; {@code mongodump} fails at any write to them. */
+  static final Namespace SETTINGS = new Namespace("admin", "system.version");
 
   private ShownEntries() {}
 
   /** The rows for a logged entry: one, unless it is a large transaction. */
   static List<Doc> of(byte[] logged) {
-    return TransactionParts.of(new Doc(logged)).stream().map(ShownEntries::completed).toList();
+    return TransactionParts.of(new Doc(logged)).stream()
+        .map(part -> withUser(operation(part)))
+        .toList();
   }
 
-  private static Doc completed(Doc operation) {
-    if (!creates(operation)) {
-      return operation;
+  private static Doc withUser(Doc entry) {
+    Value session = entry.get("lsid");
+    return session.isDocument() && !session.doc().has("uid")
+        ? DocEdits.with(entry, "lsid", Value.of(DocEdits.with(session.doc(), "uid", NO_USER)))
+        : entry;
+  }
+
+  private static Doc operation(Doc logged) {
+    if (!logged.get("op").sameBytes(COMMAND)) {
+      return write(logged);
     }
-    Doc command = operation.get("o").doc();
+    Doc command = logged.get("o").doc();
     if (!command.has(OPERATIONS)) {
-      return with(operation, "o", Value.of(withIdIndex(command)));
+      return ShownCommands.of(logged);
     }
-    DocWriter all = DocWriter.array();
+    DocWriter all = DocWriter.array(command.length(), 0);
     FieldCursor each = command.get(OPERATIONS).doc().fields();
     while (each.next()) {
-      all.add(completed(each.value().doc()));
+      all.add(operation(each.value().doc()));
     }
-    return with(operation, "o", Value.of(with(command, OPERATIONS, all.buildArray())));
+    return DocEdits.with(
+        logged, "o", Value.of(DocEdits.with(command, OPERATIONS, all.buildArray())));
   }
 
-  /** Whether it is a {@code create}, or a transaction with one. */
-  private static boolean creates(Doc operation) {
-    if (!operation.get("op").sameBytes(COMMAND)) {
-      return false;
+  private static Doc write(Doc logged) {
+    String name = logged.get("ns").string();
+    if (!name.contains(".system.")) {
+      return logged;
     }
-    Doc command = operation.get("o").doc();
-    Value operations = command.get(OPERATIONS);
-    FieldCursor each = (operations.isArray() ? operations.doc() : Doc.EMPTY).fields();
-    while (each.next()) {
-      if (creates(each.value().doc())) {
-        return true;
-      }
-    }
-    return "create".equals(command.firstName());
+    Namespace namespace = Namespace.parse(name);
+    return namespace.equals(SETTINGS)
+        ? asNoOp(logged)
+        : DocEdits.with(logged, "ns", Value.of(name(namespace).toString()));
   }
 
-  private static Doc with(Doc document, String name, Value value) {
-    DocWriter changed = new DocWriter(document.length() + 128);
-    FieldCursor field = document.fields();
-    while (field.next()) {
-      changed.put(field.name(), field.nameIs(name) ? value : field.value());
-    }
-    return changed.build();
+  /** The hidden collection of an output or a clone gets a name that a replay may create. */
+  static Namespace name(Namespace logged) {
+    boolean hidden = logged.isUnfinishedOutput() || logged.isUnfinishedClone();
+    // in admin it may hold users, whose keys are hidden by its name
+    return hidden && !logged.isAdminSystem()
+        ? new Namespace(logged.database(), logged.collection().substring("system.".length()))
+        : logged;
   }
 
-  /** A logged {@code create} with the index on {@code _id}, by which Meteor recognises one. */
-  public static Doc withIdIndex(Doc create) {
-    if (create.has(ID_INDEX)
-        || create.has(ViewEntry.VIEW_ON)
-        || create.has(CollectionEntry.CLUSTERED_INDEX)) {
-      return create;
+  /** An operation that concerns this set only, moved into the {@code o2} of a no-op. */
+  static Doc asNoOp(Doc logged) {
+    String[] moved = {"op", "ns", "ui", "o2", "o"};
+    DocWriter shown =
+        new DocWriter().copyAllBut(logged, moved).put("op", "n").put("ns", "").open("o2");
+    for (String name : moved) {
+      shown.put(name, logged.get(name));
     }
-    DocWriter shown = new DocWriter().copyAll(create).open(ID_INDEX);
-    shown.put("v", 2).open("key").put("_id", 1).close().put("name", IndexEntry.ID_NAME);
-    return shown.put("collation", create.get("collation")).close().build();
+    return shown.close().open("o").put("msg", "a setting of the set has changed").close().build();
   }
 }

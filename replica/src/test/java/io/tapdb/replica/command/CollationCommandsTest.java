@@ -143,7 +143,7 @@ class CollationCommandsTest {
     node.restart();
     assertThat(node.drain("test", ok("{listIndexes: 'd'}")).stream().map(i -> i.has("collation")))
         .containsExactly(true, true, false);
-    assertThat(values("options", "{listCollections: 1}")).contains("strength: 2", "version: 79.1");
+    assertThat(values("options", "{listCollections: 1}")).contains("strength: 2", "version: 57.1");
     assertThat(values("_id", "{find: 'd', filter: {_id: 'X'}}")).isEqualTo("[x]");
   }
 

@@ -7,6 +7,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The oplog says what a client did, for those who read it to follow the changes. */
 class LoggedChangesTest {
@@ -47,30 +49,37 @@ class LoggedChangesTest {
     logs("{findAndModify: 'c', query: {}, update: {a: 4}}", "{\"_id\": 1, \"a\": 4}", id);
   }
 
-  @Test
-  void anOperationOnIndexesIsLoggedWithTheirSpecifications() {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      {createIndexes: 'c', indexes: [{key: {x: 1}, name: 'x'}]} | commitIndexBuild: c, indexBuildUUID | indexes: [{v: 2, key: {x: 1}, name: x}]
+      {collMod: 'c', index: {name: 'a', hidden: true}} | o: {collMod: c, index: {name: a, hidden: true}} | indexOptions_old
+      {collMod: 'c', index: {name: 'a', hidden: false}} | o: {collMod: c} | collectionOptions_old
+      {collMod: 'c'} | o: {collMod: c} | collectionOptions_old
+      {collMod: 'c', validator: {a: 1}, maxDocumentBytes: 99} | o: {collMod: c, validator: {a: 1}} | ownOptions: {maxDocumentBytes: 99}
+      {dropIndexes: 'c', index: 'a'} | o: {dropIndexes: c, index: a} | o2: {v: 2, key: {a: 1}, name: a}
+      {dropIndexes: 'c', index: '*'} | o: {applyOps: [ | o: {dropIndexes: c, index: b}
+      {convertToCapped: 'c', size: 4096} | o: {convertToCapped: c, size: 4096} | op: c
+      {create: 'd', expireAfterSeconds: 5} | o: {create: d, idIndex | ownOptions: {expireAfterSeconds: 5}
+      {create: 'd', collation: {locale: 'sv@collation=standard'}} | locale: sv@collation=standard | version: 57.1
+      {aggregate: 'c', pipeline: [{$out: 'o'}], cursor: {}} | renameCollection: test.tmp.agg_out. | to: test.o, stayTemp: false
+      """)
+  void definitionsAreShownAsMongoDbLogsThem(String command, String part, String otherPart) {
+    node.ok("{createIndexes: 'c', indexes: [{key: {a: 1}, name: 'a'}, {key: {b: 1}, name: 'b'}]}");
     node.ok("{insert: 'c', documents: [{_id: 1, a: 1}]}");
-    String spec = "\"key\": {\"a\": 1}, \"name\": \"a_1\"";
-    logs(
-        "{createIndexes: 'c', indexes: [{key: {a: 1}, name: 'a_1'}]}",
-        "{\"commitIndexBuild\": \"c\", \"names\": [\"a_1\"]}",
-        spec);
-    logs(
-        "{collMod: 'c', index: {name: 'a_1', hidden: true}}",
-        "{\"collMod\": \"c\", \"index\": {\"v\": 2, " + spec + ", \"hidden\": true}}",
-        "{\"options\": {}, \"index\": {\"v\": 2, " + spec + "}}");
-    logs(
-        "{dropIndexes: 'c', index: 'a_1'}",
-        "{\"dropIndexes\": \"c\", \"names\": [\"a_1\"]}",
-        spec + ", \"hidden\": true");
+    node.ok(command);
+    Doc newest = node.ok("local", "{find: 'oplog.rs', sort: {$natural: -1}, limit: 1}");
+    assertThat(newest.toString().replace("\"", "")).contains(part, otherPart);
   }
 
   @Test
-  void aCollModWithoutChangesIsLoggedToo() {
-    node.ok("{create: 'c', capped: true, size: 4096}");
-    logs(
-        "{collMod: 'c'}",
-        "{\"collMod\": \"c\"}",
-        "{\"options\": {\"capped\": true, \"size\": 4096}}");
+  void aRaisedLevelIsNoWriteAtWhichMongodumpWouldFail() {
+    node.ok("{insert: 'system.js', documents: [{}]}");
+    String count = "{count: 'oplog.rs', query: {'%s': 'admin.system.version'}}";
+    assertThat(node.ok("local", count.formatted("ns")).get("n").int32()).isZero();
+    assertThat(node.ok("local", count.formatted("o2.ns")).get("n").int32()).isPositive();
   }
 }

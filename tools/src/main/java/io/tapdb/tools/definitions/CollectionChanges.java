@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.define.CreateIndexes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -222,8 +223,9 @@ final class CollectionChanges {
 
   /** Whether a difference is only one between what people write and what a node stores for it. */
   private static boolean isImplied(String option, Doc present, Doc wanted) {
-    Value stored = present.get(option);
-    Value written = wanted.get(option);
+    // earlier versions list a collation with the version that they store
+    Value stored = Collation.shownIn(present).get(option);
+    Value written = Collation.shownIn(wanted).get(option);
     if (option.equals(COLLATION) && stored.isDocument() && written.isDocument()) {
       return Docs.differences(stored.doc(), written.doc()).stream().noneMatch(written.doc()::has);
     }

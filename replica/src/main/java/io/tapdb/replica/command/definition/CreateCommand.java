@@ -79,6 +79,7 @@ public final class CreateCommand extends Command {
           "writable",
           "storage",
           "flags",
+          "recordPreImages",
           "temp");
 
   private final NodeData data;
@@ -203,7 +204,7 @@ public final class CreateCommand extends Command {
       return true;
     }
     return switch (name) {
-      case "autoIndexId", "flags" -> true;
+      case "autoIndexId", "flags", "recordPreImages" -> true;
       case "storage" -> value.sameBytes(Value.of("file"));
       case "collation" -> Collation.of(value).isSimple();
       case EngineOptions.OWN, EngineOptions.OF_INDEXES ->

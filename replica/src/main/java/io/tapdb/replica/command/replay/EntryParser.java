@@ -8,9 +8,12 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Targets;
+import io.tapdb.replica.data.ShownCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -134,7 +137,26 @@ final class EntryParser {
           case "renameCollection" -> Namespace.parse(arguments.requiredString(name));
           default -> Targets.collection(database, arguments);
         };
-    entries.add(new Entry(place, kind, target, uuid(entry), Value.MISSING, command, false));
+    entries.add(
+        new Entry(
+            place,
+            kind,
+            target,
+            uuid(entry),
+            Value.MISSING,
+            withOwnOptions(command, entry.get("o2")),
+            false));
+  }
+
+  /** Links stay out: the entries that follow have what they wrote. */
+  private static Doc withOwnOptions(Doc command, Value about) {
+    Value own = about.isDocument() ? about.doc().get(ShownCommands.OWN_OPTIONS) : Value.MISSING;
+    return own.isDocument()
+        ? new DocWriter()
+            .copyAll(command)
+            .copyAllBut(own.doc(), LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE)
+            .build()
+        : command;
   }
 
   private static Entry.Kind kind(String command) {

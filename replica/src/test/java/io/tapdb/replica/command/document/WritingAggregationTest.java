@@ -134,8 +134,7 @@ class WritingAggregationTest {
   private int entries(String command) {
     Doc found =
         node.ok(
-            "local",
-            "{find: 'oplog.rs', filter: {'o." + command + "': {$regex: '^system.tmp.agg_out'}}}");
+            "local", "{find: 'oplog.rs', filter: {'o." + command + "': {$regex: '^tmp.agg_out'}}}");
     return node.drain("local", found).size();
   }
 }

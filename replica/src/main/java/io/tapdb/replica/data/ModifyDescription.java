@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.changestream;
+package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * Describes a {@code collMod} by what it has changed; the oplog has all options before and after.
  */
-final class ModifyDescription {
+public final class ModifyDescription {
   /** What {@code collMod} is given to remove an option; null for the others. */
   private static final Doc UNSET =
       Json.parse(
@@ -34,7 +34,7 @@ final class ModifyDescription {
    *
    * @param before the options, and the index if the command has one
    */
-  static void write(Doc command, Doc before, Value uuid, DocWriter event) {
+  public static void write(Doc command, Doc before, Value uuid, DocWriter event) {
     Doc options = before.get("options").doc();
     DocWriter state =
         new DocWriter().open("collectionOptions").put("uuid", uuid).copyAll(options).close();
@@ -48,6 +48,13 @@ final class ModifyDescription {
       index(before.get("index").doc(), command.get("index").doc(), event, state);
     }
     event.close().put("stateBeforeChange", state.build());
+  }
+
+  /** The fields of a command that would make the same change. */
+  static Doc changes(Doc command, Doc before) {
+    DocWriter event = new DocWriter();
+    write(command, before, Value.MISSING, event);
+    return event.build().get("operationDescription").doc();
   }
 
   private static void index(Doc was, Doc now, DocWriter description, DocWriter state) {
