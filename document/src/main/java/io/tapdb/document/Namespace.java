@@ -13,6 +13,7 @@ import java.util.UUID;
 public record Namespace(String database, String collection) {
   private static final String PROFILE = "system.profile";
   private static final String VIEWS = "system.views";
+  private static final String BUCKETS = "system.buckets.";
   private static final String FUNCTIONS = "system.js";
   private static final String UNFINISHED = "system.tmp.agg_out.";
   private static final String UNFINISHED_CLONE = "system.tmp.clone.";
@@ -132,6 +133,21 @@ public record Namespace(String database, String collection) {
   /** Whether this is the {@link #viewList} of its database. */
   public boolean isViewList() {
     return collection.equals(VIEWS);
+  }
+
+  /** The name under which a time series collection of this name is read and filled as buckets. */
+  public Namespace buckets() {
+    return new Namespace(database, BUCKETS + collection);
+  }
+
+  /** Whether this is the name for the {@link #buckets} of a collection. */
+  public boolean isBuckets() {
+    return collection.startsWith(BUCKETS);
+  }
+
+  /** The collection whose {@link #buckets} this names; otherwise this one. */
+  public Namespace withoutBuckets() {
+    return isBuckets() ? new Namespace(database, collection.substring(BUCKETS.length())) : this;
   }
 
   /** Whether this collection has the results of an unfinished {@code $out}, which no user sees. */

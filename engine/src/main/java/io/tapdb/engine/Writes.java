@@ -9,6 +9,7 @@ import io.tapdb.document.Uuids;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.modify.BucketInsert;
 import io.tapdb.engine.modify.DeleteOne;
 import io.tapdb.engine.modify.FindAndModify;
 import io.tapdb.engine.modify.Insert;
@@ -128,6 +129,12 @@ public final class Writes {
       Call call,
       WriteListener<InsertResult> listener) {
     DataSet set = sets.apply(namespace);
+    if (namespace.isBuckets()) {
+      requireWaiting(call);
+      BucketTarget target = new BucketTarget(this, set, namespace, ordered, call);
+      new BucketInsert(target, documents, ordered, call.operation(), workers(call), listener).run();
+      return;
+    }
     var environment =
         new Insert.Environment(set.writer(call.transaction()), workers(call), set.maxBytesAtOnce());
     new Insert(environment, namespace, documents, ordered, context(call), listener)

@@ -25,6 +25,9 @@ import java.util.function.LongConsumer;
 public final class BucketReader {
   private static final int COLUMN_SUBTYPE = 7;
 
+  /** A hundred times what MongoDB puts into a bucket. */
+  private static final int MAX_ROWS = 100_000;
+
   private final String timeField;
   private final String metaField;
 
@@ -60,6 +63,8 @@ public final class BucketReader {
     List<Doc> measurements = new ArrayList<>();
     for (Value time = times.next(); time != null; time = times.next()) {
       unpacking.require(time.type() == BsonTypes.DATE, "a time is not a date");
+      unpacking.require(
+          measurements.size() < MAX_ROWS, "it inflates to more than " + MAX_ROWS + " measurements");
       DocWriter row = new DocWriter().put(timeField, time).put(metaField, meta);
       columns.forEach(
           (name, column) -> {

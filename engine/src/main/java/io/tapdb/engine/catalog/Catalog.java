@@ -126,6 +126,12 @@ public final class Catalog {
     return collections.byName().get(namespace.toString());
   }
 
+  /** The time series collection behind {@code system.buckets.NAME}; null for any other name. */
+  public CollectionEntry ownerOfBuckets(Namespace namespace) {
+    CollectionEntry owner = namespace.isBuckets() ? find(namespace.withoutBuckets()) : null;
+    return owner != null && owner.isTimeSeries() ? owner : null;
+  }
+
   /** The collection of that UUID, or null. */
   public CollectionEntry find(UUID uuid) {
     return uuid == null ? null : collections.byUuid().get(uuid);

@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bucket.BucketLayout;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.Retention;
 import java.util.List;
@@ -54,6 +55,18 @@ public final class TimeSeriesOptions {
       }
     }
     return with(given, bucketing);
+  }
+
+  /** What the option demands of MongoDB's buckets. */
+  public static BucketLayout layout(Value option) {
+    Doc checked = stored("buckets", option);
+    Bucketing bucketing = Bucketing.of(new OptionFields(OPTION, checked), Bucketing.DEFAULT);
+    Value meta = checked.get(META_FIELD);
+    return new BucketLayout(
+        checked.get(TIME_FIELD).string(),
+        meta.isMissing() ? null : meta.string(),
+        bucketing.roundingSeconds(),
+        bucketing.spanSeconds());
   }
 
   /** Refuses the options of {@code create} that describe an index on {@code _id}. */

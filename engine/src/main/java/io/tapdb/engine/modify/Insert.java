@@ -160,13 +160,13 @@ public final class Insert {
     }
   }
 
-  private static boolean isLackOfRoom(TapdbException failure) {
+  static boolean isLackOfRoom(TapdbException failure) {
     return failure.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT
         || failure.code() == ErrorCode.OUT_OF_DISK_SPACE
         || failure.code() == ErrorCode.TRANSACTION_TOO_LARGE;
   }
 
-  private static TapdbException steppedDown() {
+  static TapdbException steppedDown() {
     return new TapdbException(
         ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
         "only some of the documents may have been inserted: this node has stepped down meanwhile");

@@ -143,10 +143,7 @@ public final class Aggregations {
   private Pipeline parse(AggregateRequest request, ParseContext given) {
     ParseContext plain = given.withCollation(request.options().effectiveCollation());
     ParseContext parsing = request.let().isEmpty() ? plain : plain.withLet(request.let());
-    Pipeline pipeline =
-        Pipeline.parse(
-            request.pipeline(),
-            new PipelineContext(parsing, Map.of(DocumentsStage.NAME, DocumentsStage::parse)));
+    Pipeline pipeline = ResolvedView.parse(request.pipeline(), parsing);
     boolean nowhere = request.namespace().collection().equals(AggregateRequest.NO_COLLECTION);
     if (nowhere != pipeline.hasSource()) {
       throw new TapdbException(

@@ -6,12 +6,14 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PipelineContext;
+import io.tapdb.document.aggregate.StageParser;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
@@ -29,11 +31,20 @@ import java.util.Map;
  */
 public record ResolvedView(Namespace collection, List<Value> stages, Collation collation) {
   private static final String NATURAL = "$natural";
+  private static final Map<String, StageParser> ENGINE_STAGES =
+      Map.of(
+          DocumentsStage.NAME,
+          DocumentsStage::parse,
+          PackBucketsStage.NAME,
+          PackBucketsStage::parse);
 
-  /** The view of that name, or null. {@code system.views} is a view of the catalog. */
+  /**
+   * The view of that name, or null. {@code system.views} is a view of the catalog, and {@code
+   * system.buckets.NAME} one of a time series collection.
+   */
   public static ResolvedView of(Catalog catalog, Namespace namespace) {
     ViewEntry top = catalog.view(namespace);
-    if (top == null && !namespace.isViewList()) {
+    if (top == null && !namespace.isViewList() && catalog.ownerOfBuckets(namespace) == null) {
       return null;
     }
     List<Value> stages = new ArrayList<>();
@@ -46,8 +57,15 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
       stages.addFirst(definitions(catalog, source.database()));
       source = new Namespace(source.database(), AggregateRequest.NO_COLLECTION);
     }
+    Collation ofSource = Collation.SIMPLE;
+    CollectionEntry series = catalog.ownerOfBuckets(source);
+    if (series != null) {
+      stages.addFirst(PackBucketsStage.of(series));
+      source = series.namespace();
+      ofSource = series.collation();
+    }
     return new ResolvedView(
-        source, List.copyOf(stages), top == null ? Collation.SIMPLE : Collation.in(top.options()));
+        source, List.copyOf(stages), top == null ? ofSource : Collation.in(top.options()));
   }
 
   private static Value definitions(Catalog catalog, String database) {
@@ -57,8 +75,7 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
   }
 
   static Pipeline parse(Value stages, ParseContext parsing) {
-    return Pipeline.parse(
-        stages, new PipelineContext(parsing, Map.of(DocumentsStage.NAME, DocumentsStage::parse)));
+    return Pipeline.parse(stages, new PipelineContext(parsing, ENGINE_STAGES));
   }
 
   private FindRequest.Options options(FindRequest.Options given) {

@@ -41,7 +41,7 @@ public final class ValidationRequest {
   private record Subject(Namespace namespace, ByteBuffer id) {}
 
   private final boolean bypasses;
-  private final boolean keepsEmptyTimestamps;
+  private boolean keepsEmptyTimestamps;
   private ConfigCheck ofConfig = (namespace, before, document) -> document;
   private boolean isReplay;
   private int reported;
@@ -83,6 +83,12 @@ public final class ValidationRequest {
   /** Says, before the first write, whether documents and updates are those of oplog entries. */
   public ValidationRequest replaying(boolean replays) {
     isReplay = replays;
+    return this;
+  }
+
+  /** Says, before the first write, that the documents have been stored elsewhere before. */
+  public ValidationRequest keepingEmptyTimestamps() {
+    keepsEmptyTimestamps = true;
     return this;
   }
 

@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.link.LinkRows;
 import io.tapdb.engine.session.SessionTable;
 import io.tapdb.replica.auth.account.Role;
@@ -65,6 +66,12 @@ public final class Targets {
         || namespace.equals(SessionTable.SHOWN)
         || namespace.equals(LinkRows.SHOWN)
         || (namespace.database().equals("local") && namespace.collection().startsWith("oplog."));
+  }
+
+  /** The time series collection whose buckets have that name; otherwise the name itself. */
+  public static Namespace stored(NodeData data, Namespace namespace) {
+    CollectionEntry owner = data.engine().databases().catalog().ownerOfBuckets(namespace);
+    return owner == null ? namespace : owner.namespace();
   }
 
   /** Whether the collection exists; those of {@link VirtualCollections} always do. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.identity;
 
+import io.tapdb.document.Namespace;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -13,8 +14,9 @@ import java.util.Set;
 /**
  * Actions allowed on resources, arranged so that a check allocates nothing. Immutable.
  *
- * <p>A database stands for its collections except {@code system.*}, which have to be named. "All
- * databases" leaves out {@code local} and {@code config}.
+ * <p>A database stands for its collections except {@code system.*}, which have to be named. A
+ * collection stands for its {@code system.buckets.NAME} too. "All databases" leaves out {@code
+ * local} and {@code config}.
  */
 public final class Grants {
   /** Allows nothing. */
@@ -92,6 +94,15 @@ public final class Grants {
   }
 
   boolean allowsOnCollection(Action action, String database, String collection) {
+    return allowsOnName(action, database, collection)
+        || (!isOrdinary(collection)
+            && allowsOnName(
+                action,
+                database,
+                new Namespace(database, collection).withoutBuckets().collection()));
+  }
+
+  private boolean allowsOnName(Action action, String database, String collection) {
     if (isOrdinary(collection) ? allowsOnDatabase(action, database) : anywhere.contains(action)) {
       return true;
     }

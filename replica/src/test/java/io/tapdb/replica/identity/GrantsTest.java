@@ -30,6 +30,8 @@ class GrantsTest {
     "/, a/x a/ admin/x / /x, a/system.js local/x config/x local/ cluster any",
     "local/, local/oplog.rs, local/system.replset a/x",
     "admin/system.users, admin/system.users, admin/ admin/system.roles",
+    "a/x, a/system.buckets.x, a/system.buckets.y b/system.buckets.x",
+    "a/, a/system.buckets.x, a/system.buckets.system.users",
     "cluster, cluster, a/x a/ / any",
     "any, a/x admin/system.users local/x a/ / cluster any, ''"
   })

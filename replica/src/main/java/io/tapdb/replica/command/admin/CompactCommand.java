@@ -51,7 +51,7 @@ public final class CompactCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    Namespace namespace = Targets.collection(invocation, arguments);
+    Namespace namespace = Targets.stored(data, Targets.collection(invocation, arguments));
     boolean dryRun = arguments.flag("dryRun", false);
     long targetMegabytes = targetMegabytes(arguments);
     if (!arguments.flag("force", false) && member.isInSet() && member.view().isWritable()) {

@@ -42,7 +42,7 @@ public final class DropCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), Set.of());
-    Namespace namespace = Targets.collection(invocation, arguments);
+    Namespace namespace = Targets.stored(data, Targets.collection(invocation, arguments));
     check(namespace);
     WriteConcern concern = acknowledgement.concern(invocation);
     data.engine()

@@ -108,16 +108,18 @@ public final class ListCollectionsCommand extends Command {
   private void candidates(Invocation invocation, Doc condition, Consumer<Doc> rows) {
     String database = invocation.database();
     Listings listings = data.engine().listings();
+    Consumer<Doc> stored =
+        BucketListing.addedTo(rows, data.engine().databases().catalog(), database);
     List<Value> names = namesIn(condition.get("name"));
     if (names.isEmpty() || !names.stream().allMatch(Value::isString)) {
-      listings.list(database, rows);
+      listings.list(database, stored);
     } else {
       names.stream()
-          .map(Value::string)
+          .map(name -> new Namespace(database, name.string()).withoutBuckets())
           .distinct()
-          .map(name -> listings.listed(new Namespace(database, name)))
+          .map(listings::listed)
           .filter(Objects::nonNull)
-          .forEach(rows);
+          .forEach(stored);
     }
     storedElsewhere(database).forEach(rows);
   }

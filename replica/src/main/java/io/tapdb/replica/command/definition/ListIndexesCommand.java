@@ -47,7 +47,8 @@ public final class ListIndexesCommand extends Command {
     }
     Namespace namespace = Targets.collection(invocation, arguments);
     List<Doc> indexes = data.engine().listings().indexesOf(namespace);
-    if (namespace.isViewList()) {
+    if (namespace.isViewList()
+        || data.engine().databases().catalog().ownerOfBuckets(namespace) != null) {
       // it is listed as a collection, and scripts ask each of those for its indexes
       indexes = List.of();
     }

@@ -39,7 +39,7 @@ public final class ValidateCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.lenient(invocation.command());
-    Namespace namespace = Targets.collection(invocation, arguments);
+    Namespace namespace = Targets.stored(data, Targets.collection(invocation, arguments));
     Predicate<String> isAsked = option -> Truth.of(arguments.value(option));
     if (isAsked.test("repair")) {
       throw new TapdbException(

@@ -50,7 +50,8 @@ public final class InsertCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    Namespace namespace = Targets.writable(invocation, arguments);
+    Namespace namespace = Targets.collection(invocation, arguments);
+    Targets.writable(namespace.withoutBuckets());
     List<Doc> documents = arguments.documents("documents");
     services.options().checkBatch(documents.size());
     WriteConcern concern = services.acknowledgement().concern(invocation);
