@@ -114,8 +114,8 @@ public final class CatalogUpdate {
         IndexEntry.of(series.orderSpec(collation), Tables.id(even + 1, Tables.SERIES), false));
     if (series.metaField() != null) {
       indexes.add(
-          IndexEntry.of(series.defaultIndex(collation), Tables.id(even + 2, Tables.RANGE), false)
-              .asAliasIf(true));
+          IndexEntry.of(series.defaultIndex(), Tables.id(even + 2, Tables.RANGE), false)
+              .asAliasIf(collation.isMissing()));
     }
     return changed(
         created(Tables.id(even, Tables.SERIES), List.copyOf(indexes)),

@@ -39,9 +39,12 @@ public record TimeSeries(String timeField, String metaField, long maxSpanSeconds
     return spec(ORDER_NAME, collation).put("hidden", true).build();
   }
 
-  /** The index that is created with a collection that has a meta field. */
-  public Doc defaultIndex(Value collation) {
-    return spec(metaField + "_1_" + timeField + "_1", collation).build();
+  /**
+   * The index that is created with a collection that has a meta field. As in MongoDB, whose dumps
+   * create it again, it does not take the collection's collation.
+   */
+  public Doc defaultIndex() {
+    return spec(metaField + "_1_" + timeField + "_1", Value.MISSING).build();
   }
 
   private DocWriter spec(String name, Value collation) {
