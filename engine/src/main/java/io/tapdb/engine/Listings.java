@@ -112,17 +112,19 @@ public final class Listings {
   }
 
   private static Doc row(CollectionEntry collection) {
+    boolean isSeries = collection.isTimeSeries();
+
     return new DocWriter()
         .put("name", collection.namespace().collection())
-        .put("type", "collection")
+        .put("type", isSeries ? "timeseries" : "collection")
         .put("options", Collation.shownIn(LinkOptions.shown(collection.options())))
         .open("info")
         .put("readOnly", false)
-        .put("uuid", collection.uuidValue())
+        .put("uuid", isSeries ? Value.MISSING : collection.uuidValue())
         .close()
         .put(
             "idIndex",
-            collection.isClustered()
+            isSeries || collection.isClustered()
                 ? Value.MISSING
                 : Value.of(Collation.shownIn(collection.idIndex().spec())))
         .build();
@@ -175,7 +177,7 @@ public final class Listings {
     CollectionEntry collection = find(namespace);
     return collection == null
         ? null
-        : collection.indexes().stream()
+        : collection.shownIndexes().stream()
             .filter(index -> !index.building())
             .map(collection::shownSpec)
             .map(Collation::shownIn)
@@ -190,6 +192,12 @@ public final class Listings {
   public boolean isCapped(Namespace namespace) {
     CollectionEntry collection = find(namespace);
     return collection != null && collection.isCapped();
+  }
+
+  /** Whether there is such a collection and it is a time series collection. */
+  public boolean isTimeSeries(Namespace namespace) {
+    CollectionEntry collection = find(namespace);
+    return collection != null && collection.isTimeSeries();
   }
 
   private DataSet set(Namespace namespace) {
@@ -231,16 +239,21 @@ public final class Listings {
     long newKeyBytes = (totals.records() - flushed.records()) * KEY_BYTES;
     Map<String, Long> indexes = new LinkedHashMap<>();
     List<String> building = new ArrayList<>();
-    for (IndexEntry index : collection.indexes()) {
-      indexes.put(index.name(), stored(totals, set, index.table(), newKeyBytes));
+    for (IndexEntry index : collection.shownIndexes()) {
+      indexes.put(
+          index.name(), index.isAlias() ? 0 : stored(totals, set, index.table(), newKeyBytes));
       if (index.building()) {
         building.add(index.name());
       }
     }
+    long columnBytes =
+        collection.isTimeSeries()
+            ? set.store().sizeOf(List.of(collection.indexes().getFirst().table()))
+            : 0;
     return new Size(
         totals.records(),
         totals.bytes(),
-        stored(totals, set, collection.recordTable(), newBytes),
+        stored(totals, set, collection.recordTable(), newBytes) + columnBytes,
         indexes,
         building,
         collection.options());

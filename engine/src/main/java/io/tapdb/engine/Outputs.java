@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
 import io.tapdb.document.aggregate.Merge;
+import io.tapdb.document.aggregate.Out;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -94,12 +95,13 @@ public final class Outputs {
     OutputRun.Environment environment = environment(call.operation(), monitor);
     WriteContext context = contexts.apply(call);
     Namespace target = output.stage().target(request.namespace().database());
-    replicated.catalogs().newest().refuseView(target);
     if (output.stage() instanceof Merge merge) {
+      replicated.catalogs().newest().refuseView(target);
       return new MergeRun(environment, merge, request, output.rows(), context, listener);
     }
 
-    return new OutRun(environment, target, output.rows(), context, unfinished, listener);
+    Value series = ((Out) output.stage()).timeSeries();
+    return new OutRun(environment, target, series, output.rows(), context, unfinished, listener);
   }
 
   private OutputRun.Environment environment(Operation operation, OutputMonitor monitor) {

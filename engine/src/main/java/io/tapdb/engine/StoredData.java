@@ -80,7 +80,7 @@ public record StoredData(OpTime upTo, List<StoredCollection> collections, List<S
                 each.uuid(),
                 totals.records(),
                 totals.bytes(),
-                each.indexes().size()));
+                each.shownIndexes().size()));
       }
       List<StoredView> views =
           catalog.views().stream()

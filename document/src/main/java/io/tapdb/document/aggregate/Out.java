@@ -16,6 +16,8 @@ import java.util.Set;
 public final class Out implements OutputStage {
   static final String NAME = "$out";
 
+  private static final String TIME_SERIES = "timeseries";
+
   private final Value specification;
   private final OutputTarget target;
 
@@ -35,18 +37,18 @@ public final class Out implements OutputStage {
               + BsonTypes.name(specification.type()));
     }
     Fields fields =
-        Fields.of(NAME, specification.doc()).only(Set.of("db", "coll", "timeseries")::contains);
+        Fields.of(NAME, specification.doc()).only(Set.of("db", "coll", TIME_SERIES)::contains);
     OutputTarget target =
         new OutputTarget(
             fields.required("db", BsonTypes.STRING).string(),
             fields.required("coll", BsonTypes.STRING).string());
-    if (fields.optional("timeseries", BsonTypes.DOCUMENT).isPresent()) {
-      throw new TapdbException(
-          ErrorCode.INVALID_OPTIONS,
-          "the option 'timeseries' of $out is not supported, because there are no time series"
-              + " collections");
-    }
+    var unused = fields.optional(TIME_SERIES, BsonTypes.DOCUMENT);
     return new Out(specification, target);
+  }
+
+  /** The options of the time series collection to write, unchecked; nullish if there are none. */
+  public Value timeSeries() {
+    return specification.isDocument() ? specification.doc().get(TIME_SERIES) : Value.MISSING;
   }
 
   @Override

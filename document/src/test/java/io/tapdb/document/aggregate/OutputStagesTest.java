@@ -109,7 +109,7 @@ class OutputStagesTest {
     refused(40414, "[{$out: {db: 'd'}}]");
     refused(14, "[{$out: {db: 'd', coll: 1}}]");
     refused(40415, "[{$out: {db: 'd', coll: 'c', mode: 'x'}}]");
-    refused(72, "[{$out: {db: 'd', coll: 'c', timeseries: {timeField: 't'}}}]");
+    refused(14, "[{$out: {db: 'd', coll: 'c', timeseries: 't'}}]");
     refused(17385, "[{$out: 'system.x'}]");
     refused(31321, "[{$out: {db: 'config', coll: 'x'}}]");
   }

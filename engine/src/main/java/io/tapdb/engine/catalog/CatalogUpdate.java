@@ -74,7 +74,7 @@ public final class CatalogUpdate {
             each ->
                 each.has(CollectionEntry.ENGINE)
                     || each.has(CollectionEntry.INDEX_DEFAULTS)
-                    || each.has("timeseries"));
+                    || each.has(TimeSeries.OPTION));
   }
 
   private Outcome apply() {

@@ -88,8 +88,8 @@ public record CollectionEntry(
 
   /** The index of that name, or null. */
   public IndexEntry index(String name) {
-    for (IndexEntry index : indexes) {
-      if (index.name().equals(name) && !index.isSeriesOrder()) {
+    for (IndexEntry index : shownIndexes()) {
+      if (index.name().equals(name)) {
         return index;
       }
     }
@@ -103,9 +103,31 @@ public record CollectionEntry(
     return options.has(CLUSTERED_INDEX);
   }
 
+  /** The indexes that users know of; the stored order of a time series collection is none. */
+  public List<IndexEntry> shownIndexes() {
+    return isTimeSeries() ? secondaryIndexes() : indexes;
+  }
+
+  /** The indexes that can be created and dropped. */
+  public List<IndexEntry> secondaryIndexes() {
+    return indexes.subList(1, indexes.size());
+  }
+
+  /**
+   * The index by which links and {@code $merge} find measurements by their ids; null if it has
+   * none.
+   */
+  public IndexEntry secondaryIdIndex() {
+    return indexesOn(IndexDefinition.PLAIN_ID.spec().get("key").doc()).stream()
+        .filter(
+            index -> !index.isId() && !index.isAlias() && !index.building() && !index.isPartial())
+        .findFirst()
+        .orElse(null);
+  }
+
   /** The number of its indexes in replies to changes of them, where a clustered one is none. */
   public int shownIndexCount() {
-    return indexes.size() - (isClustered() ? 1 : 0);
+    return shownIndexes().size() - (isClustered() ? 1 : 0);
   }
 
   /** The specification of an index as {@code listIndexes} shows it. */
@@ -123,7 +145,7 @@ public record CollectionEntry(
 
   /** The indexes on that key pattern, which differ in their options. */
   public List<IndexEntry> indexesOn(Doc keyPattern) {
-    return indexes.stream()
+    return shownIndexes().stream()
         .filter(index -> BsonOrder.compare(index.keyPattern(), keyPattern) == 0)
         .toList();
   }

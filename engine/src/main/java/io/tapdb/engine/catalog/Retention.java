@@ -34,11 +34,14 @@ public final class Retention {
 
   /**
    * How many seconds after their insert documents expire; -1 for never. In a clustered collection
-   * the same option refers to the date in {@code _id} instead.
+   * the same option refers to the date in {@code _id} instead, and in a time series collection to
+   * its time field.
    */
   public static long maxAge(CollectionEntry collection) {
     Value seconds = collection.options().get(CollectionEntry.EXPIRY);
-    return seconds.isNumber() && !collection.isClustered() ? seconds.int64() : -1;
+    return seconds.isNumber() && !collection.isClustered() && !collection.isTimeSeries()
+        ? seconds.int64()
+        : -1;
   }
 
   /** Whether documents expire, or would if expiry were on. */

@@ -16,6 +16,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.cluster.OriginCatalog.Defined;
+import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.LinkedHashMap;
@@ -218,7 +219,8 @@ public final class Alignment {
     WantedIndexes indexes = new WantedIndexes(wanted.uuid(), wanted.indexes());
     CollectionEntry present = before.find(wanted.uuid());
     if (present == null) {
-      DefinitionSteps.create(plan, wanted.namespace(), wanted.options(), wanted.uuid());
+      DefinitionSteps.requireFree(plan.catalog(), wanted.namespace(), null);
+      CreateCollection.createCopy(plan, wanted.namespace(), wanted.options(), wanted.uuid());
       indexes.addToNew(plan);
       return;
     }
@@ -229,8 +231,8 @@ public final class Alignment {
     boolean complete = isComplete(wanted);
     List<String> finished = indexes.names();
     List<String> unknown =
-        present.indexes().stream()
-            .filter(index -> !index.isId() && !finished.contains(index.name()))
+        present.secondaryIndexes().stream()
+            .filter(index -> !finished.contains(index.name()))
             .filter(index -> !complete || !wanted.building().contains(index.name()))
             .map(IndexEntry::name)
             .toList();

@@ -17,6 +17,7 @@ import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.define.StoredDefinitions;
+import io.tapdb.engine.define.TimeSeriesOptions;
 import io.tapdb.engine.write.MemoryApplier;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
@@ -140,6 +141,9 @@ final class DefinitionSteps {
     }
     if (options != null) {
       FIXED_OPTIONS.forEach(name -> requireSame(collection, options, name));
+      if (!TimeSeriesOptions.haveSameFields(collection.options(), options)) {
+        throw differs(collection.namespace() + " has another 'timeseries' here than at the origin");
+      }
       command.put("options", options);
     }
     define(plan, collection, command, before.build());

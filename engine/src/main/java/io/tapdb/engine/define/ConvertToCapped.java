@@ -66,6 +66,11 @@ public final class ConvertToCapped implements WriteTask<Boolean> {
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "source collection " + namespace + " does not exist");
     }
+    if (source.isTimeSeries()) {
+      throw new TapdbException(
+          ErrorCode.COMMAND_NOT_SUPPORTED_ON_VIEW,
+          namespace + " is a time series collection, which cannot be capped");
+    }
     return source;
   }
 

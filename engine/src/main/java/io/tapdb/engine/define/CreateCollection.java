@@ -8,12 +8,14 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
@@ -48,6 +50,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
             LinkChecks.normalized(namespace, LinkOptions.decoded(options), parser));
     this.uuid = uuid;
     StorageOption.checkPlace(namespace, this.options);
+    TimeSeriesOptions.checkPlace(namespace, this.options);
     ValidationOptions.checkValidator(namespace, this.options, parser);
   }
 
@@ -70,7 +73,7 @@ public final class CreateCollection implements WriteTask<Boolean> {
       }
       LinkGraph.checkNoCycle(readView.catalog(), namespace, options);
 
-      create(plan, namespace, options, uuid);
+      TimeSeriesIndexes.addForSources(plan, create(plan, namespace, options, uuid));
       return new Planned<>(plan.build(), true);
     }
     Doc existing = LinkOptions.unsigned(present.options());
@@ -127,5 +130,14 @@ public final class CreateCollection implements WriteTask<Boolean> {
     Doc command = new DocWriter().put("create", namespace.collection()).copyAll(options).build();
     plan.define(namespace.database(), uuid, command);
     return plan.catalog().find(uuid);
+  }
+
+  /** The same for a copy, which gets the indexes of its original instead of a default one. */
+  public static void createCopy(PlanBuilder plan, Namespace namespace, Doc options, UUID uuid) {
+    CollectionEntry created = createInternal(plan, namespace, options, uuid);
+    List<String> names = created.secondaryIndexes().stream().map(IndexEntry::name).toList();
+    if (!names.isEmpty()) {
+      DropIndexes.drop(plan, created, names);
+    }
   }
 }

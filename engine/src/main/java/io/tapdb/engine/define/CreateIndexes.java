@@ -57,20 +57,35 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
    */
   public CreateIndexes(Namespace namespace, List<Doc> specs, UUID newCollection) {
     this.namespace = namespace;
-    this.specs = specs.stream().filter(spec -> !isClustered(spec)).map(IndexSpecs::check).toList();
-    if (this.specs.stream().anyMatch(spec -> spec.get("name").string().indexOf(0) >= 0)) {
-      throw new TapdbException(
-          ErrorCode.CANNOT_CREATE_INDEX, "index name cannot contain NUL bytes");
-    }
+    // what an index on _id is depends on the collection
+    this.specs =
+        specs.stream()
+            .filter(spec -> !isClustered(spec))
+            .map(spec -> IndexSpecs.isOnId(spec) ? spec : named(IndexSpecs.check(spec)))
+            .toList();
     this.clustered = specs.stream().filter(CreateIndexes::isClustered).toList();
     this.newCollection = newCollection;
   }
 
+  private static Doc named(Doc spec) {
+    if (spec.get("name").string().indexOf(0) >= 0) {
+      throw new TapdbException(
+          ErrorCode.CANNOT_CREATE_INDEX, "index name cannot contain NUL bytes");
+    }
+    return spec;
+  }
+
   /** The specifications as they would be stored; unknown options are left out or refused. */
-  public static List<Doc> normalized(List<Doc> specs, boolean dropsUnknown) {
+  public static List<Doc> normalized(List<Doc> specs, boolean dropsUnknown, boolean ofTimeSeries) {
     return specs.stream()
-        .map(spec -> isClustered(spec) ? spec : IndexSpecs.check(spec, dropsUnknown))
+        .map(spec -> isClustered(spec) ? spec : normalized(spec, dropsUnknown, ofTimeSeries))
         .toList();
+  }
+
+  private static Doc normalized(Doc spec, boolean dropsUnknown, boolean ofTimeSeries) {
+    return ofTimeSeries
+        ? IndexSpecs.checkSecondary(spec, dropsUnknown)
+        : IndexSpecs.check(spec, dropsUnknown);
   }
 
   /**
@@ -102,8 +117,9 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
       ClusteredOptions.checkPresent(collection, spec);
     }
     int before = collection.shownIndexCount();
-    List<Doc> missing = missing(collection);
-    List<String> joined = creates ? List.of() : joined(collection);
+    List<Doc> asked = askedOf(collection);
+    List<Doc> missing = missing(collection, asked);
+    List<String> joined = creates ? List.of() : joined(collection, asked);
     List<String> building = List.of();
     if (creates || isEmpty(view, collection)) {
       plan.relyOnEmpty(collection);
@@ -116,9 +132,19 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
         new Begun(before, before + missing.size(), creates, collection.uuid(), building, joined));
   }
 
-  private List<Doc> missing(CollectionEntry collection) {
+  private List<Doc> askedOf(CollectionEntry collection) {
+    boolean isSeries = collection.isTimeSeries();
+    List<Doc> asked =
+        specs.stream()
+            .map(spec -> IndexSpecs.isOnId(spec) ? named(normalized(spec, false, isSeries)) : spec)
+            .toList();
+    asked.forEach(spec -> TimeSeriesIndexes.check(collection, spec));
+    return asked;
+  }
+
+  private static List<Doc> missing(CollectionEntry collection, List<Doc> specs) {
     List<Doc> present = new ArrayList<>();
-    collection.indexes().forEach(index -> present.add(collection.shownSpec(index)));
+    collection.shownIndexes().forEach(index -> present.add(collection.shownSpec(index)));
     List<Doc> missing = new ArrayList<>();
     for (Doc given : specs) {
       Doc spec = IndexCollations.inherit(given, collection.collation());
@@ -142,7 +168,7 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     }
   }
 
-  private List<String> joined(CollectionEntry collection) {
+  private static List<String> joined(CollectionEntry collection, List<Doc> specs) {
     List<String> joined = new ArrayList<>();
     for (Doc spec : specs) {
       IndexEntry present = collection.index(spec.get("name").string());

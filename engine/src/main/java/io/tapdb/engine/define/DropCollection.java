@@ -20,7 +20,7 @@ public record DropCollection(Namespace namespace) implements WriteTask<Integer> 
     }
     PlanBuilder plan = new PlanBuilder(readView);
     drop(plan, collection);
-    return new Planned<>(plan.build(), collection.indexes().size());
+    return new Planned<>(plan.build(), collection.shownIndexes().size());
   }
 
   private Planned<Integer> planForView(ReadView readView) {

@@ -4,6 +4,7 @@ package io.tapdb.engine.define;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
@@ -12,6 +13,7 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,12 +34,17 @@ public record DropIndexes(Namespace namespace, Value which) implements WriteTask
     Set<String> names = names(collection);
     PlanBuilder plan = new PlanBuilder(view);
     if (!names.isEmpty()) {
-      DocWriter command =
-          new DocWriter().put("dropIndexes", namespace.collection()).putTexts("names", names);
-      plan.define(
-          namespace.database(), collection.uuid(), command.build(), collection.specs(names));
+      drop(plan, collection, names);
+      TimeSeriesIndexes.checkForSources(plan.catalog().find(collection.uuid()));
     }
     return new Planned<>(plan.build(), collection.shownIndexCount());
+  }
+
+  static void drop(PlanBuilder plan, CollectionEntry collection, Collection<String> names) {
+    Namespace name = collection.namespace();
+    Doc command =
+        new DocWriter().put("dropIndexes", name.collection()).putTexts("names", names).build();
+    plan.define(name.database(), collection.uuid(), command, collection.specs(names));
   }
 
   /** Whether that is {@code "*"}, or a list of only that. */
@@ -49,7 +56,7 @@ public record DropIndexes(Namespace namespace, Value which) implements WriteTask
   private Set<String> names(CollectionEntry collection) {
     Set<String> names = new LinkedHashSet<>();
     if (meansAll(which)) {
-      collection.indexes().stream().skip(1).forEach(index -> names.add(index.name()));
+      collection.secondaryIndexes().forEach(index -> names.add(index.name()));
     } else if (which.isString()) {
       names.add(checked(collection, which.string()));
     } else if (which.isArray()) {
@@ -77,7 +84,7 @@ public record DropIndexes(Namespace namespace, Value which) implements WriteTask
       throw new TapdbException(
           ErrorCode.CLUSTERED_INDEX_DROPPED, "It is illegal to drop the clusteredIndex");
     }
-    if (name.equals(IndexEntry.ID_NAME)) {
+    if (name.equals(IndexEntry.ID_NAME) && !collection.isTimeSeries()) {
       throw new TapdbException(ErrorCode.INVALID_OPTIONS, "cannot drop _id index");
     }
     if (collection.index(name) == null) {

@@ -105,7 +105,7 @@ record IndexChange(
       answer.put("hidden_old", index.hidden()).put("hidden_new", KeyPatterns.isSet(hidden));
       spec = new DocWriter().copyAllBut(spec, HIDDEN).put(HIDDEN, hidden).build();
     }
-    return IndexSpecs.check(spec);
+    return IndexSpecs.checkSecondary(spec, false);
   }
 
   /** Neither NaN nor a negative fraction is taken for 0, by which everything would expire. */

@@ -46,14 +46,20 @@ final class IndexSpecs {
    *     in any case, since the index would be different without them.
    */
   static Doc check(Doc asked, boolean dropsUnknown) {
+    return check(asked, dropsUnknown, isOnId(asked));
+  }
+
+  private static Doc check(Doc asked, boolean dropsUnknown, boolean isId) {
     Value key = key(asked);
     checkSize(key.doc());
     IndexKind kind = IndexKinds.of(key.doc());
     Doc stored = kind.storedKey(key.doc());
     Doc given = IndexOptions.effective(asked, kind, dropsUnknown);
-    checkIdIndexOptions(given);
+    if (isId) {
+      checkIdIndexOptions(given);
+    }
     DocWriter spec =
-        new DocWriter().put("v", VERSION).put("key", stored).put("name", name(given, key));
+        new DocWriter().put("v", VERSION).put("key", stored).put("name", name(given, isId));
     FieldCursor field = given.fields();
     while (field.next()) {
       option(field, stored, spec);
@@ -62,6 +68,15 @@ final class IndexSpecs {
     checkPreparation(given);
     kind.complete(given, spec);
     return spec.build();
+  }
+
+  /** The same where {@code {_id: 1}} is a key like any other, as in a time series collection. */
+  static Doc checkSecondary(Doc asked, boolean dropsUnknown) {
+    return check(asked, dropsUnknown, false);
+  }
+
+  static boolean isOnId(Doc spec) {
+    return isIdKey(spec.get("key"));
   }
 
   private static Value key(Doc spec) {
@@ -160,25 +175,23 @@ final class IndexSpecs {
   }
 
   /** The name to store: the index on _id has a fixed one, whatever name is requested. */
-  private static String name(Doc given, Value key) {
+  private static String name(Doc given, boolean isId) {
     String name = name(given);
-    if (isIdKey(key)) {
+    if (isId) {
       return IndexEntry.ID_NAME;
     }
     if (name.equals(IndexEntry.ID_NAME)) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
           "The index name '_id_' is reserved for the _id index, which must have key pattern"
-              + " {_id: 1}, found "
-              + key);
+              + " {_id: 1} and is made with its collection; found "
+              + given.get("key"));
     }
     return name;
   }
 
   private static void checkIdIndexOptions(Doc given) {
-    if (!isIdKey(given.get("key"))) {
-      return;
-    }
+
     for (String option :
         List.of("unique", "sparse", "hidden", "expireAfterSeconds", PartialFilter.OPTION)) {
       if (given.has(option)) {
@@ -202,15 +215,14 @@ final class IndexSpecs {
       throw new TapdbException(ErrorCode.BAD_VALUE, "The index name '*' is not valid.");
     }
     if (name.isString() && !name.string().isEmpty()) {
-      // the index on _id has a fixed name whatever name is requested
-      return isIdKey(given.get("key")) ? IndexEntry.ID_NAME : name.string();
+      return name.string();
     }
     if (!name.isMissing()) {
       throw new TapdbException(
           name.isString() ? ErrorCode.CANNOT_CREATE_INDEX : ErrorCode.TYPE_MISMATCH,
           "The field 'name' of an index specification must be a string that is not empty");
     }
-    return isIdKey(given.get("key")) ? IndexEntry.ID_NAME : nameOf(given.get("key").doc());
+    return nameOf(given.get("key").doc());
   }
 
   /** The default name of an index: fields and directions joined by underscores. */
@@ -254,7 +266,7 @@ final class IndexSpecs {
    *     signature but another name or other options
    */
   static boolean exists(List<Doc> present, Doc spec) {
-    if (isIdKey(spec.get("key"))) {
+    if (spec.get("name").string().equals(IndexEntry.ID_NAME)) {
       return true;
     }
     for (Doc index : present) {

@@ -67,31 +67,12 @@ public final class ModifyCollection implements WriteTask<Doc> {
           IndexEntry index = asked.find(collection);
           before.put("index", index.spec());
           UniqueConversion unique = new UniqueConversion(collection, index, readView, scan);
-          command.put("index", unique.apply(asked.apply(index, answer), asked, answer));
+          Doc spec = unique.apply(asked.apply(index, answer), asked, answer);
+          TimeSeriesIndexes.check(collection, spec);
+          command.put("index", spec);
         }
         case "dryRun" -> {}
-        case TimeSeriesOptions.OPTION ->
-            options.put(field.name(), TimeSeriesOptions.changed(collection, field.value()));
-        case TimeSeriesOptions.MIXED_TYPES -> TimeSeriesOptions.require(collection, field.name());
-        case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> options.copy(field);
-        case Retention.DISCARD, Retention.MAX_DOCUMENT_BYTES -> options.copy(field);
-        case Retention.ALLOW_DELETE, Retention.ALLOW_PURGE, Retention.EXPIRY_SWITCH ->
-            options.copy(field);
-        case "cappedSize" -> options.put("size", capped(collection, field.value()));
-        case "cappedMax" -> options.put("max", capped(collection, field.value()));
-        case ViewEntry.VIEW_ON, ViewEntry.PIPELINE ->
-            throw new TapdbException(
-                ErrorCode.INVALID_OPTIONS, "option only supported on a view: " + field.name());
-        case PreImages.OPTION,
-            CollectionEntry.EXPIRY,
-            Validator.OPTION,
-            Validator.LEVEL,
-            Validator.ACTION ->
-            options.copy(field);
-        default ->
-            throw new TapdbException(
-                ErrorCode.INVALID_OPTIONS,
-                "the option '" + field.name() + "' of collMod is not supported");
+        default -> takeOption(collection, field, options);
       }
     }
     Doc changed = options.build();
@@ -99,13 +80,41 @@ public final class ModifyCollection implements WriteTask<Doc> {
     if (!changed.isEmpty()) {
       Doc all = changedOptions(collection.options(), changed);
       RetentionOptions.checkChange(collection, all);
+      TimeSeriesOptions.checkPlace(namespace, all);
       LinkGraph.checkChange(readView, plan, collection, all);
       command.put("options", all);
     }
     plan.define(namespace.database(), collection.uuid(), command.build(), before.build());
+    TimeSeriesIndexes.checkForSources(plan.catalog().find(collection.uuid()));
     return dryRun
         ? new Planned<>(PlanBuilder.nothing(readView), Doc.EMPTY)
         : new Planned<>(plan.build(), answer.build());
+  }
+
+  /** Adds what a field of the command changes in the options of the collection. */
+  private static void takeOption(CollectionEntry collection, FieldCursor field, DocWriter options) {
+    switch (field.name()) {
+      case TimeSeriesOptions.OPTION ->
+          options.put(field.name(), TimeSeriesOptions.changed(collection, field.value()));
+      case TimeSeriesOptions.MIXED_TYPES -> TimeSeriesOptions.require(collection, field.name());
+      case LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE -> options.copy(field);
+      case Retention.DISCARD, Retention.MAX_DOCUMENT_BYTES -> options.copy(field);
+      case Retention.ALLOW_DELETE, Retention.ALLOW_PURGE, Retention.EXPIRY_SWITCH ->
+          options.copy(field);
+      case "cappedSize" -> options.put("size", capped(collection, field.value()));
+      case "cappedMax" -> options.put("max", capped(collection, field.value()));
+      case ViewEntry.VIEW_ON, ViewEntry.PIPELINE ->
+          throw new TapdbException(
+              ErrorCode.INVALID_OPTIONS, "option only supported on a view: " + field.name());
+      case CollectionEntry.EXPIRY ->
+          options.put(field.name(), RetentionOptions.changedExpiry(field.value()));
+      case PreImages.OPTION, Validator.OPTION, Validator.LEVEL, Validator.ACTION ->
+          options.copy(field);
+      default ->
+          throw new TapdbException(
+              ErrorCode.INVALID_OPTIONS,
+              "the option '" + field.name() + "' of collMod is not supported");
+    }
   }
 
   private boolean isDryRun() {

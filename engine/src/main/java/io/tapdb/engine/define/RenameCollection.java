@@ -70,6 +70,7 @@ public final class RenameCollection implements WriteTask<Boolean> {
     }
     readView.catalog().refuseOtherCase(to);
     StorageOption.checkPlace(to, source.options());
+    TimeSeriesOptions.checkPlace(to, source.options());
     LinkGraph.checkRename(source, to);
     if (readView.catalog().view(to) != null) {
       throw new TapdbException(

@@ -42,6 +42,14 @@ final class RetentionOptions {
     }
   }
 
+  /** The {@code expireAfterSeconds} of {@code collMod}, where a string is of the right type. */
+  static Value changedExpiry(Value given) {
+    if (given.isString() && !given.sameBytes(OFF)) {
+      throw invalid("'expireAfterSeconds' must be a number or \"off\", not " + given);
+    }
+    return given;
+  }
+
   /** Refuses to allow again what a collection has forbidden. */
   static void checkChange(CollectionEntry collection, Doc next) {
     for (String name : List.of(Retention.ALLOW_DELETE, Retention.ALLOW_PURGE)) {

@@ -10,7 +10,6 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
-import io.tapdb.engine.catalog.IndexEntry;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -37,10 +36,8 @@ public record StoredDefinitions(DefinitionParser parser) {
 
   /** Checks the specification of an index other than the one on {@code _id}. */
   public void checkIndex(Doc spec) {
-    Doc stored = IndexCollations.inherit(IndexSpecs.check(spec), Collation.SIMPLE);
-    if (stored.get("name").string().equals(IndexEntry.ID_NAME)) {
-      throw new TapdbException(ErrorCode.BAD_VALUE, "the index on _id cannot be defined: " + spec);
-    }
+    Doc stored = IndexCollations.inherit(IndexSpecs.checkSecondary(spec, false), Collation.SIMPLE);
+
     requireStored(withoutRepeats(spec, stored), stored);
   }
 

@@ -2,6 +2,7 @@
 package io.tapdb.engine.define;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -9,12 +10,13 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.bucket.BucketLayout;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.TimeSeries;
 import java.util.List;
 import java.util.Set;
 
 /** Validates the option {@code timeseries} of {@code create}, {@code collMod} and {@code $out}. */
 public final class TimeSeriesOptions {
-  public static final String OPTION = "timeseries";
+  public static final String OPTION = TimeSeries.OPTION;
 
   /** An option of {@code collMod} that {@code mongorestore} sets. Columns take any types here. */
   public static final String MIXED_TYPES = "timeseriesBucketsMayHaveMixedSchemaData";
@@ -79,6 +81,31 @@ public final class TimeSeriesOptions {
     refuseBeside(options, EXCLUDED);
   }
 
+  /**
+   * Refuses the names under which the node relies on unique ids, or removes nothing by its date.
+   */
+  static void checkPlace(Namespace namespace, Doc options) {
+    if (options.has(OPTION) && (namespace.isSystem() || namespace.database().equals("config"))) {
+      throw new TapdbException(
+          ErrorCode.INVALID_NAMESPACE, namespace + " cannot be a time series collection");
+    }
+    if (options.has(OPTION) && options.has(CollectionEntry.EXPIRY) && namespace.isLocal()) {
+      throw invalid("a time series collection in local cannot expire: " + namespace);
+    }
+  }
+
+  /** Whether the options of two collections store measurements alike, or are both ordinary. */
+  public static boolean haveSameFields(Doc one, Doc other) {
+    return fields(one).sameBytes(fields(other));
+  }
+
+  private static Doc fields(Doc options) {
+    Value option = options.get(OPTION);
+    return option.isDocument()
+        ? option.doc().without(CHANGEABLE.toArray(String[]::new))
+        : Doc.EMPTY;
+  }
+
   /** The option after a {@code collMod}. */
   static Doc changed(CollectionEntry collection, Value change) {
     OptionFields asked = OptionFields.of("collMod." + OPTION, change, CHANGEABLE);
@@ -92,7 +119,7 @@ public final class TimeSeriesOptions {
 
   /** Refuses an option of {@code collMod} for an ordinary collection. */
   static void require(CollectionEntry collection, String option) {
-    if (!collection.options().has(OPTION)) {
+    if (!collection.isTimeSeries()) {
       throw invalid("the option '" + option + "' is only for time series collections");
     }
   }

@@ -91,7 +91,10 @@ record UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView v
     }
     Doc unique = IndexSpecs.check(new DocWriter().copyAll(spec).put(UNIQUE, true).build());
     List<Doc> others =
-        collection.indexes().stream().filter(each -> each != index).map(IndexEntry::spec).toList();
+        collection.shownIndexes().stream()
+            .filter(each -> each != index)
+            .map(IndexEntry::spec)
+            .toList();
     var unused = IndexSpecs.exists(others, unique);
     return unique;
   }

@@ -139,7 +139,7 @@ final class ByDocumentId implements Placement {
   private Present find(Doc document) {
     byte[] key = target.idKey(document);
     Long planned = added.get(ByteBuffer.wrap(key));
-    long recordId = planned == null ? target.storedWithId(key) : planned;
+    long recordId = planned == null ? target.storedWithId(document, key) : planned;
     return new Present(key, recordId, recordId == 0 ? null : target.find(recordId));
   }
 

@@ -116,13 +116,22 @@ final class TargetCollection {
     }
   }
 
-  /** The key of a document in the index on {@code _id}. */
+  /** What identifies a document: usually its key in the index on {@code _id}. */
   byte[] idKey(Doc document) {
-    return collection.idIndex().keysOf(document).keys().getFirst().bytes();
+    return collection.isTimeSeries()
+        ? measurements().keyOf(document)
+        : collection.idIndex().keysOf(document).keys().getFirst().bytes();
   }
 
-  /** The record that had that key of {@code _id} before the plan; 0 for none. */
-  long storedWithId(byte[] key) {
+  private MeasurementIds measurements() {
+    return new MeasurementIds(collection, snapshot, context.operation().meter());
+  }
+
+  /** The record that had the {@link #idKey} of a document before the plan; 0 for none. */
+  long storedWithId(Doc document, byte[] key) {
+    if (collection.isTimeSeries()) {
+      return measurements().find(document);
+    }
     byte[] entry = snapshot.get(collection.idIndex().table(), key);
     return entry == null ? 0 : Tables.recordId(entry, 0);
   }
@@ -130,7 +139,7 @@ final class TargetCollection {
   /** The records that may have a unique value of the document; slow, for after a duplicate key. */
   Set<Long> rivalsOf(Doc document) {
     Set<Long> rivals = new TreeSet<>();
-    rivals.add(storedWithId(idKey(document)));
+    rivals.add(storedWithId(document, idKey(document)));
     Value id = document.get("_id");
     written.forEach(
         (recordId, other) -> {

@@ -7,6 +7,7 @@ import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ClusterRoles;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.catalog.TtlRule;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -110,8 +111,7 @@ public final class LinkRows {
   }
 
   private static boolean expiresOldestFirst(CollectionEntry collection) {
-    return collection.isCapped()
-        || (collection.options().has(CollectionEntry.EXPIRY) && !collection.isClustered());
+    return collection.isCapped() || Retention.maxAge(collection) >= 0;
   }
 
   /** A TTL index next to a limit of age or size also deletes from the middle. */

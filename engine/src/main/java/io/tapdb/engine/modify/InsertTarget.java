@@ -46,7 +46,8 @@ public final class InsertTarget {
     if (collection == null) {
       prepare();
     }
-    Doc stored = context.admit(collection, null, document);
+    Doc stored =
+        context.admit(collection, null, SortedMeta.of(collection, document, context.operation()));
     if (capped == null) {
       plan.insert(collection, stored);
     } else {

@@ -11,7 +11,6 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.write.WriteListener;
-import java.util.List;
 
 /**
  * {@code cloneCollectionAsCapped}: like {@code $out}, but it copies documents unchanged into a new
@@ -36,7 +35,7 @@ public final class CappedCopyRun extends OutRun {
       WriteContext context,
       UnfinishedOutputs unfinished,
       WriteListener<Boolean> listener) {
-    super(environment, target, new Newest(source), context, unfinished, listener);
+    super(environment, target, Value.MISSING, new Newest(source), context, unfinished, listener);
     this.options = source.options();
   }
 
@@ -45,7 +44,7 @@ public final class CappedCopyRun extends OutRun {
     if (view.find(name) != null || view.catalog().view(name) != null) {
       throw new TapdbException(ErrorCode.NAMESPACE_EXISTS, "target namespace exists: " + name);
     }
-    return new TargetDefinition(options, List.of());
+    return TargetDefinition.ofNew(options);
   }
 
   @Override

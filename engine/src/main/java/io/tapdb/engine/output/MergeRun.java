@@ -50,7 +50,7 @@ public final class MergeRun extends OutputRun<MergeRow> {
 
   /** Refuses an unsuitable target even if there are no rows. */
   private WriteTask.Planned<Boolean> check(ReadView view) {
-    merger.checkUnique(view.find(merger.target()));
+    merger.begin(view.find(merger.target()));
     return new WriteTask.Planned<>(PlanBuilder.nothing(view), true);
   }
 

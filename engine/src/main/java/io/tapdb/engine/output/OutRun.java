@@ -7,11 +7,14 @@ import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.update.DocumentRules;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.define.RenameCollection;
+import io.tapdb.engine.define.TimeSeriesOptions;
+import io.tapdb.engine.modify.SortedMeta;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteListener;
@@ -26,6 +29,7 @@ import java.util.UUID;
  */
 public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
   private final Namespace target;
+  private final Value series;
   private final Namespace collected;
   private final UUID uuid;
   private final WriteContext context;
@@ -36,16 +40,20 @@ public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
    * A run that has not begun.
    *
    * @param target the collection to replace
+   * @param series the option {@code timeseries} of the stage, which may be nullish
    */
   public OutRun(
       Environment environment,
       Namespace target,
+      Value series,
       Rows rows,
       WriteContext context,
       UnfinishedOutputs unfinished,
       WriteListener<Boolean> listener) {
     super(environment, rows, listener);
     this.target = target;
+    this.series =
+        series.isNullish() ? Value.MISSING : Value.of(TimeSeriesOptions.stored("$out", series));
     this.uuid = context.uuids().get();
     this.collected = Namespace.unfinishedOutput(target.database(), uuid);
     this.context = context;
@@ -65,14 +73,18 @@ public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
 
   /** What the new collection is like; throws if it may not take that name. */
   TargetDefinition definitionOf(Namespace name, ReadView view) {
-    return TargetDefinition.of(name, view);
+    return TargetDefinition.of(name, series, view);
   }
 
   private WriteTask.Planned<TargetDefinition> create(ReadView view) {
     TargetDefinition wanted = definitionOf(target, view);
     view.catalog().refuseOtherCase(target);
     PlanBuilder plan = new PlanBuilder(view);
-    CreateCollection.createInternal(plan, collected, wanted.options(), uuid);
+    if (wanted.isNew()) {
+      CreateCollection.createInternal(plan, collected, wanted.options(), uuid);
+    } else {
+      CreateCollection.createCopy(plan, collected, wanted.options(), uuid);
+    }
     for (Doc index : wanted.indexes()) {
       plan.define(
           collected.database(),
@@ -94,7 +106,10 @@ public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
       CollectionEntry collection = collection(view);
       int taken = 0;
       while (taken < documents.size() && !plan.isFull()) {
-        insert(plan, collection, documents.get(taken++));
+        insert(
+            plan,
+            collection,
+            SortedMeta.of(collection, documents.get(taken++), context.operation()));
       }
       return new WriteTask.Planned<>(plan.build(), new Written(taken, 0, null));
     };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.output;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
@@ -19,12 +20,14 @@ import io.tapdb.document.update.UpdateOptions;
 import io.tapdb.document.update.Upsert;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.modify.SortedMeta;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.ReadAt;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,9 @@ final class RowMerger {
   private final WriteContext context;
   private final ParseContext parsing;
   private final Set<String> on = new HashSet<>();
+
+  /** The target as it was at the start, if it is a time series collection. */
+  private volatile CollectionEntry series;
 
   RowMerger(Merge stage, AggregateRequest request, WriteContext context) {
     this.stage = stage;
@@ -68,14 +74,31 @@ final class RowMerger {
     return stage;
   }
 
+  /** Takes note of the target, which may be null, before the first row. */
+  void begin(CollectionEntry collection) {
+    series = collection != null && collection.isTimeSeries() ? collection : null;
+    checkUnique(collection);
+  }
+
   /**
-   * Refuses a target in which several documents could match a row.
+   * Refuses a target in which several documents could match a row. A time series collection has no
+   * unique index, so there the time has to do.
    *
    * @param collection the target, or null if it does not exist
    */
   void checkUnique(CollectionEntry collection) {
     if (isOnId()) {
       return;
+    }
+    if (collection != null && collection.isTimeSeries()) {
+      if (on.contains(collection.timeSeries().timeField())) {
+        return;
+      }
+      throw new TapdbException(
+          QueryErrorCode.MERGE_ON_NOT_UNIQUE,
+          "for the time series collection "
+              + target
+              + ", 'on' must be _id or include the timeField");
     }
     if (collection != null) {
       for (IndexEntry index : collection.indexes()) {
@@ -118,9 +141,9 @@ final class RowMerger {
 
   MergeRow prepare(Doc given) {
     ObjectId freshId = context.ids().get();
-    Doc row = given;
+    Doc row = series == null ? given : SortedMeta.of(series, given, context.operation());
     if (on.contains(ID) && !given.has(ID)) {
-      row = new DocWriter(given.length() + 32).put(ID, freshId).copyAll(given).build();
+      row = new DocWriter(given.length() + 32).put(ID, freshId).copyAll(row).build();
     }
     List<Upsert.Equality> equalities = new ArrayList<>();
     DocWriter filter = new DocWriter();
@@ -129,7 +152,10 @@ final class RowMerger {
       equalities.add(new Upsert.Equality(path.text(), value));
       filter.open(path.text()).put("$eq", value).close();
     }
-    if (stage.whenMatched() == WhenMatched.FAIL) {
+    if (series != null && isOnId() && series.secondaryIdIndex() == null) {
+      narrow(row, filter);
+    }
+    if (stage.whenMatched() == WhenMatched.FAIL && series == null) {
       return new MergeRow(row, equalities, null, null, freshId, 0);
     }
     FindRequest request = FindRequest.of(target, filter.build(), options).withWindow(0, 1);
@@ -137,6 +163,16 @@ final class RowMerger {
     ParseContext ofRow = parsing.apart();
     Update update = update(row, ofRow);
     return new MergeRow(row, equalities, query, update, freshId, ofRow.cost().bytes());
+  }
+
+  /** Without an index on {@code _id}, a measurement is looked for only in its series and time. */
+  private void narrow(Doc row, DocWriter filter) {
+    for (String name :
+        Arrays.asList(series.timeSeries().metaField(), series.timeSeries().timeField())) {
+      if (name != null && row.has(name)) {
+        filter.open(name).put("$eq", row.get(name)).close();
+      }
+    }
   }
 
   private static Value valueOf(FieldPath path, Doc row) {
@@ -162,8 +198,19 @@ final class RowMerger {
       case MERGE -> operator("$set", row, ofRow);
       case KEEP_EXISTING -> operator("$setOnInsert", row, ofRow);
       case PIPELINE -> transformation(stage.variables(row, context.operation()), ofRow);
-      case FAIL -> throw new IllegalStateException("rows are only inserted");
+      case FAIL -> Update.byTransform(this::refuseMatch);
     };
+  }
+
+  /** Does what a unique index would. */
+  private Doc refuseMatch(Doc measurement) {
+    throw new TapdbException(
+        ErrorCode.DUPLICATE_KEY,
+        target
+            + " has a measurement with the same "
+            + stage.on()
+            + ", whose _id is "
+            + measurement.get(ID));
   }
 
   private Update operator(String name, Doc fields, ParseContext ofRow) {

@@ -6,10 +6,13 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.link.LinkOptions;
 import java.util.List;
 
@@ -18,16 +21,29 @@ import java.util.List;
  * as well.
  *
  * @param indexes the specifications of all indexes except the one on {@code _id}
+ * @param isNew whether there is no such collection, so that the default indexes apply
  */
-record TargetDefinition(Doc options, List<Doc> indexes) {
-  private static final TargetDefinition NONE = new TargetDefinition(Doc.EMPTY, List.of());
+record TargetDefinition(Doc options, List<Doc> indexes, boolean isNew) {
+  static TargetDefinition ofNew(Doc options) {
+    return new TargetDefinition(options, List.of(), true);
+  }
 
-  /** The definition of a collection, which need not exist. */
-  static TargetDefinition of(Namespace target, ReadView view) {
+  /**
+   * The definition of a collection, which need not exist.
+   *
+   * @param series the stored form of the option {@code timeseries} that it must have, or missing
+   */
+  static TargetDefinition of(Namespace target, Value series, ReadView view) {
     CollectionEntry present = view.find(target);
+    if (!series.isMissing() && (present != null || view.catalog().view(target) != null)) {
+      checkSeries(
+          target,
+          series,
+          present == null ? Value.MISSING : present.options().get(TimeSeries.OPTION));
+    }
     if (present == null) {
       view.catalog().refuseView(target);
-      return NONE;
+      return ofNew(new DocWriter().put(TimeSeries.OPTION, series).build());
     }
     if (LinkOptions.areIn(present.options())) {
       throw new TapdbException(
@@ -42,7 +58,21 @@ record TargetDefinition(Doc options, List<Doc> indexes) {
     }
     return new TargetDefinition(
         present.options(),
-        present.indexes().stream().filter(index -> !index.isId()).map(IndexEntry::spec).toList());
+        present.secondaryIndexes().stream().map(IndexEntry::spec).toList(),
+        false);
+  }
+
+  private static void checkSeries(Namespace target, Value asked, Value present) {
+    if (present.isMissing()) {
+      throw new TapdbException(
+          QueryErrorCode.OUT_INTO_ORDINARY,
+          "$out cannot turn " + target + " into a time series collection; drop it first");
+    }
+    if (!present.sameBytes(asked)) {
+      throw new TapdbException(
+          QueryErrorCode.OUT_INTO_OTHER_SERIES,
+          "'timeseries' of $out is " + asked + ", but " + target + " has " + present);
+    }
   }
 
   /** Refuses to replace a collection whose definition has changed meanwhile. */

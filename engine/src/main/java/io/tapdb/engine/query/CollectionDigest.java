@@ -19,7 +19,8 @@ import java.util.HexFormat;
  * set.
  *
  * <p>Documents are read in order of {@code _id}, so their natural order does not matter, except in
- * a capped collection, where it is part of the content.
+ * a capped collection, where it is part of the content. Measurements are read in their stored
+ * order.
  */
 public final class CollectionDigest {
   private static final int CHECK_EVERY = 128;
@@ -39,7 +40,9 @@ public final class CollectionDigest {
           operation.checkForInterrupt();
         }
         digest.update(
-            collection.isCapped() ? entries.value() : record(collection, readView, entries));
+            collection.isCapped() || collection.isTimeSeries()
+                ? entries.value()
+                : record(collection, readView, entries));
       }
     }
     return HexFormat.of().formatHex(digest.digest());

@@ -77,7 +77,7 @@ public final class IndexUses {
   /** A row of {@code $indexStats} for each index of the collection. */
   List<Doc> describe(CollectionEntry collection, String host, long since) {
     List<Doc> shown = new ArrayList<>();
-    for (IndexEntry index : collection.indexes()) {
+    for (IndexEntry index : collection.shownIndexes()) {
       DocWriter row =
           new DocWriter(256)
               .put("name", index.name())

@@ -269,8 +269,10 @@ public final class Validation {
                 + " keys, but the documents have "
                 + expected[i].count());
       }
-      keysPerIndex.put(index.name(), keys);
-      details.open(index.name()).put("valid", equal).close();
+      if (!index.isSeriesOrder()) {
+        keysPerIndex.put(index.name(), keys);
+        details.open(index.name()).put("valid", equal).close();
+      }
     }
     DocWriter report =
         new DocWriter()
@@ -280,7 +282,7 @@ public final class Validation {
             .put("nNonCompliantDocuments", nonCompliant)
             .put("nrecords", records)
             .put("dataSize", bytes)
-            .put("nIndexes", collection.indexes().size())
+            .put("nIndexes", collection.shownIndexes().size())
             .put("keysPerIndex", keysPerIndex.build())
             .put("indexDetails", details.build())
             .put("valid", findings.isEmpty())

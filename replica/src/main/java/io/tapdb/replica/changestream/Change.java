@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.replica.data.ModifyDescription;
 import io.tapdb.replica.data.ShownCommands;
 import java.lang.ref.WeakReference;
@@ -142,6 +143,10 @@ final class Change {
     return Uuids.of(operation.get("ui"));
   }
 
+  long recordId() {
+    return operation.get("rid").int64();
+  }
+
   /** The changed document as it is at a timestamp; streams that ask for the same one share it. */
   Value lookedUp(long at, Supplier<Value> read) {
     Lookup known = lookup;
@@ -263,6 +268,13 @@ final class Change {
     event.close();
   }
 
+  private String kindCreated() {
+    if (isOfView()) {
+      return "view";
+    }
+    return object().has(TimeSeries.OPTION) ? "timeseries" : "collection";
+  }
+
   private void describe(DocWriter event) {
     Doc command = object();
     Value about = operation.get("o2");
@@ -270,7 +282,7 @@ final class Change {
       case "create" ->
           event
               .put("operationDescription", ShownCommands.withIdIndex(command).without("create"))
-              .put("nsType", isOfView() ? "view" : "collection");
+              .put("nsType", kindCreated());
       case "createIndexes", "dropIndexes" -> {
         event.open("operationDescription");
         if (about.isDocument()) {

@@ -6,6 +6,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.update.DocDiff;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.replica.data.NodeData;
@@ -55,7 +57,7 @@ record DocumentLookup(
   private Value after(Change change, Doc image, Operation operation) {
     if (request.fullDocument() == StreamRequest.FullDocument.NEWEST) {
       long visible = Math.min(committed.getAsLong(), data.engine().published().timestamp());
-      return change.lookedUp(visible, () -> newest(change, operation));
+      return change.lookedUp(visible, () -> newest(change, visible, operation));
     }
     if (image != null) {
       return Value.of(DocDiff.apply(image, change.object().get("diff").doc()));
@@ -67,12 +69,28 @@ record DocumentLookup(
   }
 
   /** The document as a majority has it now; null if it is gone. */
-  private Value newest(Change change, Operation operation) {
+  private Value newest(Change change, long visible, Operation operation) {
+    CollectionEntry named = data.engine().databases().catalog().find(change.namespace());
+    if (named != null && named.isTimeSeries()) {
+      return measurement(change, visible);
+    }
     FindRequest.Options options =
         new FindRequest.Options(false, false, true, MAX_BYTES).withAt(ReadAt.majority(committed));
     FindRequest byId =
         FindRequest.of(change.namespace(), new DocWriter().put("_id", change.id()).build(), options)
             .withWindow(0, 1);
     return data.engine().reads().findOne(byId, false, operation).map(Value::of).orElse(Value.NULL);
+  }
+
+  /** The id of a measurement is neither unique nor indexed, so it is found by its record. */
+  private Value measurement(Change change, long visible) {
+    try (ReadView view = data.engine().states().near(visible)) {
+      CollectionEntry collection = view.catalog().find(change.collection());
+      byte[] record =
+          collection == null
+              ? null
+              : view.snapshot().record(collection.recordTable(), change.recordId());
+      return record == null ? Value.NULL : Value.of(new Doc(record));
+    }
   }
 }

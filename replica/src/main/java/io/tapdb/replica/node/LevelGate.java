@@ -23,7 +23,7 @@ public record LevelGate(FeatureLevels levels, NodeClock clock) implements Format
         new RunningOperation(0, new Connection(0, "feature level"), "admin", Doc.EMPTY, clock);
     levels.require(
         FeatureLevel.GEO_VALUES,
-        "such names, geospatial values or storage engine options",
+        "such names, geospatial values, time series or storage engine options",
         own,
         then,
         refused);

@@ -97,7 +97,7 @@ final class Clusters implements AutoCloseable {
     for (Doc each :
         firstBatch(set.ok(database, "{listCollections: 1, cursor: {batchSize: 9999}}"))) {
       content.add(each.toString());
-      if (each.get("type").string().equals("collection") && each.get("info").doc().has("uuid")) {
+      if (each.get("type").string().equals("timeseries") || each.get("info").doc().has("uuid")) {
         String name = each.get("name").string();
         Doc indexes = set.primary().run(database, "{listIndexes: '" + name + "'}");
         if (indexes.has("cursor")) {

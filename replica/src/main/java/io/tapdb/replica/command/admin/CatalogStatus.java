@@ -38,11 +38,12 @@ public final class CatalogStatus {
     List<CollectionEntry> collections =
         catalog.all().stream().filter(each -> isOfUsers(each.namespace())).toList();
     long views = catalog.views().stream().filter(each -> isOfUsers(each.namespace())).count();
+    long series = collections.stream().filter(CollectionEntry::isTimeSeries).count();
     return new DocWriter()
-        .put("collections", collections.size())
+        .putCount("collections", collections.size() - series)
         .putCount("capped", collections.stream().filter(CollectionEntry::isCapped).count())
         .putCount("clustered", collections.stream().filter(CollectionEntry::isClustered).count())
-        .put("timeseries", 0)
+        .putCount("timeseries", series)
         .putCount("views", views)
         .put("internalCollections", catalog.all().size() - collections.size())
         .putCount("internalViews", catalog.views().size() - views)

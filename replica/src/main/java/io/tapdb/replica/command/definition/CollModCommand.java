@@ -56,7 +56,7 @@ public final class CollModCommand extends Command {
           "allowDelete",
           "allowPurge",
           "timeseries",
-          TimeSeriesOptions.MIXED_TYPES,
+          "timeseriesBucketsMayHaveMixedSchemaData",
           "cappedSize",
           "cappedMax",
           "mirror",

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Listings;
+import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.oplog.EntryCount;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.command.Arguments;
@@ -60,6 +61,9 @@ public final class CollStatsCommand extends Command {
       data.engine().listings().refuseView(namespace);
       Listings.Size size = data.engine().listings().sizeOf(namespace);
       write(size == null ? NONE : size, scale, stats);
+      if (size != null && size.options().has(TimeSeries.OPTION)) {
+        stats.open(TimeSeries.OPTION).put("bucketsNs", namespace.buckets().toString()).close();
+      }
       links.describe(namespace, size == null ? Doc.EMPTY : size.options(), stats);
     }
     return stats.put("scaleFactor", scale).build();

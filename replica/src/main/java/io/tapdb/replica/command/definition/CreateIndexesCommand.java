@@ -69,7 +69,10 @@ public final class CreateIndexesCommand extends Command {
     // only checked for its type: each specification names its own version
     arguments.number("v", 0);
     List<Doc> known =
-        CreateIndexes.normalized(specs, arguments.flag("ignoreUnknownIndexOptions", false));
+        CreateIndexes.normalized(
+            specs,
+            arguments.flag("ignoreUnknownIndexOptions", false),
+            data.engine().listings().isTimeSeries(namespace));
     DefinitionGate.pass(
         levels,
         invocation,

@@ -93,7 +93,7 @@ public final class ValidateDbMetadataCommand extends Command {
 
   /** Adds the findings about a collection; false if they do not all fit. */
   private static boolean report(CollectionEntry collection, DocWriter reply, MemoryClaim claim) {
-    for (IndexEntry index : collection.indexes()) {
+    for (IndexEntry index : collection.shownIndexes()) {
       if (index.definition().sparse() || index.definition().kind() instanceof TextKind) {
         long bytes = (long) reply.size() + index.spec().length();
         if (bytes > MAX_REPORTED_BYTES) {

@@ -7,7 +7,9 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.define.CreateIndexes;
+import io.tapdb.engine.define.TimeSeriesOptions;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.replica.link.feed.FeedCollection;
 import java.util.List;
@@ -50,11 +52,14 @@ final class CloneShape {
 
   /** Refuses a change that no origin can have made; the rounds of a restore come from a client. */
   static void checkChange(Doc before, Doc after) {
-    for (String option : FIXED) {
-      if (!before.get(option).sameBytes(after.get(option))) {
-        throw new TapdbException(
-            ErrorCode.PROTOCOL_ERROR, "the origin's option '" + option + "' has changed");
-      }
+    FIXED.forEach(option -> requireSame(option, before.get(option).sameBytes(after.get(option))));
+    requireSame(TimeSeries.OPTION, TimeSeriesOptions.haveSameFields(before, after));
+  }
+
+  private static void requireSame(String option, boolean isSame) {
+    if (!isSame) {
+      throw new TapdbException(
+          ErrorCode.PROTOCOL_ERROR, "the origin's option '" + option + "' has changed");
     }
   }
 

@@ -67,7 +67,7 @@ final class CloneTasks {
         plan.checkWritable(present);
         record = new CloneRecord(request, staged.times(), present.uuid(), false, false);
       } else {
-        CreateCollection.createInternal(plan, staged.hidden(), options, staged.collection());
+        CreateCollection.createCopy(plan, staged.hidden(), options, staged.collection());
       }
       LinkRow before = LinkRows.read(readView.snapshot(), record.id());
       plan.advance(LinkMark.between(before, LinkRow.fresh(record.id()).withNotes(record.encode())));
@@ -145,7 +145,7 @@ final class CloneTasks {
   /** What a complete clone has copied. */
   static Cloned result(CloneRecord record, LinkRow row, ReadView readView) {
     CollectionEntry collection = readView.catalog().find(record.collection());
-    int indexes = collection == null ? 0 : collection.indexes().size();
+    int indexes = collection == null ? 0 : collection.shownIndexes().size();
     OpTime origin = row.position().at();
     if (collection == null || !record.isStaged()) {
       return new Cloned(

@@ -139,7 +139,7 @@ class ClusteredCollectionsTest {
         67 {createIndexes: 'plain', indexes: [{key: {_id: 1}, unique: true, clustered: true}]}
         6049200 {convertToCapped: 'c', size: 1000}
         72 {collMod: 'c', expireAfterSeconds: -1}
-        14 {collMod: 'c', expireAfterSeconds: 'never'}
+        72 {collMod: 'c', expireAfterSeconds: 'never'}
         5979703 {create: 'd', clusteredIndex: true}
         197 {create: 'd', clusteredIndex: {key: {n: 1}, unique: true}}
         5979700 {create: 'd', clusteredIndex: {key: {_id: 1}, unique: false}}
