@@ -94,6 +94,13 @@ class DocsOnNodeTest {
   }
 
   @Test
+  void theDriverCreatesTheTimeSeriesOfItsPage() throws Exception {
+    run("Series", Docs.blocks(page("docs/time-series.md"), "java").getFirst());
+    assertThat(node.client().database("shop").runCommand(new Document("collStats", "prices")))
+        .containsKey("timeseries");
+  }
+
+  @Test
   void theTransactionOfItsPageMovesMoney() throws Exception {
     try (TestCluster set = TestCluster.start(directory.resolve("set"), SetShape.of(1));
         TapClient client = set.connect("")) {

@@ -70,6 +70,9 @@ public final class CollectionInfo {
     BsonDocument options = collection.getDocument("options", new BsonDocument());
     section("Configuration");
     line("Storage", text(collection, "storage"));
+    if (options.get("timeseries") instanceof BsonDocument series) {
+      line("Time Series", ReportText.inOneLine(series));
+    }
     line("Members", ReportText.members(collection, false));
     line("Writable", flag(collection, "writable"));
     line("Discard Policy", text(options, "discard").equals("new") ? "New" : "Old");

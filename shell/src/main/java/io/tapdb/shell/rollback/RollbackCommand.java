@@ -200,6 +200,8 @@ public final class RollbackCommand implements Runnable {
             .getArray("firstBatch");
     return found.stream()
         .findFirst()
-        .map(each -> database + "." + each.asDocument().getString("name").getValue());
+        .map(each -> each.asDocument().getString("name").getValue())
+        // the UUID of a time series collection is listed with its buckets
+        .map(name -> database + "." + name.replaceFirst("^system\\.buckets\\.", ""));
   }
 }

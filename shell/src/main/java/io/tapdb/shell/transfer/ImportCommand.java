@@ -3,6 +3,7 @@ package io.tapdb.shell.transfer;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
+import io.tapdb.driver.TapDatabase;
 import io.tapdb.shell.cli.Connection;
 import io.tapdb.shell.cli.Passwords;
 import java.io.BufferedInputStream;
@@ -49,6 +50,8 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Mixin private TableOptions table;
 
+  @Mixin private SeriesOptions series;
+
   @Option(
       names = "--drop",
       description = "drops the collection before the first document is stored")
@@ -81,6 +84,7 @@ public final class ImportCommand implements Callable<Integer> {
       throw new IllegalArgumentException(
           "--separator, --skip-lines, --fields, --decimal, --raw and --text need a table (--type csv)");
     }
+    series.check();
     try (InputFile input = InputFile.open(file)) {
       InputStream content = new BufferedInputStream(input.content());
       if (type == null) {
@@ -88,25 +92,25 @@ public final class ImportCommand implements Callable<Integer> {
       }
       Rejections rejections = new Rejections(System.err, type.unit());
       DocumentSource source =
-          type.open(content, charset(), table, note -> System.err.println("note: " + note));
+          series.dated(
+              type.open(content, charset(), table, note -> System.err.println("note: " + note)));
+      TapDatabase database = client.database(target.database(client));
       TapCollection<BsonDocument> collection =
-          client
-              .database(target.database(client))
-              .collection(target.collection(), new BsonDocumentCodec());
-      DropBeforeImport dropping = drop ? new DropBeforeImport(source, collection::drop) : null;
+          database.collection(target.collection(), new BsonDocumentCodec());
+      BeforeImport prepared = new BeforeImport(source, () -> prepare(database));
       Importer importer = new Importer(collection, mode, stopOnError, rejections);
       Summary summary = new Summary(importer, rejections, target.namespace(client));
       try (Progress progress = progress(input)) {
         IfInterrupted telling = new IfInterrupted(() -> summary.endAndTell(progress));
         try {
-          importer.run(drop ? dropping : source, progress::update);
+          importer.run(prepared, progress::update);
         } finally {
           telling.cancel();
         }
       } finally {
         summary.tell();
       }
-      if (drop && !dropping.hasDropped()) {
+      if (drop && !prepared.hasRun()) {
         System.err.println("note: no document could be read, so the collection was not dropped");
       }
       if (type == FileType.JSON && !importer.hasRead() && rejections.count() > 0) {
@@ -114,6 +118,13 @@ public final class ImportCommand implements Callable<Integer> {
       }
       return rejections.count() == 0 ? 0 : Connection.FAILED;
     }
+  }
+
+  private void prepare(TapDatabase database) {
+    if (drop) {
+      database.collection(target.collection()).drop();
+    }
+    series.create(database, target.collection());
   }
 
   private Charset charset() {

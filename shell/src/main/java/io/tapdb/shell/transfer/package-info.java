@@ -6,7 +6,7 @@
  * which sends batches; an export reads a cursor and writes through a {@code DocumentSink} to an
  * {@code OutputFile}. Both keep only a few batches in memory.
  *
- * <p>{@code FileType} opens the source, and {@code DropBeforeImport} empties the collection for it.
+ * <p>{@code FileType} opens the source, and {@code BeforeImport} prepares the collection for it.
  * {@code TextInput} converts text to UTF-8, from the encoding that {@code Encodings} detects.
  * {@code DocumentScanner} splits JSON into documents; {@code CsvRows} splits tables, once {@code
  * TableShape} has detected separator and header.

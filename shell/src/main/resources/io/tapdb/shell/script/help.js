@@ -25,7 +25,7 @@
         ['db.COLL, db["COLL"], db.getCollection(NAME)', 'a collection'],
         ['db.getSiblingDB(NAME)', 'another database'],
         ['db.getCollectionNames(), db.getCollectionInfos()', 'collections of the database'],
-        ['db.createCollection(NAME, OPTIONS)', 'creates a collection'],
+        ['db.createCollection(NAME, OPTIONS)', 'creates a collection; {timeseries: {timeField, metaField}} for a time series'],
         ['db.createView(NAME, SOURCE, PIPELINE)', 'creates a view: a named, read-only pipeline'],
         ['db.dropDatabase()', 'drops the database with all its collections'],
         ['db.aggregate(PIPELINE)', 'aggregation without a collection, such as $currentOp'],

@@ -8,7 +8,9 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.define.CreateIndexes;
+import io.tapdb.engine.define.TimeSeriesOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +68,7 @@ final class CollectionChanges {
       plan.add(
           listed.isView() ? "create the view" : "create the collection",
           new DocWriter().copyAll(listed.create(plan.namespace.collection())));
+      plan.dropDefaultIndex();
       plan.indexes(Map.of());
     } else if (present.listed().isView() != listed.isView()) {
       plan.impossible("a view and a collection cannot be turned into each other");
@@ -95,7 +98,9 @@ final class CollectionChanges {
           || isImplied(name, present, options)) {
         continue;
       }
-      if (FIXED.contains(name) || value.isMissing()) {
+      if (name.equals(TimeSeries.OPTION) && present.has(name) && options.has(name)) {
+        timeSeries(present, options);
+      } else if (FIXED.contains(name) || value.isMissing()) {
         impossible("cannot change " + Docs.change(name, present, options) + " in place");
       } else {
         fields.put(IN_COLL_MOD.getOrDefault(name, name), value);
@@ -119,6 +124,44 @@ final class CollectionChanges {
     DocWriter command = command("collMod");
     fields.forEach(command::put);
     add("change " + String.join(", ", texts), command);
+  }
+
+  /** Only the granularity can change, and a file may leave out what follows from it. */
+  private void timeSeries(Doc present, Doc options) {
+    String name = TimeSeries.OPTION;
+    String text = Docs.change(name, present, options);
+    try {
+      Doc stored = TimeSeriesOptions.stored("create", options.get(name));
+      if (!TimeSeriesOptions.haveSameFields(present, new DocWriter().put(name, stored).build())) {
+        impossible("cannot change " + text + " in place");
+      } else if (!Docs.same(present.get(name), Value.of(stored))) {
+        add(
+            "change " + text,
+            command("collMod").put(name, stored.without("timeField", "metaField")));
+      }
+    } catch (TapdbException wrong) {
+      impossible(wrong.getMessage());
+    }
+  }
+
+  /** A new time series collection has an index, which the file may define in another way. */
+  private void dropDefaultIndex() {
+    Value option = wanted.listed().options().get(TimeSeries.OPTION);
+    Doc series = option.isDocument() ? option.doc() : Doc.EMPTY;
+    if (series.get("metaField").isString() && series.get("timeField").isString()) {
+      Doc implied =
+          new TimeSeries(series.get("timeField").string(), series.get("metaField").string(), 0)
+              .defaultIndex();
+      String name = implied.get("name").string();
+      Value key = implied.get("key");
+      if (wanted.indexes().values().stream()
+          .anyMatch(
+              index ->
+                  Docs.same(index.get("key"), key)
+                      && (index.has("hidden") || !index.get("name").string().equals(name)))) {
+        add("drop the default index " + name, dropIndex(name));
+      }
+    }
   }
 
   /** Drops last, so that an index stays until those that take over its work are built. */

@@ -4,19 +4,19 @@ package io.tapdb.shell.transfer;
 import java.io.IOException;
 
 /**
- * A source that drops the collection just before the first document is imported.
+ * A source that drops or creates the collection just before the first document is imported.
  *
  * <p>If nothing in the file can be read, the collection is kept; an empty file empties it.
  */
-final class DropBeforeImport implements DocumentSource {
+final class BeforeImport implements DocumentSource {
   private final DocumentSource source;
-  private final Runnable drop;
-  private boolean dropped;
+  private final Runnable preparation;
+  private boolean hasRun;
   private boolean rejected;
 
-  DropBeforeImport(DocumentSource source, Runnable drop) {
+  BeforeImport(DocumentSource source, Runnable preparation) {
     this.source = source;
-    this.drop = drop;
+    this.preparation = preparation;
   }
 
   @Override
@@ -24,15 +24,15 @@ final class DropBeforeImport implements DocumentSource {
     Entry entry = source.next();
     if (entry != null && entry.document() == null) {
       rejected = true;
-    } else if (!dropped && (entry != null || !rejected)) {
-      drop.run();
-      dropped = true;
+    } else if (!hasRun && (entry != null || !rejected)) {
+      preparation.run();
+      hasRun = true;
     }
     return entry;
   }
 
-  /** Whether the collection was dropped. */
-  boolean hasDropped() {
-    return dropped;
+  /** Whether that has happened. */
+  boolean hasRun() {
+    return hasRun;
   }
 }
