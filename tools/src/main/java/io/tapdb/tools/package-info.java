@@ -4,8 +4,9 @@
  * Tools that need only a connection are in {@link io.tapdb.shell}.
  *
  * <p>{@code backup} is {@code tapdb backup} and {@code tapdb restore}, {@code definitions} the
- * definitions of collections and settings that those carry over, {@code inspect} reads the data
- * directory of a stopped node, and {@code user} resets a password in it.
+ * definitions of collections and settings that those carry over, {@code dump} the output of {@code
+ * mongodump}, {@code inspect} reads the data directory of a stopped node, and {@code user} resets a
+ * password in it.
  *
  * <p>To add a tool:
  *

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,11 +28,11 @@ final class Accounts {
   private static final Namespace TEMP_USERS = new Namespace("admin", "tempusers");
   private static final Namespace TEMP_ROLES = new Namespace("admin", "temproles");
 
-  private final Endpoint source;
+  private final Function<Namespace, List<Doc>> source;
   private final Endpoint target;
   private final Terminal terminal;
 
-  Accounts(Endpoint source, Endpoint target, Terminal terminal) {
+  Accounts(Function<Namespace, List<Doc>> source, Endpoint target, Terminal terminal) {
     this.source = source;
     this.target = target;
     this.terminal = terminal;
@@ -46,8 +47,8 @@ final class Accounts {
   /** Says that there are some, if the source shows them. */
   void mention(String origin) {
     try {
-      int users = source.documentsOf(User.STORED).size();
-      int roles = source.documentsOf(Role.STORED).size();
+      int users = source.apply(User.STORED).size();
+      int roles = source.apply(Role.STORED).size();
       if (users + roles > 0) {
         terminal.say(origin + " also has " + counted(users, roles) + "; --users restores them");
       }
@@ -61,7 +62,7 @@ final class Accounts {
   /** The databases that have users or roles at the source. */
   Set<String> databases() {
     return Stream.of(User.STORED, Role.STORED)
-        .flatMap(stored -> source.documentsOf(stored).stream())
+        .flatMap(stored -> source.apply(stored).stream())
         .map(each -> each.get("db").string())
         .collect(Collectors.toSet());
   }
@@ -89,16 +90,16 @@ final class Accounts {
 
   /** Adds those of the selected databases. No password or role that the set has is changed. */
   void restore(Selection selection) {
-    int roles = restore(Role.STORED, TEMP_ROLES.collection(), "tempRolesCollection", selection);
-    int users = restore(User.STORED, TEMP_USERS.collection(), "tempUsersCollection", selection);
+    int roles = restore(Role.STORED, selection);
+    int users = restore(User.STORED, selection);
     terminal.say("Restored " + counted(users, roles));
   }
 
-  private int restore(Namespace stored, String temporary, String field, Selection selection) {
+  private int restore(Namespace stored, Selection selection) {
     Set<String> present = new HashSet<>();
     target.documentsOf(stored).forEach(each -> present.add(each.get("_id").string()));
     List<Doc> missing = new ArrayList<>();
-    for (Doc each : source.documentsOf(stored)) {
+    for (Doc each : source.apply(stored)) {
       if (!selection.touches(each.get("db").string())) {
         continue;
       }
@@ -110,13 +111,16 @@ final class Accounts {
       }
     }
     if (!missing.isEmpty()) {
-      merge(missing, temporary, field);
+      add(target, stored, missing);
     }
     return missing.size();
   }
 
   /** The way of {@code mongorestore}, so that the role {@code restore} is enough. */
-  private void merge(List<Doc> accounts, String temporary, String field) {
+  static void add(Endpoint target, Namespace stored, List<Doc> accounts) {
+    boolean areUsers = stored.equals(User.STORED);
+    String temporary = (areUsers ? TEMP_USERS : TEMP_ROLES).collection();
+    String field = areUsers ? "tempUsersCollection" : "tempRolesCollection";
     try {
       for (int from = 0; from < accounts.size(); from += BATCH) {
         List<Doc> batch = accounts.subList(from, Math.min(accounts.size(), from + BATCH));

@@ -11,6 +11,7 @@ import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.client.RestorePlan;
 import io.tapdb.tools.definitions.Definitions;
 import io.tapdb.tools.definitions.Endpoint;
+import io.tapdb.tools.dump.Dump;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,19 @@ final class IntoSet {
       paramLabel = "URI",
       description = "copies from this running set instead of a backup directory")
   private String from;
+
+  @Option(
+      names = "--archive",
+      paramLabel = "FILE",
+      arity = "0..1",
+      fallbackValue = "-",
+      description = "restores this archive of mongodump; without FILE, the standard input")
+  private Path archive;
+
+  @Option(
+      names = "--skip-refused",
+      description = "restores a mongodump without the definitions that TapDB does not take")
+  private boolean skipsRefused;
 
   @Option(
       names = "--as",
@@ -59,13 +73,14 @@ final class IntoSet {
   record Common(Remote remote, Path dir, Planner planner, boolean drop, boolean noExpiry) {}
 
   /** What is wrong with the given options together, if anything. */
-  Optional<String> problem(Predicate<String> isGiven) {
+  Optional<String> problem(Predicate<String> isGiven, boolean isDump) {
     List<List<String>> exclusions =
         List.of(
             List.of(
                 "--definitions",
                 "--from --as --upsert --users --query --fields --timezone --until --backup --no-expiry"),
             List.of("--from", "--dir --until --backup"),
+            List.of("--archive", "--dir"),
             List.of("--upsert", "--drop"),
             List.of("--as", "--users"));
     for (List<String> each : exclusions) {
@@ -81,14 +96,49 @@ final class IntoSet {
     if (rename != null && parts.selection().names().size() != 1) {
       return Optional.of("--as needs exactly one --ns");
     }
-    return from == null && !isGiven.test("--dir")
+    if (skipsRefused && !isDump) {
+      return Optional.of("--skip-refused needs a dump of mongodump");
+    }
+    return from == null && !isDump && !isGiven.test("--dir")
         ? Optional.of("give --dir DIR, the backup directory, or --from URI, a running set")
         : Optional.empty();
   }
 
+  /** Whether the source was written by {@code mongodump}. */
+  boolean isDump(Path dir) throws IOException {
+    return archive != null
+        || (dir != null
+            && !parts.areDefinitions()
+            && Dump.isIn(dir)
+            && DirectoryDisk.existing(dir).names().isEmpty());
+  }
+
+  private Dump dump(Common common) throws IOException {
+    return archive == null ? Dump.folder(common.dir()) : Dump.archive(archive);
+  }
+
+  void checkDump(Common common, Terminal terminal) throws IOException {
+    try (Dump dump = dump(common);
+        ToolNode stage = ToolNode.scratch()) {
+      new DumpRestore(dump, stage, terminal, wishes(common)).check();
+    }
+  }
+
+  void restoreDump(Common common, Terminal terminal) throws IOException {
+    try (Remote.Connection connection = common.remote().connect();
+        Dump dump = dump(common);
+        ToolNode stage = ToolNode.scratch()) {
+      new DumpRestore(dump, stage, terminal, wishes(common))
+          .into(SetEndpoint.shared(connection), skipsRefused);
+    }
+  }
+
+  private Wishes wishes(Common common) {
+    return new Wishes(parts.selection(), options(common), rename, users);
+  }
+
   void run(Common common, Terminal terminal) throws IOException {
-    SetRestore.Wishes wishes =
-        new SetRestore.Wishes(parts.selection(), options(common), rename, users);
+    Wishes wishes = wishes(common);
     try (Remote.Connection connection = common.remote().connect()) {
       Endpoint target = new SetEndpoint(connection.peers(), connection.address(), false);
       if (parts.areDefinitions()) {
@@ -123,8 +173,7 @@ final class IntoSet {
         .build();
   }
 
-  private static void fromBackup(
-      Common common, Endpoint target, SetRestore.Wishes wishes, Terminal terminal)
+  private static void fromBackup(Common common, Endpoint target, Wishes wishes, Terminal terminal)
       throws IOException {
     RestorePlan plan = common.planner().plan();
     // waking a large backup takes a while, so a wrong address or password should show first

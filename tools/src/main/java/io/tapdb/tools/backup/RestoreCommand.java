@@ -26,12 +26,18 @@ import picocli.CommandLine.Spec;
     name = "restore",
     description =
         "Restores a backup into a running set or a data directory, or checks it. Without --until or --backup it"
-            + " restores the latest moment that the backup directory has.",
+            + " restores the latest moment that the backup directory has. It also restores a mongodump into a running set.",
     sortOptions = false)
 public final class RestoreCommand implements Callable<Integer> {
+  private static final String NOT_FOR_DUMPS =
+      "--dbpath --until --backup --from --query --fields --timezone --definitions --dry-run";
+
   @Spec private CommandSpec spec;
 
-  @Option(names = "--dir", paramLabel = "DIR", description = "the backup directory")
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      description = "the backup directory, or a folder of mongodump")
   private Path dir;
 
   @Option(
@@ -114,15 +120,18 @@ public final class RestoreCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
     refuseIf(until != null && backup != null, "--until and --backup exclude each other");
+    IntoSet.Common common = new IntoSet.Common(remote, dir, this::plan, drop, noExpiry);
+    if (intoSet.isDump(dir)) {
+      fromDump(common, terminal);
+      return 0;
+    }
     if (check) {
       allowOnly("--check", "--dir", "--no-progress");
       return new Checking(directory(), terminal).run() ? 0 : 1;
     }
     if (dbpath == null) {
-      intoSet
-          .problem(spec.commandLine().getParseResult()::hasMatchedOption)
-          .ifPresent(problem -> refuseIf(true, problem));
-      intoSet.run(new IntoSet.Common(remote, dir, this::plan, drop, noExpiry), terminal);
+      checkTogether(false);
+      intoSet.run(common, terminal);
       return 0;
     }
     allowOnly(
@@ -137,6 +146,28 @@ public final class RestoreCommand implements Callable<Integer> {
     new Restoring(dir, plan(), terminal)
         .into(dbpath, new Restoring.Choices(drop, readOnly, noExpiry));
     return 0;
+  }
+
+  private void fromDump(IntoSet.Common common, Terminal terminal) throws IOException {
+    for (String option : NOT_FOR_DUMPS.split(" ", -1)) {
+      refuseIf(
+          spec.commandLine().getParseResult().hasMatchedOption(option),
+          option
+              + " does not go with a dump of mongodump, whose collections are restored whole into a running set");
+    }
+    checkTogether(true);
+    if (check) {
+      allowOnly("--check", "--dir", "--archive", "--ns", "--no-progress");
+      intoSet.checkDump(common, terminal);
+    } else {
+      intoSet.restoreDump(common, terminal);
+    }
+  }
+
+  private void checkTogether(boolean isDump) {
+    intoSet
+        .problem(spec.commandLine().getParseResult()::hasMatchedOption, isDump)
+        .ifPresent(problem -> refuseIf(true, problem));
   }
 
   private BackupDirectory directory() throws IOException {

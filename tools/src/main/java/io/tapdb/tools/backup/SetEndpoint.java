@@ -14,9 +14,11 @@ import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.tools.definitions.Endpoint;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -48,6 +50,16 @@ final class SetEndpoint implements Endpoint {
     this.address = address;
     this.isOnlyRead = isOnlyRead && address.preference() != SourceAddress.Preference.PRIMARY;
     this.choice = SourceChoice.ofPrimary(address, this.isOnlyRead);
+  }
+
+  /** The primary of a set for several threads, each of which finds it on its own. */
+  static Endpoint shared(Remote.Connection connection) {
+    Map<Thread, Endpoint> own = new ConcurrentHashMap<>();
+    return (database, command) ->
+        own.computeIfAbsent(
+                Thread.currentThread(),
+                any -> new SetEndpoint(connection.peers(), connection.address(), false))
+            .run(database, command);
   }
 
   @Override

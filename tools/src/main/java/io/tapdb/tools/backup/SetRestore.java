@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.backup;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -13,27 +12,11 @@ import io.tapdb.tools.definitions.Endpoint;
 import io.tapdb.tools.definitions.Listed;
 import io.tapdb.tools.definitions.Selection;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Restores collections into a running set, from a woken backup or from another set. */
 record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wishes) {
-  /**
-   * What is to be restored, and how.
-   *
-   * @param options further fields of {@code cloneCollection}
-   * @param rename the new name of the one database or collection that is selected; or null
-   * @param users whether users and roles are restored too
-   */
-  record Wishes(Selection selection, Doc options, String rename, boolean users) {
-    boolean replace() {
-      return options.has("drop") || options.has("upsert");
-    }
-  }
-
   /**
    * Looks at all names, and then restores one collection after the other.
    *
@@ -42,27 +25,15 @@ record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wi
    */
   void run(String origin, String state) {
     List<Listed> listed = wishes.selection().list(source);
-    Accounts accounts = new Accounts(source, target, terminal);
+    Accounts accounts = new Accounts(source::documentsOf, target, terminal);
     // a database may have nothing but users, as admin usually does
     List<String> names = new ArrayList<>(wishes.selection().names());
     names.removeAll(wishes.users() ? accounts.databases() : Set.of());
     new Selection(names).requireAllIn(listed, origin);
-    Set<Namespace> taken = checkNames(listed);
-    if (wishes.users()) {
-      accounts.checkWayIsFree(listed.stream().map(Listed::namespace).toList());
-    }
-    if (wishes.options().has("drop")) {
-      List<Namespace> replaced =
-          listed.stream()
-              .filter(each -> !each.isView())
-              .map(each -> targetOf(each.namespace()))
-              .filter(taken::contains)
-              .toList();
-      new Disturbances(target, terminal).announce(replaced);
-    }
+    Set<Namespace> taken = wishes.prepare(listed, target, accounts, terminal);
     Copies copies = new Copies(source, target, terminal, wishes.options(), Value.MISSING);
     for (Listed each : listed) {
-      Namespace to = targetOf(each.namespace());
+      Namespace to = wishes.targetOf(each.namespace());
       if (each.isView()) {
         copies.view(each, to, taken.contains(to));
         terminal.say("Restored view \"" + to + "\"");
@@ -79,51 +50,6 @@ record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wi
     } else if (wishes.selection().isAll()) {
       accounts.mention(origin);
     }
-  }
-
-  private Namespace targetOf(Namespace from) {
-    String name = wishes.rename();
-    if (name == null) {
-      return from;
-    }
-    if (!wishes.selection().names().getFirst().contains(".")) {
-      return Namespace.of(name, from.collection());
-    }
-    return name.contains(".") ? Namespace.parse(name) : Namespace.of(from.database(), name);
-  }
-
-  /** Returns the names that the target has, unless one of them is in the way. */
-  private Set<Namespace> checkNames(List<Listed> listed) {
-    Map<Namespace, Listed> wanted = new HashMap<>();
-    listed.forEach(each -> wanted.put(targetOf(each.namespace()), each));
-    List<String> databases = wanted.keySet().stream().map(Namespace::database).distinct().toList();
-    List<Listed> taken =
-        databases.isEmpty() ? new ArrayList<>() : new Selection(databases).list(target);
-    taken.removeIf(each -> !wanted.containsKey(each.namespace()));
-    if (!taken.isEmpty() && !wishes.replace()) {
-      String names =
-          taken.stream()
-              .map(each -> '"' + each.namespace().toString() + '"')
-              .collect(Collectors.joining(", "));
-      throw new TapdbException(
-          ErrorCode.NAMESPACE_EXISTS,
-          (taken.size() == 1 ? "Collection " : "Collections ")
-              + names
-              + (taken.size() == 1 ? " already exists" : " already exist")
-              + "; use --drop, --upsert or --as NAME");
-    }
-    for (Listed each : taken) {
-      if (each.isView() != wanted.get(each.namespace()).isView()) {
-        throw new TapdbException(
-            ErrorCode.NAMESPACE_EXISTS,
-            "\""
-                + each.namespace()
-                + "\" already exists as a "
-                + (each.isView() ? "view" : "collection")
-                + "; drop it, or give --as NAME");
-      }
-    }
-    return taken.stream().map(Listed::namespace).collect(Collectors.toSet());
   }
 
   private void restore(Copies copies, Listed from, Namespace to) {

@@ -33,8 +33,8 @@ import org.bson.json.JsonWriterSettings;
  * The text of a definition: relaxed Extended JSON that people edit. Queries and pipelines come back
  * from it as they were, and a mistake is reported with its line.
  */
-final class DefinitionJson {
-  static final int MAX_BYTES = 16 << 20;
+public final class DefinitionJson {
+  public static final int MAX_BYTES = 16 << 20;
 
   private static final JsonWriterSettings READABLE =
       JsonWriterSettings.builder()
@@ -89,7 +89,7 @@ final class DefinitionJson {
    *
    * @throws TapdbException whose message begins with the line
    */
-  static Doc parse(byte[] bytes) {
+  public static Doc parse(byte[] bytes) {
     Source source = new Source(masked(decoded(bytes)));
     BasicOutputBuffer buffer = new BasicOutputBuffer();
     try (BsonBinaryWriter writer = new BsonBinaryWriter(buffer);

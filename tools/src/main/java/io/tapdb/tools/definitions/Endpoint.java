@@ -10,6 +10,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A set or a node, as a tool sends commands to it. */
 public interface Endpoint {
@@ -55,8 +56,15 @@ public interface Endpoint {
 
   /** All documents of a command that returns a cursor. */
   default List<Doc> all(String database, Doc command) {
+    List<Doc> all = new ArrayList<>();
+    forEach(database, command, all::add);
+    return all;
+  }
+
+  /** The same, one batch at a time. */
+  default void forEach(String database, Doc command, Consumer<Doc> each) {
     Doc cursor = run(database, command).get("cursor").doc();
-    List<Doc> all = documents(cursor.get("firstBatch"));
+    documents(cursor.get("firstBatch")).forEach(each);
     while (cursor.get("id").int64() != 0) {
       String namespace = cursor.get("ns").string();
       DocWriter more =
@@ -64,9 +72,8 @@ public interface Endpoint {
               .put("getMore", cursor.get("id"))
               .put("collection", namespace.substring(namespace.indexOf('.') + 1));
       cursor = run(database, more.build()).get("cursor").doc();
-      all.addAll(documents(cursor.get("nextBatch")));
+      documents(cursor.get("nextBatch")).forEach(each);
     }
-    return all;
   }
 
   /** All documents of a small collection. */

@@ -14,7 +14,8 @@ import java.util.List;
  * @param options as {@code listCollections} shows them
  */
 public record Listed(Namespace namespace, Doc options) {
-  static final Comparator<Listed> ORDER =
+  /** Collections before views, each by name. */
+  public static final Comparator<Listed> ORDER =
       Comparator.comparing(Listed::isView).thenComparing(each -> each.namespace().toString());
 
   public boolean isView() {

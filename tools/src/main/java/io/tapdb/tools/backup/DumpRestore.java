@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.backup;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.link.LinkOptions;
+import io.tapdb.replica.link.clone.CloneRequest.Mode;
+import io.tapdb.tools.definitions.Endpoint;
+import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.dump.Destination;
+import io.tapdb.tools.dump.Dump;
+import io.tapdb.tools.dump.Dumped;
+import io.tapdb.tools.dump.Loading;
+import io.tapdb.tools.dump.Shortfall;
+import io.tapdb.tools.dump.Survey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Restores the output of {@code mongodump} into a running set, or checks it.
+ *
+ * @param stage an empty node
+ */
+record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) {
+  private static final String ORIGIN = "The dump";
+  private static final String ACCOUNTS = "users and roles";
+
+  /** Says what cannot be restored, and fails if there is any. */
+  void check() throws IOException {
+    Survey survey = survey();
+    if (!dump.isRepeatable()) {
+      dump.read(stream -> document -> {});
+    }
+    List<String> refused = rehearse(survey, true);
+    refused.forEach(terminal::warn);
+    failIf(!refused.isEmpty(), "TapDB does not take these parts of the dump");
+    long count = survey.definitions().stream().map(Dumped::namespace).distinct().count();
+    terminal.say(
+        "Found no damage, and TapDB takes the definitions of "
+            + Copies.count(Value.of(count), "collection or view", "collections and views"));
+  }
+
+  /**
+   * Checks all that can be checked, and then restores.
+   *
+   * @param target thread-safe
+   */
+  void into(Endpoint target, boolean skipsRefused) throws IOException {
+    failIf(
+        mode() == Mode.UPSERT && dump.hasOplog(),
+        "--upsert does not go with a dump that has an oplog, which may delete what the set has");
+    // reading a large dump takes a while, so a wrong address or password should show first
+    var unused = target.admin("ping");
+    Survey survey = survey();
+    List<String> refused = rehearse(survey, wishes.users());
+    if (!skipsRefused) {
+      refused.forEach(terminal::warn);
+      failIf(
+          !refused.isEmpty(),
+          "nothing was changed, since TapDB does not take these parts of the dump; --skip-refused restores the rest");
+    }
+    Accounts accounts = new Accounts(survey::accounts, target, terminal);
+    checkTarget(survey, target, accounts);
+    Shortfall shortfall = new Shortfall();
+    Runnable report =
+        () -> {
+          refused.forEach(line -> terminal.warn("left out: " + line));
+          shortfall.lines().forEach(line -> terminal.warn("incomplete: " + line));
+        };
+    Thread interrupted = new Thread(report);
+    Runtime.getRuntime().addShutdownHook(interrupted);
+    try {
+      load(survey, target, accounts, shortfall);
+    } finally {
+      Runtime.getRuntime().removeShutdownHook(interrupted);
+      report.run();
+    }
+    failIf(
+        !shortfall.lines().isEmpty(),
+        "the restore is incomplete; all that is not named above is restored");
+  }
+
+  private Mode mode() {
+    return wishes.options().has("drop")
+        ? Mode.DROP
+        : wishes.options().has("upsert") ? Mode.UPSERT : Mode.CREATE;
+  }
+
+  private Survey survey() throws IOException {
+    terminal.say("Checking the dump");
+    Survey survey = new Survey(dump, wishes.selection());
+    List<String> names = new ArrayList<>(wishes.selection().names());
+    if (wishes.users()) {
+      // a database may have nothing but users, which in a pipe have not been read yet
+      names.remove("admin");
+      names.removeAll(new Accounts(survey::accounts, stage, terminal).databases());
+    }
+    new Selection(names)
+        .requireAllIn(survey.definitions().stream().map(Dumped::listed).toList(), ORIGIN);
+    return survey;
+  }
+
+  private List<String> rehearse(Survey survey, boolean withAccounts) {
+    List<String> refused = new ArrayList<>(survey.rehearse(stage, wishes::targetOf));
+    if (withAccounts) {
+      refused.addAll(survey.rehearseAccounts((stored, some) -> Accounts.add(stage, stored, some)));
+    }
+    return refused;
+  }
+
+  private void checkTarget(Survey survey, Endpoint target, Accounts accounts) {
+    List<Dumped> coming =
+        survey.definitions().stream()
+            .filter(each -> !survey.isRefused(each.namespace(), null))
+            .toList();
+    Set<Namespace> taken =
+        wishes.prepare(coming.stream().map(Dumped::listed).toList(), target, accounts, terminal);
+    for (Dumped each : coming) {
+      Namespace name = wishes.targetOf(each.namespace());
+      failIf(
+          mode() == Mode.UPSERT && each.isTimeSeries() && taken.contains(name),
+          "--upsert cannot add to the time series collection \""
+              + name
+              + "\", whose _id is not unique");
+    }
+    if (survey.mayReplay()) {
+      try {
+        target.write("admin", new DocWriter().putDocs("applyOps", List.of()).build());
+      } catch (TapdbException refused) {
+        throw new TapdbException(
+            refused.code(),
+            "nothing was changed, since the dump's oplog cannot be replayed: "
+                + refused.getMessage());
+      }
+    }
+  }
+
+  private void load(Survey survey, Endpoint target, Accounts accounts, Shortfall shortfall)
+      throws IOException {
+    if (wishes.users()) {
+      shortfall.pending(ACCOUNTS, "are not restored");
+    }
+    Destination to =
+        new Destination(target, wishes::targetOf, mode(), !wishes.options().has("expiry"));
+    try (Loading loading = new Loading(survey, to, stage, shortfall)) {
+      long replayed = documents(loading, survey.bytes());
+      if (dump.hasOplog()) {
+        terminal.say("Replayed " + Sizes.count(replayed, "write") + " from the oplog");
+      }
+      loading.finish(this::announce);
+      if (wishes.users()) {
+        accounts.restore(wishes.selection());
+        shortfall.done(ACCOUNTS);
+        if (loading.accountsChanged()) {
+          shortfall.pending(ACCOUNTS, "may lack changes that were made during the dump");
+        }
+      } else {
+        accounts.mention(ORIGIN);
+      }
+    }
+  }
+
+  private long documents(Loading loading, long bytes) throws IOException {
+    terminal.say("Starting restore of the documents; indexes and views follow");
+    if (bytes == 0) {
+      return loading.documents(done -> {});
+    }
+    try (Bar bar = terminal.bar(bytes)) {
+      long replayed = loading.documents(bar::moveTo);
+      bar.finish();
+      return replayed;
+    }
+  }
+
+  private void announce(Loading.Restored restored) {
+    Dumped dumped = restored.dumped();
+    String name = "\"" + wishes.targetOf(dumped.namespace()) + "\"";
+    if (dumped.listed().isView()) {
+      terminal.say("Restored view " + name);
+      return;
+    }
+    terminal.say(
+        "Restored collection "
+            + name
+            + " from "
+            + Sizes.count(restored.documents(), dumped.isTimeSeries() ? "bucket" : "document")
+            + (restored.indexes() == 0
+                ? ""
+                : ", and built " + Copies.count(Value.of(restored.indexes()), "index", "indexes"))
+            + (LinkOptions.areIn(dumped.listed().options())
+                ? "; its mirror or sources are not restored"
+                : ""));
+  }
+
+  private static void failIf(boolean wrong, String message) {
+    if (wrong) {
+      throw new TapdbException(ErrorCode.OPERATION_FAILED, message);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.dump;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.link.clone.BackgroundWrites;
+import io.tapdb.replica.link.clone.CloneRequest.Mode;
+import io.tapdb.tools.definitions.Endpoint;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * The set that a dump goes into. Its methods take collections by their names in the dump.
+ *
+ * @param set thread-safe
+ * @param names gives the name that a collection is restored under
+ * @param expires whether the documents of new collections may expire
+ */
+public record Destination(
+    Endpoint set, UnaryOperator<Namespace> names, Mode mode, boolean expires) {
+  /** The command with the write concern that no failover undoes. */
+  static Doc durable(DocWriter command) {
+    return command.open("writeConcern").put("w", "majority").close().build();
+  }
+
+  /**
+   * Runs a step that the restore can go on without.
+   *
+   * @return why it was refused; empty if it was not
+   */
+  static Optional<String> refusal(Runnable step) {
+    try {
+      step.run();
+      return Optional.empty();
+    } catch (TapdbException refused) {
+      return Optional.of(reason(refused));
+    }
+  }
+
+  /** The message of an error, which is thrown instead if the next steps would fail as well. */
+  static String reason(TapdbException refused) {
+    if (BackgroundWrites.isStepDown(refused)
+        || Set.of(ErrorCode.HOST_UNREACHABLE, ErrorCode.UNAUTHORIZED, ErrorCode.OUT_OF_DISK_SPACE)
+            .contains(refused.code())) {
+      throw refused;
+    }
+    return refused.getMessage();
+  }
+
+  Namespace nameOf(Namespace dumped) {
+    return names.apply(dumped);
+  }
+
+  /** Creates a collection or view; returns false if one that exists is kept to be added to. */
+  boolean create(Dumped dumped) {
+    Namespace name = nameOf(dumped.namespace());
+    if (exists(name)) {
+      if (mode == Mode.CREATE) {
+        throw new TapdbException(
+            ErrorCode.NAMESPACE_EXISTS, "Collection \"" + name + "\" already exists");
+      }
+      if (mode == Mode.UPSERT && !dumped.listed().isView()) {
+        return false;
+      }
+      drop(dumped.namespace());
+    }
+    Doc command = dumped.as(name).create(name.collection());
+    write(name, suspended(command));
+    return true;
+  }
+
+  private boolean exists(Namespace name) {
+    DocWriter list = new DocWriter().put("listCollections", 1).put("nameOnly", true);
+    return !set.all(
+            name.database(), list.open("filter").put("name", name.collection()).close().build())
+        .isEmpty();
+  }
+
+  private Doc suspended(Doc command) {
+    return expires || !command.has("expireAfterSeconds")
+        ? command
+        : new DocWriter().copyAllBut(command, "expiry").put("expiry", false).build();
+  }
+
+  void drop(Namespace dumped) {
+    Namespace name = nameOf(dumped);
+    write(name, new DocWriter().put("drop", name.collection()).build());
+  }
+
+  void modify(Namespace dumped, Doc options) {
+    Namespace name = nameOf(dumped);
+    write(
+        name,
+        suspended(new DocWriter().put("collMod", name.collection()).copyAll(options).build()));
+  }
+
+  void index(Dumped dumped, List<Doc> indexes) {
+    if (!expires && indexes.stream().anyMatch(each -> each.has("expireAfterSeconds"))) {
+      modify(dumped.namespace(), new DocWriter().put("expiry", false).build());
+    }
+    Namespace name = nameOf(dumped.namespace());
+    write(name, dumped.listed().createIndexes(name.collection(), indexes));
+  }
+
+  private void write(Namespace name, Doc command) {
+    set.write(name.database(), durable(new DocWriter().copyAll(command)));
+  }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.dump;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.tools.definitions.Endpoint;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The buckets of time series collections that the oplog changes. A set takes a bucket apart, and
+ * cannot change it afterwards; so these wait as ordinary documents in the tool's own node.
+ */
+final class HeldBuckets implements AutoCloseable {
+  private static final String DATABASE = "buckets";
+
+  private final Endpoint stage;
+  private final Inserts inserts;
+  private final Replay replay;
+  private final Map<Namespace, Namespace> places = new ConcurrentHashMap<>();
+
+  HeldBuckets(Endpoint stage, Shortfall shortfall) {
+    this.stage = stage;
+    this.inserts = new Inserts(stage);
+    this.replay = new Replay(stage, shortfall);
+  }
+
+  private Namespace placeOf(Namespace series) {
+    return places.computeIfAbsent(
+        series,
+        any -> {
+          String name = UUID.randomUUID().toString();
+          stage.write(DATABASE, new DocWriter().put("create", name).build());
+          return new Namespace(DATABASE, name);
+        });
+  }
+
+  /** Keeps some of the buckets of a collection, and passes the others on. */
+  Dump.Sink sift(
+      Namespace series, Predicate<Doc> isHeld, Dump.Sink others, Inserts.Outcome outcome) {
+    Dump.Sink held = inserts.into(placeOf(series), false, outcome::refused);
+    return new Dump.Sink() {
+      @Override
+      public void accept(Doc bucket) {
+        (isHeld.test(bucket) ? held : others).accept(bucket);
+      }
+
+      @Override
+      public void end() {
+        held.end();
+        inserts.await();
+        others.end();
+      }
+    };
+  }
+
+  void apply(Change change, Namespace reported) {
+    replay.add(change.on(placeOf(change.subject())), reported);
+  }
+
+  void forget(Namespace series) {
+    places.remove(series);
+  }
+
+  /** Passes on the buckets of each collection as they are now. */
+  void release(Function<Namespace, Dump.Sink> sinks) {
+    replay.flush();
+    places.forEach(
+        (series, place) -> {
+          Dump.Sink sink = sinks.apply(series);
+          stage.forEach(
+              DATABASE, new DocWriter().put("find", place.collection()).build(), sink::accept);
+          sink.end();
+        });
+  }
+
+  @Override
+  public void close() {
+    inserts.close();
+  }
+}

@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.dump;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.tools.definitions.Endpoint;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+
+/** Brings a dump into a set: documents, then the oplog, then indexes and views. */
+public final class Loading implements AutoCloseable {
+  private static final String OPLOG = "the oplog";
+  private static final int ID_CHARS = 200;
+
+  /**
+   * A collection or view that is finished.
+   *
+   * @param documents or buckets, apart from those that the oplog adds or removes in the set
+   * @param indexes how many were built
+   */
+  public record Restored(Dumped dumped, long documents, int indexes) {}
+
+  private final Survey survey;
+  private final Destination to;
+  private final Shortfall shortfall;
+  private final Contents contents;
+  private final Inserts inserts;
+  private final Replay replay;
+  private final HeldBuckets buckets;
+  private final Map<Namespace, Filling> fillings = new ConcurrentHashMap<>();
+  private final AtomicLong bytes = new AtomicLong();
+  private LongConsumer progress;
+  private long replayed;
+  private boolean accountsChanged;
+
+  /**
+   * Changes nothing yet.
+   *
+   * @param stage an empty node
+   */
+  public Loading(Survey survey, Destination to, Endpoint stage, Shortfall shortfall) {
+    this.survey = survey;
+    this.to = to;
+    this.shortfall = shortfall;
+    this.contents = survey.accepted();
+    this.inserts = new Inserts(to.set());
+    this.replay = new Replay(to.set(), shortfall);
+    this.buckets = new HeldBuckets(stage, shortfall);
+  }
+
+  private String label(Namespace name) {
+    return Shortfall.quoted(to.nameOf(name));
+  }
+
+  /**
+   * Writes the documents and replays the oplog.
+   *
+   * @param written learns how many bytes are done
+   * @return the number of writes that the oplog had
+   */
+  public long documents(LongConsumer written) throws IOException {
+    progress = written;
+    List<Dumped> before = contents.all();
+    before.forEach(each -> shortfall.pending(label(each.namespace()), "is not restored"));
+    if (survey.dump().hasOplog()) {
+      shortfall.pending(
+          OPLOG, "is not replayed to its end, so the documents are of different moments");
+    }
+    try (Committed oplog = new Committed(this::follow)) {
+      survey.dump().read(stream -> sink(stream, oplog));
+    }
+    replay.flush();
+    buckets.release(series -> fillings.get(series).sink());
+    inserts.await();
+    shortfall.done(OPLOG);
+    before.stream()
+        .map(Dumped::namespace)
+        .filter(name -> contents.get(name) == null)
+        .map(this::label)
+        .forEach(shortfall::done);
+    contents
+        .unknown()
+        .forEach(
+            name ->
+                shortfall.lost(
+                    to.nameOf(name),
+                    "everything",
+                    "the oplog changes it, but the dump does not have it"));
+    return replayed;
+  }
+
+  private Dump.Sink sink(Namespace stream, Committed oplog) {
+    if (stream.equals(Dump.OPLOG)) {
+      inserts.await();
+      return oplog;
+    }
+    Dumped dumped = contents.get(Dumped.ownerOf(stream));
+    if (dumped == null) {
+      return survey.accountsIn(stream);
+    }
+    Filling filling = create(dumped);
+    return dumped.isTimeSeries() && survey.dump().hasOplog()
+        ? buckets.sift(dumped.namespace(), survey::mayChange, filling.sink(), filling)
+        : filling.sink();
+  }
+
+  private Filling create(Dumped dumped) {
+    inserts.check();
+    shortfall.pending(label(dumped.namespace()), "has none of its documents");
+    Filling filling = new Filling(dumped, to.create(dumped));
+    fillings.put(dumped.namespace(), filling);
+    return filling;
+  }
+
+  private void follow(Change change) {
+    accountsChanged |= change.isWrite() && Survey.hasAccounts(change.stream());
+    Namespace name = change.subject();
+    Contents.Effect effect = contents.follow(change);
+    if (effect != Contents.Effect.WRITE && effect != Contents.Effect.NONE) {
+      replay.flush();
+    }
+    switch (effect) {
+      case NONE -> {}
+      case WRITE -> write(change, to.nameOf(name));
+      case CREATE -> create(contents.get(name)).ended();
+      case MODIFY ->
+          Destination.refusal(() -> to.modify(name, change.body().without("collMod", "index")))
+              .ifPresent(why -> shortfall.lost(to.nameOf(name), Replay.CHANGE, why));
+      case DROP -> {
+        to.drop(name);
+        buckets.forget(name);
+        shortfall.done(label(name));
+      }
+      case LOST -> shortfall.lost(to.nameOf(name), Replay.CHANGE, Replay.whyLost(change));
+    }
+  }
+
+  private void write(Change change, Namespace target) {
+    replayed++;
+    if (Dumped.isBuckets(change.stream())) {
+      buckets.apply(change, target);
+    } else {
+      replay.add(change.on(target), target);
+    }
+  }
+
+  /** Whether the oplog changes users or roles, which is not replayed. */
+  public boolean accountsChanged() {
+    return accountsChanged;
+  }
+
+  /** Builds the indexes and defines the views; the listener is called on any thread. */
+  public void finish(Consumer<Restored> listener) throws IOException {
+    Consumer<Restored> done =
+        restored -> {
+          shortfall.done(label(restored.dumped().namespace()));
+          listener.accept(restored);
+        };
+    Map<Boolean, List<Dumped>> views =
+        contents.all().stream().collect(Collectors.partitioningBy(each -> each.listed().isView()));
+    Parallel.each(
+        views.get(false),
+        each -> {
+          Filling filling = fillings.get(each.namespace());
+          done.accept(new Restored(each, filling.documents.get(), filling.isNew ? index(each) : 0));
+        });
+    for (Dumped view : views.get(true)) {
+      Destination.refusal(() -> to.create(view))
+          .ifPresentOrElse(
+              why -> shortfall.pending(label(view.namespace()), "is not restored: " + why),
+              () -> done.accept(new Restored(view, 0, 0)));
+    }
+  }
+
+  /** Builds them in one pass or, if that fails, each that can be built. Returns their number. */
+  private int index(Dumped dumped) {
+    List<Doc> indexes =
+        dumped.indexes().stream()
+            .filter(each -> !survey.isRefused(dumped.namespace(), each.get("name").string()))
+            .toList();
+    int built = indexes.size();
+    if (built > 0 && Destination.refusal(() -> to.index(dumped, indexes)).isPresent()) {
+      for (Doc each : indexes) {
+        Optional<String> why = Destination.refusal(() -> to.index(dumped, List.of(each)));
+        if (why.isPresent()) {
+          built--;
+          shortfall.lost(
+              to.nameOf(dumped.namespace()), "the index " + each.get("name").string(), why.get());
+        }
+      }
+    }
+    return built;
+  }
+
+  /** How far the documents of one collection have come. */
+  private final class Filling implements Inserts.Outcome {
+    private final Dumped dumped;
+    private final Namespace name;
+    private final boolean isNew;
+    private final AtomicLong documents = new AtomicLong();
+
+    Filling(Dumped dumped, boolean isNew) {
+      this.dumped = dumped;
+      this.name = to.nameOf(dumped.namespace());
+      this.isNew = isNew;
+    }
+
+    Dump.Sink sink() {
+      return inserts.into(dumped.isTimeSeries() ? Dumped.bucketsOf(name) : name, !isNew, this);
+    }
+
+    @Override
+    public void refused(Doc document, TapdbException why) {
+      // a document that was deleted and inserted again can be dumped twice; the oplog settles it
+      if (why.code() != ErrorCode.DUPLICATE_KEY || !survey.dump().hasOplog()) {
+        shortfall.lost(
+            name,
+            "a document",
+            "_id "
+                + Json.beginning(document.get("_id"), ID_CHARS)
+                + ": "
+                + Destination.reason(why));
+      }
+    }
+
+    @Override
+    public void written(long more, long size) {
+      shortfall.pending(
+          Shortfall.quoted(name),
+          "has only about "
+              + documents.addAndGet(more)
+              + " of its documents"
+              + (lacksIndexes() ? ", and lacks its indexes" : ""));
+      progress.accept(bytes.addAndGet(size));
+    }
+
+    private boolean lacksIndexes() {
+      return isNew && !dumped.indexes().isEmpty();
+    }
+
+    @Override
+    public void ended() {
+      if (lacksIndexes()) {
+        shortfall.pending(Shortfall.quoted(name), "lacks its indexes");
+      } else {
+        shortfall.done(Shortfall.quoted(name));
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    inserts.close();
+    buckets.close();
+  }
+}
