@@ -121,7 +121,7 @@ public final class TapUri {
     }
     if (uri.startsWith("mongodb+srv://")) {
       throw new IllegalArgumentException(
-          "mongodb+srv:// is not available: name the hosts, as in tapdb://host:port/.");
+          "mongodb+srv:// is not available: name the hosts, as in tapdb://host:port/. If they run MongoDB, tapdb migrate moves its data.");
     }
     throw new IllegalArgumentException("A URI starts with tapdb:// or mongodb://.");
   }

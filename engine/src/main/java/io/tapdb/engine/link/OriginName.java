@@ -97,17 +97,17 @@ public record OriginName(List<String> hosts, Namespace namespace, String query, 
     if (!from.contains("://")) {
       if (from.contains(".") && LOGIN.matcher(from).lookingAt()) {
         // no database has such a name, and the error that says so would repeat it
-        throw hasLogin();
+        throw hasLogin(from);
       }
       Namespace here = from.contains(".") ? Namespace.parse(from) : Namespace.of(database, from);
       return new OriginName(List.of(), here, "");
     }
     int slash = from.indexOf('/', SCHEME.length());
     if (from.contains("@") || hasPassword(from)) {
-      throw hasLogin();
+      throw hasLogin(from);
     }
     if (!from.startsWith(SCHEME) || slash < 0 || from.length() > MAX_CHARS) {
-      throw invalid("must have the form tapdb://HOST:PORT,…/DATABASE.COLLECTION");
+      throw invalid("must have the form tapdb://HOST:PORT,…/DATABASE.COLLECTION" + adviceOn(from));
     }
     int question = from.indexOf('?', slash);
     String path = from.substring(slash + 1, question < 0 ? from.length() : question);
@@ -119,6 +119,13 @@ public record OriginName(List<String> hosts, Namespace namespace, String query, 
         named.apply(path),
         question < 0 ? "" : from.substring(question + 1),
         path);
+  }
+
+  /** What to add to the refusal of a URI if that has a scheme of MongoDB. */
+  public static String adviceOn(String uri) {
+    return uri.startsWith("mongodb://") || uri.startsWith("mongodb+srv://")
+        ? "; links and clones cannot read MongoDB, but tapdb migrate can"
+        : "";
   }
 
   /** What is not the percent-encoding of a valid name stands for itself, such as {@code db.50%}. */
@@ -161,10 +168,11 @@ public record OriginName(List<String> hosts, Namespace namespace, String query, 
     return number > 0 && number <= MAX_PORT;
   }
 
-  private static TapdbException hasLogin() {
+  private static TapdbException hasLogin(String from) {
     return invalid(
         "must not contain a user or a password; store a credential and name it with"
-            + " ?credential=NAME. In the name of a collection, write @ as %40");
+            + " ?credential=NAME. In the name of a collection, write @ as %40"
+            + adviceOn(from));
   }
 
   private static TapdbException invalid(String problem) {

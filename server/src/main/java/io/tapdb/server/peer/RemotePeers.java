@@ -7,12 +7,18 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.proto.probe.MongoProbe;
 import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.port.RepeatedWarnings;
 import java.net.InetAddress;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -29,12 +35,22 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
   private static final Doc TOO_OLD =
       error(ErrorCode.COMMAND_NOT_FOUND, "this version of TapDB is too old; upgrade it");
 
+  private static final Doc MONGODB = error(ErrorCode.COMMAND_NOT_SUPPORTED, MongoProbe.FINDING);
+  private static final Pattern HUNG_UP = Pattern.compile("(?i)closed|reset|broken pipe");
+  private static final long FINDING_MILLIS = 10_000;
+
+  private final Set<HostPort> answered = ConcurrentHashMap.newKeySet();
+  private final Map<HostPort, CompletableFuture<Boolean>> findings = new ConcurrentHashMap<>();
+  private final PeerThreads threads;
+  private final RemoteTls tls;
   private final GrpcPeers peers;
   private final GrpcPeers withoutLogin;
   private final RemoteLogin login;
   private final Runnable afterClose;
 
   RemotePeers(Network network, RemoteLogin login, RemoteTls tls, Runnable afterClose) {
+    this.threads = network.threads();
+    this.tls = tls;
     this.login = login;
     this.afterClose = afterClose;
     this.peers = connections(network, login, tls);
@@ -100,6 +116,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         new ReplyListener() {
           @Override
           public void replied(Doc reply) {
+            answered.add(to);
             Value message = reply.get("errmsg");
             if (message.isString() && message.string().endsWith("requires authentication")) {
               // the user was dropped, and a login happens only when a connection is opened
@@ -118,7 +135,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
             } else if (reason.contains(OutgoingLogin.UNANSWERED)) {
               checkAge(to, reason, listener);
             } else {
-              listener.failed(reason);
+              checkMongoDb(to, reason, listener);
             }
           }
         });
@@ -138,7 +155,36 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
                 listener.failed(reason);
               }
             },
-            other -> listener.failed(reason)));
+            other -> checkMongoDb(to, reason, listener)));
+  }
+
+  /**
+   * MongoDB hangs up on gRPC. A host that has ever answered is not asked, so failovers do not wait.
+   */
+  private void checkMongoDb(HostPort to, String reason, ReplyListener listener) {
+    if (answered.contains(to) || !HUNG_UP.matcher(reason).find()) {
+      listener.failed(reason);
+      return;
+    }
+    var unused =
+        findings
+            .computeIfAbsent(to, this::askMongoDb)
+            .thenAccept(
+                isMongoDb ->
+                    threads.soon(
+                        isMongoDb
+                            ? () -> listener.replied(MONGODB)
+                            : () -> listener.failed(reason)));
+  }
+
+  private CompletableFuture<Boolean> askMongoDb(HostPort to) {
+    threads.later(FINDING_MILLIS, () -> findings.keySet().remove(to));
+    return CompletableFuture.supplyAsync(
+            () ->
+                MongoProbe.isMongoDb(
+                    to.host(), to.port(), tls.to(to).map(SslHandler::engine).orElse(null)),
+            threads.waiting())
+        .exceptionally(unknown -> false);
   }
 
   /** The reply for a connection that failed over its login; null for other failures. */

@@ -49,8 +49,11 @@ final class WatchedMember implements AutoCloseable {
     }
   }
 
-  /** Why it has refused the login or the last command, if it has. */
+  /** Why it has refused the login or the last command, or is MongoDB. */
   Optional<String> refusal() {
+    if (failure != null && failure.getMessage().contains(", not TapDB")) {
+      return Optional.of(failure.getMessage());
+    }
     return failure instanceof TapCommandException refused && REFUSALS.contains(refused.code())
         ? Optional.of(Connection.aboutLogin(refused, uri))
         : Optional.empty();

@@ -42,6 +42,10 @@ record RemoteUri(
    * @throws IllegalArgumentException with a message that does not repeat a password
    */
   static RemoteUri parse(String text) {
+    if (text.startsWith("mongodb+srv://")) {
+      throw new IllegalArgumentException(
+          "mongodb+srv:// is not available: name the hosts. If they run MongoDB, tapdb migrate moves its data");
+    }
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       throw new IllegalArgumentException(

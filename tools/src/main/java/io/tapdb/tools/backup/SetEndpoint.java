@@ -154,6 +154,9 @@ final class SetEndpoint implements Endpoint {
     try {
       hello = call(host, new DocWriter().put("hello", 1).build(), HELLO_MILLIS);
     } catch (TapdbException failure) {
+      if (failure.code() == ErrorCode.COMMAND_NOT_SUPPORTED) {
+        throw new TapdbException(failure.code(), host + ": " + failure.getMessage());
+      }
       if (!isAboutMember(failure)) {
         throw failure;
       }

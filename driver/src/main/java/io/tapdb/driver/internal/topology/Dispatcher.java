@@ -260,6 +260,11 @@ public final class Dispatcher implements LinkListener, AutoCloseable {
     return !closed && !pendingCommands.isEmpty();
   }
 
+  /** Ends the commands that wait for a server. */
+  void failWaiting(TapException why) {
+    pendingCommands.drainTo(waiting -> waiting.fail(why));
+  }
+
   /** Called when the topology has changed or was confirmed. */
   void published(Routes now) {
     Routes before = routes;

@@ -29,6 +29,7 @@ final class Topology {
   private final ScheduledExecutorService timer;
   private final Dispatcher dispatcher;
   private final Map<HostAddress, ServerMonitor> monitors = new HashMap<>();
+  private final Strangers strangers;
   private Routes routes;
   private boolean started;
 
@@ -37,6 +38,9 @@ final class Topology {
     this.settings = settings;
     this.timer = timer;
     this.dispatcher = dispatcher;
+    this.strangers =
+        new Strangers(
+            TopologyDescription.initial(settings).servers().keySet(), settings.link().tls());
   }
 
   /** A topology with unknown servers; monitoring has not started. */
@@ -74,6 +78,7 @@ final class Topology {
 
   /** Called with a server's reply. */
   void helloReceived(ServerLink link, ServerHello hello, long roundTripNanos) {
+    strangers.answered();
     ServerDescription news =
         ServerDescription.of(link.host(), hello, roundTripNanos, System.currentTimeMillis());
     TopologyDescription before = routes.description();
@@ -95,6 +100,7 @@ final class Topology {
     ServerDescription news = ServerDescription.unknown(link.host(), problem, null);
     publish(TopologyCore.update(routes.description(), news), link.host());
     link.interrupt(interruption(link.host(), problem.why()));
+    strangers.failed(link.host(), problem.cause()).ifPresent(dispatcher::failWaiting);
     return wasKnown;
   }
 

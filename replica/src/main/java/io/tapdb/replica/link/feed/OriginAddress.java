@@ -4,6 +4,7 @@ package io.tapdb.replica.link.feed;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.engine.link.OriginName;
 import io.tapdb.replica.peer.OtherSets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -37,11 +38,13 @@ public record OriginAddress(
    */
   public static OriginAddress parse(String text) {
     if (text.contains("@")) {
-      throw invalid("must not contain a user or a password; name a stored credential instead");
+      throw invalid(
+          "must not contain a user or a password; name a stored credential instead"
+              + OriginName.adviceOn(text));
     }
     String[] parts = text.substring(text.startsWith(SCHEME) ? SCHEME.length() : 0).split("\\?", 2);
     if (parts[0].contains("://")) {
-      throw invalid("must begin with " + SCHEME);
+      throw invalid("must begin with " + SCHEME + OriginName.adviceOn(text));
     }
     Map<String, String> options = options(parts.length == 1 ? "" : parts[1]);
     OriginAddress address =

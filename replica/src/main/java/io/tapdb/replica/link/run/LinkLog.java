@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.link.FailedChange;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkState;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.port.NodeLog;
 
 /** The log lines about one link. */
@@ -49,7 +50,9 @@ record LinkLog(NodeLog log, LinkDefinition definition) {
 
   /** Logs what is remarkable about a change of the row. */
   void changed(LinkRow before, LinkRow after) {
-    if (before.position().isCopying() && !after.position().isCopying()) {
+    // a replica has nothing to copy until its origin has answered
+    boolean hasReached = !after.position().at().equals(OpTime.NULL);
+    if (hasReached && before.position().isCopying() && !after.position().isCopying()) {
       info(
           LOG_COPIED,
           "A link has finished its copy and follows the origin's oplog",

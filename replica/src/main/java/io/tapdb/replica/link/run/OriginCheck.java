@@ -23,8 +23,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Asks origins in other sets before a link to them is defined. Only what can never work is refused:
- * a cycle, or a set that is too old. An origin that does not exist or denies access gives a
- * warning, and one that does not answer is shown in the report of the link.
+ * a cycle, or a set that is too old or is MongoDB. An origin that does not exist or denies access
+ * gives a warning, and one that does not answer is shown in the report of the link.
  */
 public final class OriginCheck {
   private static final long TIMEOUT_MILLIS = 3000;
