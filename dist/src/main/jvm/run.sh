@@ -60,7 +60,7 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
   import    imports documents from a file (NDJSON, JSON, CSV, BSON; .gz) into a collection
   export    writes a collection to a file
   backup    copies a running set into a directory, and can keep following its oplog
-  restore   checks a backup, or restores any moment that it covers
+  restore   checks or restores a backup, at any moment that it covers, or a mongodump
   rollback  lists, shows and puts back the writes that a rollback removed
   stat      prints the activity of a set's members, one line per second
   top       a full-screen view of a set: roles, lag, flow control, slow operations

@@ -82,6 +82,7 @@ class LinkOptionsTest {
           {mirror: 'tapdb://me:secret@h/x.a'} | 72 | credential
           {mirror: 'tapdb://h/x.a?password=secret'} | 72 | credential
           {mirror: 'mongodb://h/x.a'} | 72 | tapdb://
+          {mirror: 'mongodb+srv://u:p@h/x.a'} | 72 | tapdb migrate
           {mirror: 'tapdb://h/x'} | 72 | DATABASE.COLLECTION
           {mirror: 'tapdb://h:99999/x.a'} | 72 | HOST:PORT
           {mirror: 'tapdb:///x.a'} | 72 | HOST:PORT

@@ -62,6 +62,14 @@ class ClusterReplicationTest {
   }
 
   @Test
+  void replicasLogNoCopyBeforeThereWasOne() {
+    clusters.awaitState(b, "ENABLED");
+    clusters.await(() -> b.primary().messages().contains("This member runs a link"));
+    follow("empty");
+    assertThat(b.primary().messages()).noneMatch(line -> line.contains("finished its copy"));
+  }
+
+  @Test
   void requestsThatMakeNoSenseAreRefused() {
     fails(a, "admin", 20, "{skipClusterReplicationTask: 1}");
     fails(a, "admin", 20, "{startReplication: 1, compare: true}");

@@ -4,7 +4,9 @@ package io.tapdb.tools.backup;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.replica.link.clone.CloneRequest.Mode;
@@ -118,6 +120,10 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
         survey.definitions().stream()
             .filter(each -> !survey.isRefused(each.namespace(), null))
             .toList();
+    coming.stream()
+        .map(Dumped::namespace)
+        .filter(name -> survey.mayReplay(name) || mode() == Mode.UPSERT)
+        .forEach(name -> checkMayReplay(target, wishes.targetOf(name)));
     Set<Namespace> taken =
         wishes.prepare(coming.stream().map(Dumped::listed).toList(), target, accounts, terminal);
     for (Dumped each : coming) {
@@ -128,15 +134,26 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
               + name
               + "\", whose _id is not unique");
     }
-    if (survey.mayReplay()) {
-      try {
-        target.write("admin", new DocWriter().putDocs("applyOps", List.of()).build());
-      } catch (TapdbException refused) {
-        throw new TapdbException(
-            refused.code(),
-            "nothing was changed, since the dump's oplog cannot be replayed: "
-                + refused.getMessage());
-      }
+  }
+
+  /** Sends commands without effect that need the same version and privileges. */
+  private static void checkMayReplay(Endpoint target, Namespace name) {
+    Doc update = Json.parse("{updates: [{q: {_id: {$in: []}}, u: {}}]}");
+    Doc delete = Json.parse("{deletes: [{q: {_id: {$in: []}}, limit: 0}]}");
+    try {
+      target.write("admin", Json.parse("{applyOps: []}"));
+      target.write(
+          name.database(),
+          new DocWriter().put("delete", name.collection()).copyAll(delete).build());
+      target.write(
+          name.database(),
+          new DocWriter().put("update", name.collection()).copyAll(update).build());
+    } catch (TapdbException refused) {
+      // other errors are about the collection that is there now
+      failIf(
+          refused.code() == ErrorCode.UNAUTHORIZED || refused.code() == ErrorCode.COMMAND_NOT_FOUND,
+          "nothing was changed: an oplog and --upsert need TapDB 0.7.0, and the role readWrite besides restore; "
+              + refused.getMessage());
     }
   }
 

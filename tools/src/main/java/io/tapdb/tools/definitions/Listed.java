@@ -4,9 +4,11 @@ package io.tapdb.tools.definitions;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.define.CreateIndexes;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A collection or view.
@@ -32,6 +34,27 @@ public record Listed(Namespace namespace, Doc options) {
     return indexes.stream()
         .filter(index -> !index.get("name").string().equals("_id_") && !index.has("clustered"))
         .toList();
+  }
+
+  /**
+   * The command that drops the index that a new time series collection gets, if one of its listed
+   * indexes has taken that one's place under another name, as is usual before MongoDB 6.3.
+   */
+  public Optional<Doc> dropDisplacedIndex(String name, List<Doc> indexes) {
+    Doc series = Docs.part(options, "timeseries");
+    if (!series.has("metaField")) {
+      return Optional.empty();
+    }
+    String meta = series.get("metaField").string();
+    String time = series.get("timeField").string();
+    Value key = Value.of(new DocWriter().put(meta, 1).put(time, 1).build());
+    Value usual = Value.of(meta + "_1_" + time + "_1");
+    boolean isDisplaced =
+        indexes.stream().anyMatch(each -> Docs.same(each.get("key"), key))
+            && indexes.stream().noneMatch(each -> each.get("name").sameBytes(usual));
+    return isDisplaced
+        ? Optional.of(new DocWriter().put("dropIndexes", name).put("index", usual).build())
+        : Optional.empty();
   }
 
   /** The command that creates some of its listed indexes again. */

@@ -40,6 +40,7 @@ public final class Refusals {
     if (reason != null) {
       return List.of(new Refusal(null, reason));
     }
+    listed.dropDisplacedIndex(name, indexes).ifPresent(drop -> stage.write(database, drop));
     List<Refusal> refusals = new ArrayList<>();
     for (Doc index : listed.secondary(indexes)) {
       reason = reason(stage, database, listed.createIndexes(name, List.of(index)));

@@ -55,7 +55,11 @@ record Change(String kind, Namespace stream, Doc body, Value id) {
 
   /** The collection or view that changes, as users know it. */
   Namespace subject() {
-    return stream.isViewList() && id.isString() ? split(id.string()) : Dumped.ownerOf(stream);
+    return stream.isViewList() && id.isString() ? split(id.string()) : stream.withoutBuckets();
+  }
+
+  String whyLost() {
+    return body + " ran during the dump, and cannot be replayed";
   }
 
   /** A write as {@code applyOps} takes it. */

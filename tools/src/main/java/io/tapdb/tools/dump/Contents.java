@@ -98,7 +98,7 @@ final class Contents {
   private void followView(Namespace name, Change change) {
     Value source = change.body().get("viewOn");
     if ((all.containsKey(name) && !get(name).listed().isView())
-        || source.sameBytes(Value.of(Dumped.bucketsOf(name).collection()))) {
+        || source.sameBytes(Value.of(name.buckets().collection()))) {
       return;
     }
     if (change.kind().equals("d")) {

@@ -104,6 +104,14 @@ public record Destination(
       modify(dumped.namespace(), new DocWriter().put("expiry", false).build());
     }
     Namespace name = nameOf(dumped.namespace());
+    try {
+      dumped
+          .listed()
+          .dropDisplacedIndex(name.collection(), dumped.indexes())
+          .ifPresent(drop -> write(name, drop));
+    } catch (TapdbException goneOrNotAllowed) {
+      // if it is still in the way, the next command says so
+    }
     write(name, dumped.listed().createIndexes(name.collection(), indexes));
   }
 

@@ -18,7 +18,6 @@ import java.util.List;
  * @param indexes those that do not come with the collection
  */
 public record Dumped(Listed listed, List<Doc> indexes) {
-  private static final String BUCKETS = "system.buckets.";
 
   /** Begins the names under which the dump of one database has its users and roles. */
   private static final String OF_ADMIN = "$admin.";
@@ -61,21 +60,6 @@ public record Dumped(Listed listed, List<Doc> indexes) {
         : new Namespace(database, collection);
   }
 
-  static Namespace bucketsOf(Namespace series) {
-    return new Namespace(series.database(), BUCKETS + series.collection());
-  }
-
-  static boolean isBuckets(Namespace stream) {
-    return stream.collection().startsWith(BUCKETS);
-  }
-
-  /** The collection whose documents a stream has. */
-  static Namespace ownerOf(Namespace stream) {
-    return isBuckets(stream)
-        ? new Namespace(stream.database(), stream.collection().substring(BUCKETS.length()))
-        : stream;
-  }
-
   public Namespace namespace() {
     return listed.namespace();
   }
@@ -86,7 +70,7 @@ public record Dumped(Listed listed, List<Doc> indexes) {
 
   /** The stream that has its documents. */
   Namespace stream() {
-    return isTimeSeries() && !isBuckets(namespace()) ? bucketsOf(namespace()) : namespace();
+    return isTimeSeries() && !namespace().isBuckets() ? namespace().buckets() : namespace();
   }
 
   /** What is created for it: a copy follows no origin. */

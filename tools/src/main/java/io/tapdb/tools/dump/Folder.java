@@ -117,7 +117,7 @@ final class Folder implements Dump {
     }
     for (Map.Entry<String, Path> file : documents.entrySet()) {
       Namespace name = Dumped.named(database, decoded(file.getKey()));
-      if (Dumped.isBuckets(name) || file.getKey().contains(SHORTENED)) {
+      if (name.isBuckets() || file.getKey().contains(SHORTENED)) {
         throw new IOException(
             file.getValue() + " lacks the " + METADATA + " that defines its collection");
       }

@@ -8,6 +8,7 @@ import io.tapdb.tools.definitions.Endpoint;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -23,10 +24,10 @@ final class HeldBuckets implements AutoCloseable {
   private final Replay replay;
   private final Map<Namespace, Namespace> places = new ConcurrentHashMap<>();
 
-  HeldBuckets(Endpoint stage, Shortfall shortfall) {
+  HeldBuckets(Endpoint stage) {
     this.stage = stage;
     this.inserts = new Inserts(stage);
-    this.replay = new Replay(stage, shortfall);
+    this.replay = new Replay(stage);
   }
 
   private Namespace placeOf(Namespace series) {
@@ -42,7 +43,7 @@ final class HeldBuckets implements AutoCloseable {
   /** Keeps some of the buckets of a collection, and passes the others on. */
   Dump.Sink sift(
       Namespace series, Predicate<Doc> isHeld, Dump.Sink others, Inserts.Outcome outcome) {
-    Dump.Sink held = inserts.into(placeOf(series), false, outcome::refused);
+    Dump.Sink held = inserts.into(placeOf(series), outcome::refused);
     return new Dump.Sink() {
       @Override
       public void accept(Doc bucket) {
@@ -58,8 +59,8 @@ final class HeldBuckets implements AutoCloseable {
     };
   }
 
-  void apply(Change change, Namespace reported) {
-    replay.add(change.on(placeOf(change.subject())), reported);
+  void apply(Change change, Consumer<String> refused) {
+    replay.add(change.on(placeOf(change.subject())), refused);
   }
 
   void forget(Namespace series) {

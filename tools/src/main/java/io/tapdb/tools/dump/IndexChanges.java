@@ -26,8 +26,7 @@ final class IndexChanges {
     List<Doc> indexes = new ArrayList<>(collection.indexes());
     Consumer<Doc> add =
         logged -> {
-          Doc spec =
-              Dumped.isBuckets(change.stream()) ? onMeasurements(logged, collection) : logged;
+          Doc spec = change.stream().isBuckets() ? onMeasurements(logged, collection) : logged;
           indexes.removeIf(each -> each.get("name").sameBytes(spec.get("name")));
           indexes.add(spec);
         };

@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import org.bson.types.ObjectId;
 
 /**
  * Writes documents in batches while the next are read: those of one collection in their order, and
@@ -58,11 +57,9 @@ final class Inserts implements AutoCloseable {
     this.isSet = target.admin("hello").has("setName");
   }
 
-  /**
-   * Takes the documents for a collection; those with its {@code _id} are replaced if it upserts.
-   */
-  Dump.Sink into(Namespace collection, boolean upserts, Outcome outcome) {
-    return new Batches(collection, upserts, outcome);
+  /** Takes the documents for a collection. */
+  Dump.Sink into(Namespace collection, Outcome outcome) {
+    return new Batches(collection, outcome);
   }
 
   /** Throws the failure of a batch as a whole, if there has been one. */
@@ -98,15 +95,13 @@ final class Inserts implements AutoCloseable {
 
   private final class Batches implements Dump.Sink {
     private final Namespace collection;
-    private final boolean upserts;
     private final Outcome outcome;
     private final List<Doc> batch = new ArrayList<>();
     private int bytes;
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
-    Batches(Namespace collection, boolean upserts, Outcome outcome) {
+    Batches(Namespace collection, Outcome outcome) {
       this.collection = collection;
-      this.upserts = upserts;
       this.outcome = outcome;
     }
 
@@ -152,23 +147,9 @@ final class Inserts implements AutoCloseable {
 
     private void send(List<Doc> documents, int size) {
       DocWriter command = new DocWriter(size + (documents.size() + 8) * OVERHEAD_BYTES);
-      if (upserts) {
-        command.put("update", collection.collection()).openArray("updates");
-        for (Doc each : documents) {
-          Value id = each.has("_id") ? each.get("_id") : Value.of(new ObjectId());
-          command
-              .addOpen()
-              .open("q")
-              .put("_id", id)
-              .close()
-              .put("u", each)
-              .put("upsert", true)
-              .close();
-        }
-        command.close();
-      } else {
-        command.put("insert", collection.collection()).putDocs("documents", documents);
-      }
+
+      command.put("insert", collection.collection()).putDocs("documents", documents);
+
       command
           .put("ordered", false)
           .put("bypassDocumentValidation", true)

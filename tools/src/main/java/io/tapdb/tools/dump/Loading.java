@@ -54,8 +54,8 @@ public final class Loading implements AutoCloseable {
     this.shortfall = shortfall;
     this.contents = survey.accepted();
     this.inserts = new Inserts(to.set());
-    this.replay = new Replay(to.set(), shortfall);
-    this.buckets = new HeldBuckets(stage, shortfall);
+    this.replay = new Replay(to.set());
+    this.buckets = new HeldBuckets(stage);
   }
 
   private String label(Namespace name) {
@@ -104,7 +104,7 @@ public final class Loading implements AutoCloseable {
       inserts.await();
       return oplog;
     }
-    Dumped dumped = contents.get(Dumped.ownerOf(stream));
+    Dumped dumped = contents.get(stream.withoutBuckets());
     if (dumped == null) {
       return survey.accountsIn(stream);
     }
@@ -116,7 +116,7 @@ public final class Loading implements AutoCloseable {
 
   private Filling create(Dumped dumped) {
     inserts.check();
-    shortfall.pending(label(dumped.namespace()), "has none of its documents");
+    shortfall.pending(label(dumped.namespace()), "has none of its dumped documents");
     Filling filling = new Filling(dumped, to.create(dumped));
     fillings.put(dumped.namespace(), filling);
     return filling;
@@ -129,28 +129,29 @@ public final class Loading implements AutoCloseable {
     if (effect != Contents.Effect.WRITE && effect != Contents.Effect.NONE) {
       replay.flush();
     }
+    Consumer<String> lost = why -> shortfall.lost(to.nameOf(name), "a change from the oplog", why);
     switch (effect) {
       case NONE -> {}
-      case WRITE -> write(change, to.nameOf(name));
+      case WRITE -> write(change, lost);
       case CREATE -> create(contents.get(name)).ended();
       case MODIFY ->
           Destination.refusal(() -> to.modify(name, change.body().without("collMod", "index")))
-              .ifPresent(why -> shortfall.lost(to.nameOf(name), Replay.CHANGE, why));
+              .ifPresent(lost);
       case DROP -> {
         to.drop(name);
         buckets.forget(name);
         shortfall.done(label(name));
       }
-      case LOST -> shortfall.lost(to.nameOf(name), Replay.CHANGE, Replay.whyLost(change));
+      case LOST -> lost.accept(change.whyLost());
     }
   }
 
-  private void write(Change change, Namespace target) {
+  private void write(Change change, Consumer<String> lost) {
     replayed++;
-    if (Dumped.isBuckets(change.stream())) {
-      buckets.apply(change, target);
+    if (change.stream().isBuckets()) {
+      buckets.apply(change, lost);
     } else {
-      replay.add(change.on(target), target);
+      replay.add(change.on(to.nameOf(change.subject())), lost);
     }
   }
 
@@ -216,7 +217,9 @@ public final class Loading implements AutoCloseable {
     }
 
     Dump.Sink sink() {
-      return inserts.into(dumped.isTimeSeries() ? Dumped.bucketsOf(name) : name, !isNew, this);
+      return !isNew
+          ? new Replay(to.set()).upserting(name, this)
+          : inserts.into(dumped.isTimeSeries() ? name.buckets() : name, this);
     }
 
     @Override
@@ -235,11 +238,10 @@ public final class Loading implements AutoCloseable {
 
     @Override
     public void written(long more, long size) {
+      documents.addAndGet(more);
       shortfall.pending(
           Shortfall.quoted(name),
-          "has only about "
-              + documents.addAndGet(more)
-              + " of its documents"
+          "has only a part of its dumped documents"
               + (lacksIndexes() ? ", and lacks its indexes" : ""));
       progress.accept(bytes.addAndGet(size));
     }

@@ -1,48 +1,63 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.dump;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.tools.definitions.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Sends the writes of an oplog in batches of {@code applyOps}, which may be repeated. */
+/** Sends writes in batches of {@code applyOps}, which may be repeated. */
 final class Replay {
-  /** What a collection lacks if one is refused. */
-  static final String CHANGE = "a change from the oplog";
 
-  private record Write(Doc entry, Namespace reported) {}
+  private record Write(Doc entry, Consumer<String> refused) {}
 
   private final Endpoint target;
-  private final Shortfall shortfall;
+
   private final List<Write> batch = new ArrayList<>();
   private int bytes;
 
-  Replay(Endpoint target, Shortfall shortfall) {
+  Replay(Endpoint target) {
     this.target = target;
-    this.shortfall = shortfall;
   }
 
-  static String whyLost(Change change) {
-    return change.body() + " ran during the dump, and cannot be replayed";
+  /** Takes documents that replace those with their {@code _id}, as the inserts of an oplog do. */
+  Dump.Sink upserting(Namespace collection, Inserts.Outcome outcome) {
+    return new Dump.Sink() {
+      @Override
+      public void accept(Doc document) {
+        add(
+            new Change("i", collection, document, document.get("_id")).on(collection),
+            why -> outcome.refused(document, new TapdbException(ErrorCode.OPERATION_FAILED, why)));
+        outcome.written(1, document.length());
+      }
+
+      @Override
+      public void end() {
+        flush();
+        outcome.ended();
+      }
+    };
   }
 
-  /** Adds a write; if it is refused, that is {@code reported} for a collection. */
-  void add(Doc entry, Namespace reported) {
+  /** Adds a write; {@code refused} learns the reason if it fails. */
+  void add(Doc entry, Consumer<String> refused) {
     if (bytes + entry.length() > Inserts.BATCH_BYTES || batch.size() == Inserts.BATCH_DOCUMENTS) {
       flush();
     }
-    batch.add(new Write(entry, reported));
+    batch.add(new Write(entry, refused));
     bytes += entry.length();
   }
 
   void flush() {
     if (!batch.isEmpty() && send(batch).isPresent()) {
       for (Write each : batch) {
-        send(List.of(each)).ifPresent(why -> shortfall.lost(each.reported(), CHANGE, why));
+        send(List.of(each)).ifPresent(each.refused());
       }
     }
     batch.clear();

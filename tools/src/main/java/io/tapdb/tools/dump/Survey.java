@@ -14,6 +14,7 @@ import io.tapdb.tools.definitions.Selection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class Survey {
   private final BitSet changedBuckets = new BitSet();
   private final Map<Namespace, Set<Refusals.Refusal>> refused = new LinkedHashMap<>();
   private final Set<String> unreplayable = new LinkedHashSet<>();
-  private boolean hasWrites;
+  private final Set<Namespace> written = new HashSet<>();
 
   /** Reads the dump. */
   public Survey(Dump dump, Selection selection) throws IOException {
@@ -56,7 +57,7 @@ public final class Survey {
             stream ->
                 stream.equals(Dump.OPLOG)
                     ? oplog
-                    : selection.has(Dumped.ownerOf(stream)) ? this::count : accountsIn(stream));
+                    : selection.has(stream.withoutBuckets()) ? this::count : accountsIn(stream));
       }
       definitions.addAll(contents.all());
     }
@@ -70,12 +71,12 @@ public final class Survey {
   private void note(Change change, Contents contents) {
     switch (contents.follow(change)) {
       case CREATE -> definitions.add(contents.get(change.subject()));
-      case LOST -> unreplayable.add(Replay.whyLost(change));
+      case LOST -> unreplayable.add(change.whyLost());
       case WRITE -> {
-        if (Dumped.isBuckets(change.stream())) {
+        if (change.stream().isBuckets()) {
           changedBuckets.set(bit(change.id()));
         } else {
-          hasWrites = true;
+          written.add(change.stream());
         }
       }
       default -> {}
@@ -91,9 +92,9 @@ public final class Survey {
     return dump.hasOplog() && (!dump.isRepeatable() || changedBuckets.get(bit(bucket.get("_id"))));
   }
 
-  /** Whether the set may have to replay writes. */
-  public boolean mayReplay() {
-    return dump.hasOplog() && (!dump.isRepeatable() || hasWrites);
+  /** Whether the set may have to replay writes to a collection. */
+  public boolean mayReplay(Namespace name) {
+    return dump.hasOplog() && (!dump.isRepeatable() || written.contains(name));
   }
 
   static boolean hasAccounts(Namespace stream) {

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.dump;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.tools.definitions.Listed;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +21,11 @@ class ContentsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
       {create: 'c'} | NONE | {name: 'a'}
       {create: 'new'} | CREATE | {name: 'a'}
       {create: 'other'} | NONE | {name: 'a'}
@@ -33,24 +38,41 @@ class ContentsTest {
       {emptycapped: 'c'} | LOST | {name: 'a'}
       {createIndexes: 'system.buckets.c', name: 'a', key: {'meta.x': 1, 'control.max.t': -1, 'control.min.t': -1}} | NONE | {name: 'a', key: {'m.x': 1, t: -1}}
       """)
-  void commandsChangeTheSetOrTheIndexesToBuild(String body, Contents.Effect effect, String indexes) {
-    Listed listed = new Listed(new Namespace("d", "c"), Json.parse("{timeseries: {timeField: 't', metaField: 'm'}}"));
-    Contents contents = new Contents(List.of(new Dumped(listed, List.of(Json.parse("{name: 'a'}")))), name -> !name.collection().equals("other"));
+  void commandsChangeTheSetOrTheIndexesToBuild(
+      String body, Contents.Effect effect, String indexes) {
+    Listed listed =
+        new Listed(
+            new Namespace("d", "c"), Json.parse("{timeseries: {timeField: 't', metaField: 'm'}}"));
+    Contents contents =
+        new Contents(
+            List.of(new Dumped(listed, List.of(Json.parse("{name: 'a'}")))),
+            name -> !name.collection().equals("other"));
 
     assertThat(contents.follow(Change.of(command(0, body)))).isEqualTo(effect);
-    assertThat(contents.get(listed.namespace()).indexes()).hasToString(Json.parse("{i: [" + indexes + "]}").get("i").doc().documents().toString());
+    assertThat(contents.get(listed.namespace()).indexes())
+        .hasToString(Json.parse("{i: [" + indexes + "]}").get("i").doc().documents().toString());
   }
 
   private static Doc part(int transaction, int id, String flag) {
-    return command(transaction, "{applyOps: [{op: 'i', ns: 'd.c', o: {_id: " + id + "}}], " + flag + ": true}");
+    return command(
+        transaction,
+        "{applyOps: [{op: 'i', ns: 'd.c', o: {_id: " + id + "}}], " + flag + ": true}");
   }
 
   @Test
   void transactionsCountWhenTheyCommit() throws IOException {
     List<Integer> ids = new ArrayList<>();
     try (Committed oplog = new Committed(change -> ids.add(change.id().int32()))) {
-      List.of(part(1, 10, "partialTxn"), part(2, 20, "partialTxn"), part(1, 11, "prepare"), part(3, 30, "prepare"), part(4, 40, "partialTxn"), part(2, 21, "count"),
-          command(3, "{abortTransaction: 1}"), command(1, "{commitTransaction: 1}")).forEach(oplog::accept);
+      List.of(
+              part(1, 10, "partialTxn"),
+              part(2, 20, "partialTxn"),
+              part(1, 11, "prepare"),
+              part(3, 30, "prepare"),
+              part(4, 40, "partialTxn"),
+              part(2, 21, "count"),
+              command(3, "{abortTransaction: 1}"),
+              command(1, "{commitTransaction: 1}"))
+          .forEach(oplog::accept);
     }
 
     assertThat(ids).containsExactly(20, 21, 10, 11);

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.dump;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.document.bson.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.Arrays;
 import java.util.concurrent.ConcurrentHashMap;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.tapdb.document.bson.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 /** Folders and archives are read whole, or not without a word. */
 class DumpFilesTest {
   @TempDir Path directory;
@@ -21,7 +23,10 @@ class DumpFilesTest {
   private static String read(Dump dump) throws IOException {
     Map<String, Integer> sums = new ConcurrentHashMap<>();
     try (dump) {
-      dump.read(stream -> each -> sums.merge(stream.toString(), each.get("_id").int32(), Integer::sum));
+      dump.read(
+          stream ->
+              each ->
+                  sums.merge(stream.toString(), each.values().getFirst().int32(), Integer::sum));
     }
     return new TreeMap<>(sums).toString();
   }
@@ -37,12 +42,15 @@ class DumpFilesTest {
 
   @Test
   void anArchiveThatIsCutOffAnywhereIsRefused() throws IOException {
-    byte[] plain = new Dumps().with("d.a", "{}", "{_id: 1}", "{_id: 2}").with("d.b", "{}").archive();
+    byte[] plain =
+        new Dumps().with("d.a", "{}", "{_id: 1}", "{_id: 2}").with("d.b", "{}").archive();
     for (byte[] whole : List.of(plain, Dumps.zipped(plain))) {
       assertThat(read(whole)).isEqualTo("{d.a=3}");
       for (int length = 0; length < whole.length; length++) {
         byte[] cut = Arrays.copyOf(whole, length);
-        assertThatThrownBy(() -> read(cut)).isInstanceOf(IOException.class).hasMessageContaining(directory.toString());
+        assertThatThrownBy(() -> read(cut))
+            .isInstanceOf(IOException.class)
+            .hasMessageContaining(directory.toString());
       }
     }
   }
@@ -59,10 +67,13 @@ class DumpFilesTest {
 
   @Test
   void namesComeFromFilesUnlessTheyAreShortened() throws IOException {
-    new Dumps().with("d+.a%2Fb+c", "{collectionName: 'before'}", "{_id: 1}")
+    new Dumps()
+        .with("d+.a%2Fb+c", "{collectionName: 'before'}", "{_id: 1}")
         .with("d+.lo%%24hash", "{collectionName: 'long'}", "{_id: 2}")
-        .with("d+.oplog", "{}", "{_id: 3}").with("d+.$admin.system.users", "", "{_id: 4}")
-        .oplog("{_id: 5}").folder(directory);
+        .with("d+.oplog", "{}", "{_id: 3}")
+        .with("d+.$admin.system.users", "", "{_id: 4}")
+        .oplog("{_id: 5}")
+        .folder(directory);
     String ofDatabase = "admin.system.users=4, d+.a/b c=1, d+.long=2, d+.oplog=3}";
 
     assertThat(read(Dump.folder(directory))).isEqualTo("{.oplog=5, " + ofDatabase);
@@ -74,7 +85,8 @@ class DumpFilesTest {
     Path file = new Dumps().with("d.a", "{}", "{_id: 1}").folder(directory).resolve("d/a.bson");
     byte[] whole = Files.readAllBytes(file);
     Files.write(file, Arrays.copyOf(whole, whole.length - 1));
-    assertThatThrownBy(() -> read(Dump.folder(directory))).hasMessageContaining("a.bson is cut off");
+    assertThatThrownBy(() -> read(Dump.folder(directory)))
+        .hasMessageContaining("a.bson is cut off");
     Path zipped = Files.write(directory.resolve("d/a.bson.gz"), Dumps.zipped(whole));
     assertThatThrownBy(() -> read(Dump.folder(directory))).hasMessageContaining("without .gz");
     Files.delete(file);

@@ -1,26 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.dump;
 
-import java.util.List;
-import java.util.Arrays;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.server.RawClient;
+import io.tapdb.server.RunningServer;
+import io.tapdb.tools.backup.Tool;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.ByteArrayInputStream;
-import java.nio.file.Path;
 import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.BeforeAll;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.tapdb.server.RunningServer;
-import io.tapdb.server.RawClient;
-import io.tapdb.tools.backup.Tool;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** {@code tapdb restore} of dumps into a running set. */
 @Tag("full")
 class DumpRestoreTest {
-  private static final String UNIQUE = "{indexes: [{key: {u: 1}, name: 'u', unique: true}, {key: {v: 1}, name: 'v'}]}";
+  private static final String UNIQUE =
+      "{indexes: [{key: {u: 1}, name: 'u', unique: true}, {key: {v: 1}, name: 'v'}]}";
 
   private static RunningServer set;
   private static RawClient client;
@@ -46,20 +49,35 @@ class DumpRestoreTest {
   }
 
   private static List<String> indexes(String collection) {
-    return RawClient.batch(client.ok("{listIndexes: '" + collection + "'}")).stream().map(each -> each.get("name").string()).toList();
+    return RawClient.batch(client.ok("{listIndexes: '" + collection + "'}")).stream()
+        .map(each -> each.get("name").string())
+        .toList();
   }
 
   @Test
   void allRefusalsAreNamedBeforeAnythingChanges() throws IOException {
     client.ok("{insert: 'a', documents: [{_id: 0}]}");
-    new Dumps().with("test.a", "{indexes: [{key: {p: 'geoHaystack', q: 1}, name: 'hay'}, {key: {q: 1}, name: 'q'}]}", "{_id: 1}")
-        .with("test.odd", "{options: {viewOn: 'a', pipeline: [{$nothing: 1}]}}").with("a?b.c", "{}")
-        .with("admin.system.roles", "{}", "{_id: 'test.bad', db: 'test'}", "{_id: 'test.r', role: 'r', db: 'test', privileges: [], roles: []}")
+    new Dumps()
+        .with(
+            "test.a",
+            "{indexes: [{key: {p: 'geoHaystack', q: 1}, name: 'hay'}, {key: {q: 1}, name: 'q'}]}",
+            "{_id: 1}")
+        .with("test.odd", "{options: {viewOn: 'a', pipeline: [{$nothing: 1}]}}")
+        .with("a?b.c", "{}")
+        .with(
+            "admin.system.roles",
+            "{}",
+            "{_id: 'test.bad', db: 'test'}",
+            "{_id: 'test.r', role: 'r', db: 'test', privileges: [], roles: []}")
         .folder(directory);
-    String[] named = {"\"test.a\": the index hay: ", "\"test.odd\": ", "\"a?b.c\": ", "the role test.bad: "};
+    String[] named = {
+      "\"test.a\": the index hay: ", "\"test.odd\": ", "\"a?b.c\": ", "the role test.bad: "
+    };
 
     assertThat(Tool.fails(1, "restore", "--dir", directory, "--check")).contains(named);
-    assertThat(Tool.fails(1, "restore", uri, "--dir", directory, "--drop", "--users")).contains(named).contains("nothing was changed");
+    assertThat(Tool.fails(1, "restore", uri, "--dir", directory, "--drop", "--users"))
+        .contains(named)
+        .contains("nothing was changed");
     assertThat(documents("a")).isEqualTo("[{_id: 0}]");
     Tool rest = Tool.run("restore", uri, "--dir", directory, "--drop", "--users", "--skip-refused");
     assertThat(rest.code()).as("%s", rest).isZero();
@@ -73,7 +91,8 @@ class DumpRestoreTest {
   void documentsAndIndexesThatFailAreNamedAndTheRestArrives() throws IOException {
     new Dumps().with("test.b", UNIQUE, "{_id: 2}", "{_id: 2}", "{_id: 1}").folder(directory);
 
-    assertThat(Tool.fails(1, "restore", uri, "--dir", directory)).contains("\"test.b\" lacks a document: _id 2: E11000", "\"test.b\" lacks the index u: ");
+    assertThat(Tool.fails(1, "restore", uri, "--dir", directory))
+        .contains("\"test.b\" lacks a document: _id 2: E11000", "\"test.b\" lacks the index u: ");
     assertThat(documents("b")).isEqualTo("[{_id: 2}, {_id: 1}]");
     assertThat(indexes("b")).containsExactly("_id_", "v");
   }
@@ -81,19 +100,27 @@ class DumpRestoreTest {
   @Test
   void collectionsThatExistAreOnlyChangedOnRequest() throws IOException {
     client.ok("{insert: 'c', documents: [{_id: 0}, {_id: 1}]}");
-    new Dumps().with("test.c", "{}", "{_id: 1, v: 1}").with("test.ttl", "{indexes: [{key: {t: 1}, name: 't', expireAfterSeconds: 1}]}").folder(directory);
+    new Dumps()
+        .with("test.c", "{}", "{_id: 1, v: 1}")
+        .with("test.ttl", "{indexes: [{key: {t: 1}, name: 't', expireAfterSeconds: 1}]}")
+        .folder(directory);
 
-    assertThat(Tool.fails(2, "restore", uri, "--dir", directory, "--query", "{}")).contains("--query does not go with a dump");
+    assertThat(Tool.fails(2, "restore", uri, "--dir", directory, "--query", "{}"))
+        .contains("--query does not go with a dump");
     assertThat(Tool.fails(1, "restore", uri, "--dir", directory)).contains("already exists");
     Tool.ok("restore", uri, "--dir", directory, "--upsert", "--no-expiry");
     assertThat(documents("c")).isEqualTo("[{_id: 0}, {_id: 1, v: 1}]");
-    assertThat(client.ok("{listCollections: 1, filter: {name: 'ttl'}}").toString()).contains("\"expiry\": false");
+    assertThat(client.ok("{listCollections: 1, filter: {name: 'ttl'}}").toString())
+        .contains("\"expiry\": false");
   }
 
   @Test
   void theOplogComesBeforeUniqueIndexesAndFollowsTheChoiceOfNames() throws IOException {
-    new Dumps().with("old.d", UNIQUE, "{_id: 1, u: 1}", "{_id: 2, u: 1}").with("old.gone", "{}", "{_id: 1}")
-        .oplog("{op: 'u', ns: 'old.d', o2: {_id: 1}, o: {$v: 1, $set: {u: 0}}}",
+    new Dumps()
+        .with("old.d", UNIQUE, "{_id: 1, u: 1}", "{_id: 2, u: 1}")
+        .with("old.gone", "{}", "{_id: 1}")
+        .oplog(
+            "{op: 'u', ns: 'old.d', o2: {_id: 1}, o: {$v: 1, $set: {u: 0}}}",
             "{op: 'i', ns: 'old.d', o: {_id: 2, u: 1}}",
             "{op: 'd', ns: 'test.d', o: {_id: 2}}",
             "{op: 'c', ns: 'old.$cmd', o: {drop: 'gone'}}",
@@ -111,12 +138,16 @@ class DumpRestoreTest {
     byte[] whole = new Dumps().with("test.e", UNIQUE, "{_id: 1}").with("test.f", "{}").archive();
     byte[] cut = Arrays.copyOf(whole, whole.length - 10);
 
-    assertThat(Tool.fails(1, "restore", uri, "--archive", Files.write(directory.resolve("cut"), cut))).contains("is cut off");
+    assertThat(
+            Tool.fails(1, "restore", uri, "--archive", Files.write(directory.resolve("cut"), cut)))
+        .contains("is cut off");
     assertThat(documents("e")).isEqualTo("[]");
     InputStream usual = System.in;
     System.setIn(new ByteArrayInputStream(cut));
     try {
-      assertThat(Tool.fails(1, "restore", uri, "--archive")).contains("\"test.e\" lacks its indexes", "\"test.f\" is not restored", "the input is cut off");
+      assertThat(Tool.fails(1, "restore", uri, "--archive"))
+          .contains(
+              "\"test.e\" lacks its indexes", "\"test.f\" is not restored", "the input is cut off");
     } finally {
       System.setIn(usual);
     }

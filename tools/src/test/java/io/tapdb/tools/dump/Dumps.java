@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.dump;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.stream.Stream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.zip.GZIPOutputStream;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
 /** Writes dumps as {@code mongodump} does. */
 final class Dumps {
   private record Part(Namespace name, String metadata, List<Doc> documents) {}
@@ -24,7 +25,8 @@ final class Dumps {
   private final List<Part> parts = new ArrayList<>();
 
   Dumps with(String name, String metadata, String... documents) {
-    parts.add(new Part(Change.split(name), metadata, Stream.of(documents).map(Json::parse).toList()));
+    parts.add(
+        new Part(Change.split(name), metadata, Stream.of(documents).map(Json::parse).toList()));
     return this;
   }
 
@@ -39,15 +41,20 @@ final class Dumps {
       part.documents().forEach(each -> documents.writeBytes(each.toByteArray()));
       Files.write(database.resolve(part.name().collection() + ".bson"), documents.toByteArray());
       if (!part.metadata().isEmpty()) {
-        Files.writeString(database.resolve(part.name().collection() + ".metadata.json"), part.metadata());
+        Files.writeString(
+            database.resolve(part.name().collection() + ".metadata.json"), part.metadata());
       }
     }
     return root;
   }
 
   byte[] archive() {
-    ByteBuffer out = ByteBuffer.allocate(1 << 20).order(ByteOrder.LITTLE_ENDIAN).putInt(Archive.MAGIC);
-    block(out, new DocWriter().put("version", "0.1"), parts.stream().map(part -> header(part).put("metadata", part.metadata()).build()).toList());
+    ByteBuffer out =
+        ByteBuffer.allocate(1 << 20).order(ByteOrder.LITTLE_ENDIAN).putInt(Archive.MAGIC);
+    block(
+        out,
+        new DocWriter().put("version", "0.1"),
+        parts.stream().map(part -> header(part).put("metadata", part.metadata()).build()).toList());
     for (Part part : parts) {
       long checksum = 0;
       for (Doc each : part.documents()) {
@@ -60,7 +67,9 @@ final class Dumps {
   }
 
   private static DocWriter header(Part part) {
-    return new DocWriter().put("db", part.name().database()).put("collection", part.name().collection());
+    return new DocWriter()
+        .put("db", part.name().database())
+        .put("collection", part.name().collection());
   }
 
   private static void block(ByteBuffer out, DocWriter header, List<Doc> documents) {

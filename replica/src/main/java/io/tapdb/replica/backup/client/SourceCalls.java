@@ -75,7 +75,7 @@ final class SourceCalls {
         HELLO_MILLIS,
         answered::accept,
         failure -> {
-          if (isAboutUser(failure)) {
+          if (isFinal(failure)) {
             refused(host, failure);
           } else {
             unavailable.accept(failure.reason());
@@ -113,9 +113,14 @@ final class SourceCalls {
   }
 
   /** Whether a member has refused the user, as every other one will. */
-  static boolean isAboutUser(PeerCalls.Failure failure) {
+  private static boolean isAboutUser(PeerCalls.Failure failure) {
     return failure.code() == ErrorCode.UNAUTHORIZED.code()
         || failure.code() == ErrorCode.AUTHENTICATION_FAILED.code();
+  }
+
+  /** Whether asking again is of no use: the user is refused, or the host is MongoDB. */
+  static boolean isFinal(PeerCalls.Failure failure) {
+    return isAboutUser(failure) || failure.code() == ErrorCode.COMMAND_NOT_SUPPORTED.code();
   }
 
   void refused(HostPort by, PeerCalls.Failure failure) {
@@ -129,6 +134,8 @@ final class SourceCalls {
           new TapdbException(
               ErrorCode.COMMAND_NOT_FOUND,
               by + " runs a version of TapDB that cannot be backed up while it runs; upgrade it"));
+    } else if (isFinal(failure)) {
+      fail(new TapdbException(ErrorCode.of(failure.code()), by + ": " + failure.reason()));
     } else {
       breakOff(failure.code(), by + ": " + failure.reason());
     }
