@@ -182,7 +182,7 @@ final class Change {
   Doc event(boolean expanded) {
     Doc event = sharedEvent(expanded);
     if (event == null) {
-      event = make(expanded, 2 * LargeEvent.MAX_BYTES);
+      event = make(expanded, false, 2 * LargeEvent.MAX_BYTES);
     }
     if (event == null) {
       throw LargeEvent.pathsTooLarge();
@@ -196,14 +196,19 @@ final class Change {
   synchronized Doc sharedEvent(boolean expanded) {
     int kind = expanded ? 1 : 0;
     if (events[kind] == null && !isInflated) {
-      events[kind] = make(expanded, 2 * bytes() + FRAME_BYTES);
+      events[kind] = make(expanded, false, 2 * bytes() + FRAME_BYTES);
       isInflated = events[kind] == null;
     }
     return events[kind];
   }
 
+  /** The event with an update as it is logged, which also tells the order of fields. */
+  Doc rawEvent(boolean expanded) {
+    return make(expanded, true, 0);
+  }
+
   /** Makes the event; null if it describes an update in more than that many bytes. */
-  private Doc make(boolean expanded, int maxBytes) {
+  private Doc make(boolean expanded, boolean raw, int maxBytes) {
     DocWriter event = new DocWriter(256);
     if (operation != entry.entry()) {
       writeTransaction(event);
@@ -224,7 +229,9 @@ final class Change {
     if (isOfDocument()) {
       event.open("documentKey").put("_id", id()).close();
     }
-    if (type.equals("update")) {
+    if (type.equals("update") && raw) {
+      event.put("rawUpdateDescription", object());
+    } else if (type.equals("update")) {
       Doc description = UpdateDescription.of(object().get("diff").doc(), expanded, maxBytes);
       if (description == null) {
         return null;

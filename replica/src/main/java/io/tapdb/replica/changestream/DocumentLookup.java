@@ -28,7 +28,8 @@ record DocumentLookup(
    * first stage refuses it.
    */
   Doc complete(Change change, Operation operation) {
-    Doc event = change.event(request.expanded());
+    Doc event =
+        request.raw() ? change.rawEvent(request.expanded()) : change.event(request.expanded());
     boolean before = request.needsBefore(change);
     boolean after = request.needsAfter(change);
     if ((!before && !after) || !filter.mayPass(event)) {

@@ -94,6 +94,7 @@ final class LeadingFilter {
   boolean wakes(Change change) {
     // other changes than those of documents may end the stream
     if (!isQuick
+        || request.raw()
         || readsToken
         || !change.isOfDocument()
         || (readsDocuments && (request.needsBefore(change) || request.needsAfter(change)))) {

@@ -13,6 +13,7 @@ import io.tapdb.document.bson.Value;
  * @param fullDocument which documents update events have
  * @param before which events have the document before the change
  * @param expanded whether it shows all types of events with all of their fields
+ * @param raw whether updates are described as they are logged
  * @param splits whether events that are too large come in fragments
  * @param stages the stages of the client
  */
@@ -24,6 +25,7 @@ public record StreamRequest(
     FullDocument fullDocument,
     Image before,
     boolean expanded,
+    boolean raw,
     boolean splits,
     Value stages) {
 
@@ -39,7 +41,7 @@ public record StreamRequest(
   /** The same stream from another place, which an earlier one has reached. */
   public StreamRequest resumedAt(ResumeToken place) {
     return new StreamRequest(
-        scope, place, Start.RESUMED, form, fullDocument, before, expanded, splits, stages);
+        scope, place, Start.RESUMED, form, fullDocument, before, expanded, raw, splits, stages);
   }
 
   /** Whether events have documents that must be looked up. */

@@ -45,7 +45,8 @@ final class ChangeStreamStage {
           START_AT,
           WHOLE_CLUSTER,
           READER,
-          "showExpandedEvents");
+          "showExpandedEvents",
+          "showRawUpdateDescription");
 
   /** The stages that may follow. */
   private static final Set<String> ALLOWED =
@@ -146,6 +147,7 @@ final class ChangeStreamStage {
         choice("fullDocument", "default", DOCUMENTS),
         choice("fullDocumentBeforeChange", "off", IMAGES),
         options.flag("showExpandedEvents", false),
+        options.flag("showRawUpdateDescription", false),
         splits(),
         stages());
   }
