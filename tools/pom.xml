@@ -11,7 +11,7 @@
 
   <artifactId>tapdb-tools</artifactId>
   <name>TapDB tools</name>
-  <description>The command-line tools that contain parts of a node: backup, restore, inspect and user.</description>
+  <description>The command-line tools that contain parts of a node: backup, restore, migrate, inspect and user.</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,11 @@
     <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-shell</artifactId>
+    </dependency>
+    <!-- for migrate, so that every URI of MongoDB works -->
+    <dependency>
+      <groupId>org.mongodb</groupId>
+      <artifactId>mongodb-driver-sync</artifactId>
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>

@@ -61,6 +61,7 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
   export    writes a collection to a file
   backup    copies a running set into a directory, and can keep following its oplog
   restore   checks or restores a backup, at any moment that it covers, or a mongodump
+  migrate   moves a running MongoDB into TapDB, or back
   rollback  lists, shows and puts back the writes that a rollback removed
   stat      prints the activity of a set's members, one line per second
   top       a full-screen view of a set: roles, lag, flow control, slow operations
@@ -224,6 +225,7 @@ become_tool() {
 become_backup_tool() {
   local arguments heap=256 classes=backup
   [[ $1 == restore ]] && heap=512 classes=node
+  [[ $1 == migrate ]] && heap=320
   prepare
   class_path "$current"
   backup_tool_flags
@@ -266,7 +268,7 @@ run_command() {
     shell | import | export | demo | cluster | stat | top | report | rollback)
       become_tool "$command" "$@"
       ;;
-    backup | restore)
+    backup | restore | migrate)
       become_backup_tool "$command" "$@"
       ;;
     inspect | user)

@@ -12,6 +12,7 @@ import io.tapdb.tools.backup.BackupCommand;
 import io.tapdb.tools.backup.DirectoryDisk;
 import io.tapdb.tools.backup.RestoreCommand;
 import io.tapdb.tools.inspect.InspectCommand;
+import io.tapdb.tools.migrate.MigrateCommand;
 import io.tapdb.tools.user.UserCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -24,12 +25,16 @@ import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** Entry point of {@code tapdb backup}, {@code restore}, {@code inspect} and {@code user}. */
+/**
+ * Entry point of {@code tapdb backup}, {@code restore}, {@code migrate}, {@code inspect} and {@code
+ * user}.
+ */
 @CommandLine.Command(
     name = "tapdb",
     subcommands = {
       BackupCommand.class,
       RestoreCommand.class,
+      MigrateCommand.class,
       InspectCommand.class,
       UserCommand.class
     })
@@ -54,9 +59,10 @@ public final class Main {
     System.exit(exitCode);
   }
 
-  /** Whether the arguments name a tool that takes the options for authentication and TLS. */
+  /** Whether the arguments name a tool that takes passwords. */
   private static boolean connects(List<String> arguments) {
-    return !arguments.isEmpty() && Set.of("backup", "restore").contains(arguments.getFirst());
+    return !arguments.isEmpty()
+        && Set.of("backup", "restore", "migrate").contains(arguments.getFirst());
   }
 
   /** The tools, with invalid options and failures reported in one line. */

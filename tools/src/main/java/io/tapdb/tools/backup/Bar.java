@@ -43,7 +43,7 @@ public final class Bar implements AutoCloseable {
   }
 
   /** That many more bytes are done without work, so they do not count for the speed. */
-  synchronized void skip(long bytes) {
+  public synchronized void skip(long bytes) {
     skipped += bytes;
   }
 

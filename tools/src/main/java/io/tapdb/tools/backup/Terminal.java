@@ -13,7 +13,7 @@ import picocli.CommandLine;
  */
 public record Terminal(PrintWriter out, PrintWriter err, boolean redraws) {
   /** The streams of a command; the launcher says whether its output is a terminal. */
-  static Terminal of(CommandLine line, boolean noProgress) {
+  public static Terminal of(CommandLine line, boolean noProgress) {
     return new Terminal(line.getOut(), line.getErr(), Terminals.isOutput() && !noProgress);
   }
 

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+
+import io.tapdb.tools.backup.Sizes;
+import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.migrate.catalog.Listing;
+import io.tapdb.tools.migrate.catalog.Logins;
+import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.data.Crew;
+import io.tapdb.tools.migrate.move.Mover;
+import io.tapdb.tools.migrate.move.Route;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Ledger;
+import io.tapdb.tools.migrate.state.Move;
+import io.tapdb.tools.migrate.verify.Difference;
+import io.tapdb.tools.migrate.verify.Verification;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * Finishes a move. All is verified while the origin still takes writes, so that the pause has only
+ * the changes of the last round to apply and to compare.
+ */
+final class Cutover {
+  /** The pause begins after a round that took no longer; the bound rises to the second value. */
+  private static final int SHORT_ROUND_MILLIS = 700;
+
+  private static final int LONG_ROUND_MILLIS = 2500;
+
+  /** For so long nothing may change, also under a block, which administrators pass. */
+  private static final int BLOCKED_QUIET_MILLIS = 300;
+
+  private static final int QUIET_MILLIS = 2000;
+  private static final int ATTEMPTS = 4;
+
+  private final Route route;
+  private final Ledger ledger;
+  private final Report report;
+  private final UserWrites writes;
+
+  /** Whether this process has to lift the block if it ends now. */
+  private final AtomicBoolean owesLift = new AtomicBoolean();
+
+  private boolean isBlocked;
+  private long pauseMillis;
+
+  Cutover(Route route, Ledger ledger, Report report) {
+    this.route = route;
+    this.ledger = ledger;
+    this.report = report;
+    writes = new UserWrites(route.origin());
+  }
+
+  void run(Mover mover, Crew crew) {
+    Verification verification = new Verification(route, mover, crew, true);
+    mover.refreshAll();
+    verification.complete(route.sight()::shows, 2, report::comparing);
+    awaitShortRound(verification);
+    Thread onSignal = new Thread(this::lift);
+    Runtime.getRuntime().addShutdownHook(onSignal);
+    try {
+      long begun = Waits.millis();
+      block();
+      awaitSilence(mover, verification);
+      requireEqual(verification, persist(this::definitions));
+      owesLift.set(false);
+      // the move before this one may have blocked it
+      persist(() -> ledger.move().generation() > 1 && new UserWrites(route.target()).allow());
+      mover.end();
+      pauseMillis = Waits.millis() - begun;
+    } finally {
+      lift();
+      Runtime.getRuntime().removeShutdownHook(onSignal);
+    }
+  }
+
+  private void awaitShortRound(Verification verification) {
+    for (int round = 1; ; round++) {
+      long begun = Waits.millis();
+      boolean isRead = verification.round(route.sight()::shows);
+      long took = Waits.millis() - begun;
+      if (!verification.differences().isEmpty()) {
+        requireEqual(verification, List.of());
+      }
+      if (isRead && took <= Math.min(LONG_ROUND_MILLIS, SHORT_ROUND_MILLIS + 200L * round)) {
+        return;
+      }
+      if (round % 10 == 0) {
+        report.say(
+            "Writes would pause for more than "
+                + took / 1000
+                + " s; waiting for a quieter moment at the origin");
+      }
+    }
+  }
+
+  private void block() {
+    // a block is of the whole cluster, and would stop applications that do not move
+    boolean isWhole =
+        route.scope().selection().isAll()
+            || persist(() -> new Listing(route.origin(), new Scope(Selection.ALL)).all()).stream()
+                .map(Shape::name)
+                .allMatch(route.scope()::has);
+    if (isWhole && route.origin().server().canBlockWrites()) {
+      report.say("Blocking writes at the origin; " + writes.howToLift());
+      owesLift.set(true);
+      isBlocked = persist(writes::block);
+      owesLift.set(isBlocked);
+    }
+    if (!isBlocked) {
+      report.say(
+          (isWhole
+                  ? "The origin does not allow a block of writes"
+                  : "The origin has data that do not move, so writes are not blocked")
+              + "; checking that they have ended");
+    }
+  }
+
+  private void lift() {
+    if (owesLift.getAndSet(false)) {
+      report.warn(
+          writes.allow()
+              ? "the origin takes writes again"
+              : "the origin is still blocked; " + writes.howToLift());
+    }
+  }
+
+  /** Applies and compares the rest, and returns if nothing has changed meanwhile. */
+  private void awaitSilence(Mover mover, Verification verification) {
+    verification.catchUp();
+    for (int i = 0; i < ATTEMPTS; i++) {
+      long changes = mover.changes();
+      long quietAt = Waits.millis() + (isBlocked ? BLOCKED_QUIET_MILLIS : QUIET_MILLIS);
+      mover.refreshAll();
+      verification.complete(any -> true, 2, report::comparing);
+      Waits.sleep(quietAt - Waits.millis());
+      verification.catchUp();
+      if (mover.changes() == changes && mover.isReady() && verification.undecided() == 0) {
+        return;
+      }
+    }
+    throw Failure.lasting(
+        "the origin is still being written to"
+            + (isBlocked ? ", by a user with the role root or restore, or by a link" : "")
+            + ": stop the writers, and run tapdb migrate finish again");
+  }
+
+  private List<Difference> definitions() {
+    List<Difference> found = Difference.ofDefinitions(route, false);
+    Move move = ledger.move();
+    if (move.carriesUsers()) {
+      found.addAll(Difference.ofLogins(route, Optional.of(move)));
+    }
+    return found;
+  }
+
+  private void requireEqual(Verification verification, List<Difference> definitions) {
+    if (!report.verdict(verification, definitions)) {
+      throw Failure.lasting(
+          "the two sides differ, so the move is not finished; tapdb migrate run --recopy DB.COLLECTION copies a collection again");
+    }
+  }
+
+  /** Says what to switch, also if another process has finished the move. */
+  void announce() {
+    isBlocked = isBlocked || persist(writes::areBlocked);
+    String pause =
+        pauseMillis == 0 ? "" : " after a pause of " + Sizes.seconds(pauseMillis * 1_000_000);
+    String uri = route.target().identity().toString();
+    report.event(
+        "finished",
+        "Finished" + pause + ". Switch the applications to " + uri,
+        doc("blocked", isBlocked, "pauseMillis", pauseMillis, "uri", uri));
+    report.say(
+        isBlocked
+            ? "Writes at the origin stay blocked; " + writes.howToLift()
+            : "What is written at the origin from now on does not move");
+    Move move = persist(ledger::move);
+    if (move.carriesUsers()) {
+      Logins logins = persist(route::logins);
+      Waits.insist(report::warn, logins::dropStaged);
+      logins.kept(logins.claimed(move.logins())).forEach(report::warn);
+    }
+  }
+
+  private <T> T persist(Supplier<T> work) {
+    return Waits.persist(report::warn, work);
+  }
+}

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate;
+
+import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.data.Crew;
+import io.tapdb.tools.migrate.feed.Sight;
+import io.tapdb.tools.migrate.move.Mover;
+import io.tapdb.tools.migrate.move.Route;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.side.Side;
+import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Lease;
+import io.tapdb.tools.migrate.state.Ledger;
+import io.tapdb.tools.migrate.state.Move;
+import io.tapdb.tools.migrate.state.Progress;
+import io.tapdb.tools.migrate.verify.Difference;
+import io.tapdb.tools.migrate.verify.Onlooker;
+import io.tapdb.tools.migrate.verify.Verification;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The commands between two connected sides. Each returns whether it has succeeded. */
+record Migration(Side origin, Side target, MoveOptions options, Report report) {
+  private static final int VERIFY_ATTEMPTS = 6;
+
+  boolean check() {
+    Optional<Move> move =
+        target == null ? Optional.empty() : own().filter(known -> !known.isSwitched());
+    Route route = route(move.map(Move::scope).orElse(options.scope()));
+    return persist(() -> new Survey(route, move, !options.noUsers))
+        .print(report, options.bytesPerSecond());
+  }
+
+  boolean run(List<String> recopy, boolean restart) {
+    Move move =
+        persist(
+            () ->
+                current(true)
+                    .filter(known -> !(restart && known.isSwitched()))
+                    .orElseGet(this::begin));
+    follow(
+        move,
+        mover -> {
+          if (restart) {
+            mover.restart();
+          } else if (!recopy.isEmpty()) {
+            mover.recopy(new Selection(recopy));
+          }
+        });
+    return true;
+  }
+
+  /** Works on a move until it is finished, and stands by while another process finishes it. */
+  private void follow(Move move, Consumer<Mover> first) {
+    Route route = route(move.scope());
+    Ledger ledger = new Ledger(target, move.id());
+    for (Lease.Claim claim = Lease.Claim.RUN;
+        persist(ledger::move).ended() == 0;
+        claim = Lease.Claim.RESUME) {
+      Consumer<Mover> prepare = claim == Lease.Claim.RUN ? first : any -> {};
+      try {
+        hold(
+            route,
+            ledger,
+            claim,
+            (mover, crew) -> {
+              prepare.accept(mover);
+              UserWrites writes = new UserWrites(origin);
+              if (persist(writes::areBlocked)) {
+                report.warn(
+                    "the origin blocks writes, but the move is not finished; "
+                        + writes.howToLift());
+              }
+              while (true) {
+                mover.step();
+              }
+            });
+      } catch (Lease.Lost lost) {
+        report.say("Another tapdb migrate has taken this move over; standing by");
+      }
+    }
+    report.status(persist(ledger::progress), 0, false);
+  }
+
+  /** Takes the lease for some work, unless all that is left is to complete the end. */
+  private void hold(Route route, Ledger ledger, Lease.Claim claim, BiConsumer<Mover, Crew> work) {
+    try (Lease lease = new Lease(ledger);
+        Crew crew = new Crew(options.bytesPerSecond());
+        Mover mover = new Mover(route, lease, crew, now -> report.progress(now, origin.latest()))) {
+      Waits.insist(report::warn, () -> lease.take(claim));
+      Move move = persist(lease::fence);
+      if (!move.isSwitched()) {
+        work.accept(mover, crew);
+      } else if (move.ended() == 0) {
+        mover.end();
+      }
+    }
+  }
+
+  boolean status() {
+    Optional<Move> forward = reversible();
+    if (forward.isPresent()) {
+      report.status(
+          new Progress(Progress.Phase.FOLLOWING, 0, 0, 0, 0, forward.get().switched()),
+          origin.now(),
+          false);
+    } else {
+      Ledger ledger = new Ledger(target, own().orElseThrow(this::noMove).id());
+      report.status(ledger.progress(), origin.now(), ledger.isRunning());
+    }
+    return true;
+  }
+
+  boolean verify() {
+    // --ns may name a part of a move
+    Optional<Move> move =
+        persist(
+            () ->
+                reversible()
+                    .or(this::own)
+                    .or(() -> Move.choose(Ledger.moves(target), origin.identity(), List.of())));
+    Route route =
+        route(move.filter(any -> options.names.isEmpty()).map(Move::scope).orElse(options.scope()));
+    Optional<Ledger> open =
+        move.filter(known -> !known.isSwitched()).map(known -> new Ledger(target, known.id()));
+    options
+        .scope()
+        .selection()
+        .requireAllIn(
+            persist(route.atOrigin()::all).stream().map(Shape::listed).toList(), "the origin");
+    Supplier<List<Difference>> definitions =
+        () -> {
+          List<Difference> found = Difference.ofDefinitions(route, open.isEmpty());
+          if (!options.noUsers && move.map(Move::carriesUsers).orElse(true)) {
+            found.addAll(Difference.ofLogins(route, open.map(Ledger::move).or(() -> move)));
+          }
+          return found;
+        };
+    try (Onlooker pace = persist(() -> new Onlooker(route, open));
+        Crew crew = new Crew(options.bytesPerSecond())) {
+      if (open.isPresent() && !persist(pace::isFollowed)) {
+        report.say("The move is not running, so what the origin has changed since is a difference");
+      } else if (open.isPresent()
+          && persist(open.get()::progress).phase() == Progress.Phase.COPYING) {
+        report.say("Waiting for the copy");
+      }
+      Verification verification = new Verification(route, pace, crew, false);
+      verification.complete(any -> true, VERIFY_ATTEMPTS, report::comparing);
+      List<Difference> lasting = persist(definitions);
+      for (int i = 0; i < VERIFY_ATTEMPTS && !lasting.isEmpty() && persist(pace::isFollowed); i++) {
+        Waits.sleep(400);
+        verification.round(any -> true);
+        lasting.retainAll(persist(definitions));
+      }
+      return report.verdict(verification, lasting);
+    }
+  }
+
+  boolean finish(boolean reverse) {
+    Move move = persist(() -> current(false)).orElseThrow(this::noMove);
+    Route route = route(move.scope());
+    Ledger ledger = new Ledger(target, move.id());
+    Cutover cutover = new Cutover(route, ledger, report);
+    if (move.ended() == 0) {
+      hold(route, ledger, Lease.Claim.FINISH, cutover::run);
+    }
+    cutover.announce();
+    if (reverse) {
+      report.say(
+          "The old cluster follows the new one while this runs. To go on later, use tapdb migrate run with --from and --to exchanged; to go back, tapdb migrate finish likewise");
+      options.names = move.names();
+      Migration back = new Migration(target, origin, options, report);
+      back.follow(persist(() -> back.current(true)).orElseThrow(back::noMove), any -> {});
+    }
+    return true;
+  }
+
+  /** The latest move in this direction. */
+  private Optional<Move> own() {
+    return Move.choose(Ledger.moves(target), origin.identity(), options.chosen());
+  }
+
+  /** A finished move in the other direction, if it is the latest between the two. */
+  private Optional<Move> reversible() {
+    Optional<Move> own = own();
+    if (own.filter(move -> !move.isSwitched()).isPresent()) {
+      return Optional.empty();
+    }
+    return Move.choose(Ledger.movesIfAllowed(origin), target.identity(), options.chosen())
+        .filter(
+            move -> move.isSwitched() && move.generation() > own.map(Move::generation).orElse(0));
+  }
+
+  /** The move to work on, which is stored first if it is the way back. */
+  private Optional<Move> current(boolean sparesBlock) {
+    reversible()
+        .ifPresent(
+            forward -> new WayBack(route(forward.scope()), forward, report).open(sparesBlock));
+    Optional<Move> move = own();
+    if (options.noUsers
+        && move.filter(known -> known.carriesUsers() && !known.isSwitched()).isPresent()) {
+      return move.map(known -> new Ledger(target, known.id()).leaveUsersOut());
+    }
+    return move;
+  }
+
+  private Move begin() {
+    Route route = route(options.scope());
+    long position = origin.now();
+    new Survey(route, Optional.empty(), !options.noUsers).requirePassable(report);
+    Move move =
+        Move.begin(
+            origin.identity(),
+            options.chosen(),
+            !options.noUsers,
+            own().map(Move::generation).orElse(0) + 1,
+            position,
+            Set.of());
+    Ledger.create(target, move, List.of());
+    return move;
+  }
+
+  private Failure noMove() {
+    return Failure.lasting(
+        target
+            + " has no move from "
+            + origin
+            + (options.names.isEmpty() ? "" : " with exactly these --ns")
+            + "; tapdb migrate run begins one");
+  }
+
+  private Route route(Scope scope) {
+    return new Route(origin, target, scope, persist(() -> Sight.of(origin)), report::warn);
+  }
+
+  private <T> T persist(Supplier<T> work) {
+    return Waits.persist(report::warn, work);
+  }
+}

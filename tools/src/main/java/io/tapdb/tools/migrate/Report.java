@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.tools.backup.Bar;
+import io.tapdb.tools.backup.Sizes;
+import io.tapdb.tools.backup.Terminal;
+import io.tapdb.tools.migrate.side.Bsons;
+import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Progress;
+import io.tapdb.tools.migrate.verify.Difference;
+import io.tapdb.tools.migrate.verify.Verification;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What the commands print: a bar on a terminal, plain lines, or one JSON object a line. */
+final class Report implements AutoCloseable {
+  private static final int NAMED_DIFFERENCES = 100;
+
+  private final Terminal terminal;
+  private final boolean isJson;
+  private Bar bar;
+  private Progress.Phase phase;
+  private long shownAt = Waits.millis();
+
+  Report(Terminal terminal, boolean isJson) {
+    this.terminal = terminal;
+    this.isJson = isJson;
+  }
+
+  /** Prints either a line or the fields. */
+  synchronized void event(String name, String line, Doc fields) {
+    close();
+    if (isJson) {
+      terminal
+          .out()
+          .println(Json.write(new DocWriter().put("event", name).copyAll(fields).build()));
+      terminal.out().flush();
+    } else {
+      terminal.say(line);
+    }
+  }
+
+  void say(String line) {
+    event("note", line, doc("text", line));
+  }
+
+  synchronized void warn(String line) {
+    close();
+    terminal.warn(line);
+  }
+
+  /** Shows the progress of this process, as often as suits its phase and the reader. */
+  synchronized void progress(Progress now, long originTime) {
+    boolean isCopying = now.phase() == Progress.Phase.COPYING;
+    boolean isNewPhase = now.phase() != phase;
+    if (isCopying && phase == null && terminal.redraws() && !isJson) {
+      if (bar == null) {
+        bar = terminal.bar(now.totalBytes());
+        bar.skip(now.copiedBytes());
+      }
+      bar.moveTo(now.copiedBytes());
+    } else if (isNewPhase || Waits.millis() - shownAt >= (isJson || isCopying ? 1000 : 10_000)) {
+      if (bar != null) {
+        bar.finish();
+      }
+      phase = now.phase();
+      status(now, originTime, true);
+    }
+  }
+
+  synchronized void status(Progress now, long originTime, boolean isRunning) {
+    shownAt = Waits.millis();
+    long lag = now.lag(originTime);
+    String line =
+        now.phase()
+            + ": "
+            + Sizes.bytes(now.copiedBytes())
+            + (now.phase() == Progress.Phase.COPYING ? " of " + Sizes.bytes(now.totalBytes()) : "")
+            + " copied, "
+            + Sizes.count(now.copiedDocuments(), "document")
+            + ", "
+            + Sizes.count(now.changes(), "change");
+    if (now.phase() != Progress.Phase.FINISHED) {
+      line += ", " + lag + " s behind" + (isRunning ? "" : "; not running");
+    }
+    event("progress", line, Bsons.with(now.toDoc(), "lagSeconds", lag, "running", isRunning));
+  }
+
+  void comparing(long documents) {
+    say("comparing: " + Sizes.count(documents, "document"));
+  }
+
+  /** Prints the result of a verification, and returns whether the sides are equal. */
+  boolean verdict(Verification verification, List<Difference> others) {
+    List<Difference> all =
+        Stream.concat(others.stream(), verification.differences().stream()).toList();
+    Map<String, Integer> named = new HashMap<>();
+    for (Difference each : all) {
+      if (named.merge(each.namespace(), 1, Integer::sum) <= NAMED_DIFFERENCES) {
+        event(
+            "difference",
+            each.namespace() + ": " + each.text(),
+            doc("ns", each.namespace(), "kind", each.kind(), "text", each.text()));
+      }
+    }
+    int changing = verification.undecided();
+    String line =
+        "Compared "
+            + Sizes.count(verification.documents(), "document")
+            + " and all definitions: "
+            + (all.isEmpty() ? "no differences" : Sizes.count(all.size(), "difference"))
+            + (changing == 0 ? "" : "; " + changing + " changed too often to be compared");
+    event(
+        "verified",
+        line,
+        doc(
+            "equal",
+            all.isEmpty(),
+            "documents",
+            verification.documents(),
+            "differences",
+            all.size(),
+            "changing",
+            changing));
+    return all.isEmpty();
+  }
+
+  /** Ends the line of the bar. */
+  @Override
+  public synchronized void close() {
+    if (bar != null) {
+      bar.close();
+      bar = null;
+    }
+  }
+}

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.number;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.backup.Sizes;
+import io.tapdb.tools.backup.ToolNode;
+import io.tapdb.tools.definitions.Refusals;
+import io.tapdb.tools.migrate.catalog.Adaptation;
+import io.tapdb.tools.migrate.catalog.Logins;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.feed.Sight;
+import io.tapdb.tools.migrate.move.Route;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.side.Server;
+import io.tapdb.tools.migrate.state.Copy;
+import io.tapdb.tools.migrate.state.Ledger;
+import io.tapdb.tools.migrate.state.Move;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** What stands in the way of a move, and what else its operator should know. It changes nothing. */
+final class Survey {
+  /** What the estimate assumes; two cores that all share do better. */
+  private static final double BYTES_PER_SECOND = 40 << 20;
+
+  private static final double KEYS_PER_SECOND = 50_000;
+  private static final String LEAVE_OUT = "; change it at the origin, or leave it out with --ns";
+
+  private record Finding(boolean isObstacle, String namespace, String text) {
+    @Override
+    public String toString() {
+      return namespace.isEmpty() ? text : namespace + ": " + text;
+    }
+  }
+
+  private final Route route;
+  private final Server target;
+  private final List<Shape> shapes;
+  private final List<Finding> findings = new ArrayList<>();
+
+  /**
+   * Looks at both sides.
+   *
+   * @param route without a target for any TapDB
+   * @param move the one that is under way
+   */
+  Survey(Route route, Optional<Move> move, boolean carriesUsers) {
+    this.route = route;
+    target = route.target() == null ? new Server(true, false, 8, 0, 0) : route.target().server();
+    shapes = route.atOrigin().all();
+    route
+        .scope()
+        .selection()
+        .requireAllIn(shapes.stream().map(Shape::listed).toList(), "the origin");
+    lookAtOrigin();
+    shapes.forEach(this::lookAt);
+    if (route.target() != null && move.isEmpty()) {
+      lookAtTarget();
+    }
+    if (carriesUsers && move.map(Move::carriesUsers).orElse(true)) {
+      lookAtLogins(move.map(Move::logins).orElse(Set.of()));
+    }
+  }
+
+  private void obstacle(Object where, String text) {
+    findings.add(new Finding(true, where.toString(), text));
+  }
+
+  private void remark(Object where, String text) {
+    findings.add(new Finding(false, where.toString(), text));
+  }
+
+  /** Makes an obstacle of a refused request. */
+  private void attempt(Runnable request) {
+    try {
+      request.run();
+    } catch (Failure failure) {
+      if (failure.passes()) {
+        throw failure;
+      }
+      obstacle("", failure.getMessage());
+    }
+  }
+
+  private void lookAtOrigin() {
+    attempt(() -> route.sight().probe(route.origin()));
+    if (!route.origin().server().canBlockWrites()) {
+      remark(
+          "",
+          route.origin().server()
+              + " cannot block writes: stop the writers yourself when finish checks for them");
+    }
+    if (!route.sight().showsUpdates()) {
+      remark(
+          "",
+          "without its oplog, this origin's updated documents are read again, so the target may show a transaction in part until the end");
+    }
+    if (route.origin().server().isSharded()) {
+      remark("", "shard keys do not carry over, and each _id must be unique over all shards");
+    }
+  }
+
+  private void lookAt(Shape shape) {
+    List<String> leftOut = new Adaptation(target, true).leftOut(shape);
+    if (!leftOut.isEmpty()) {
+      remark(shape.name(), "its documents move, but not its options " + String.join(", ", leftOut));
+    }
+    if (shape.isSeries() && !route.sight().shows(shape)) {
+      remark(
+          shape.name(),
+          "the origin does not show its changes, so finish reads all of it during the pause");
+    }
+    if (target.isTapdb()) {
+      return;
+    }
+    if ((shape.isSeries() && target.major() < 5)
+        || (shape.options().has("clusteredIndex") && target.major() < 6)) {
+      obstacle(shape.name(), target + " has no collections of this kind" + LEAVE_OUT);
+    } else if (shape.isSeries() && shape.options().has("validator")) {
+      obstacle(shape.name(), "MongoDB has no validators for time series" + LEAVE_OUT);
+    }
+  }
+
+  private void lookAtTarget() {
+    Set<String> databases =
+        shapes.stream()
+            .map(each -> each.name().database())
+            .collect(Collectors.toCollection(TreeSet::new));
+    route.atTarget().in(databases).stream()
+        .filter(route.atTarget()::hasData)
+        .forEach(
+            each ->
+                obstacle(
+                    each.name(),
+                    "the target has data in it; drop it there, or choose others with --ns"));
+    for (Move other : Ledger.moves(route.target())) {
+      Set<String> taken =
+          other.isSwitched()
+              ? Set.of()
+              : new Ledger(route.target(), other.id())
+                  .copies().stream().map(Copy::key).collect(Collectors.toSet());
+      if (other.origin().matches(route.origin().identity())
+          && shapes.stream().map(Shape::key).anyMatch(taken::contains)) {
+        obstacle("", "a move with other --ns has some of this; leave --ns out to go on with it");
+      }
+    }
+  }
+
+  private void lookAtLogins(Set<String> brought) {
+    attempt(
+        () -> {
+          Logins.read(route.origin())
+              .forEach(
+                  (name, stored) -> {
+                    if (target.isTapdb()
+                        && name.startsWith("user $external.")
+                        && route.scope().covers("$external")
+                        && !name.contains("=")) {
+                      remark(
+                          "",
+                          "the "
+                              + name
+                              + " will not be able to log in: TapDB has only passwords and certificates");
+                    }
+                  });
+          if (route.target() != null) {
+            Logins logins = route.logins();
+            logins.kept(logins.claimed(brought)).forEach(text -> remark("", text));
+          }
+        });
+  }
+
+  /** Tries the definitions on an empty node in this process. */
+  private void rehearse() {
+    if (!target.isTapdb() || route.origin().server().isTapdb()) {
+      return;
+    }
+    try (ToolNode stage = ToolNode.scratch()) {
+      for (Shape shape : shapes) {
+        Shape adapted = new Adaptation(target, true).of(shape);
+        Refusals.of(stage, adapted.listed(), adapted.indexes())
+            .forEach(refusal -> obstacle(shape.name(), refusal + LEAVE_OUT));
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /** Warns of all findings, and fails if one is an obstacle. */
+  void requirePassable(Report report) {
+    findings.forEach(each -> report.warn(each.toString()));
+    if (findings.stream().anyMatch(Finding::isObstacle)) {
+      throw Failure.lasting("the move has not begun, and nothing was changed");
+    }
+  }
+
+  /** Prints all that {@code check} says, and returns whether the move can begin. */
+  boolean print(Report report, double maxRate) {
+    rehearse();
+    long bytes = 0;
+    long documents = 0;
+    long keys = 0;
+    for (Shape shape : shapes) {
+      Doc statistics = route.atOrigin().statistics(shape);
+      bytes += number(statistics, "size");
+      documents += number(statistics, "count");
+      keys += number(statistics, "count") * (1 + shape.indexes().size());
+    }
+    long estimate =
+        1 + (long) Math.max(bytes / Math.min(maxRate, BYTES_PER_SECOND), keys / KEYS_PER_SECOND);
+    long oldest = Sight.oldestEntry(route.origin());
+    Long window = oldest == 0 ? null : (route.origin().now() >>> 32) - (oldest >>> 32);
+    report.say(
+        "The origin is "
+            + route.origin().server()
+            + ": "
+            + shapes.size()
+            + " collections and views, "
+            + Sizes.count(documents, "document")
+            + ", "
+            + Sizes.bytes(bytes));
+    report.say(
+        window == null
+            ? "Its oplog cannot be read from here; the move may stand still for as long as the shortest one reaches back"
+            : "Its oplog reaches back "
+                + duration(window)
+                + "; the move may stand still for so long");
+    report.say("Copy and indexes take an estimated " + duration(estimate));
+    for (Finding each : findings) {
+      String kind = each.isObstacle() ? "obstacle" : "remark";
+      report.event(kind, kind + ": " + each, doc("ns", each.namespace(), "text", each.text()));
+    }
+    long obstacles = findings.stream().filter(Finding::isObstacle).count();
+    report.event(
+        "checked",
+        obstacles == 0 ? "Nothing stands in the way" : Sizes.count(obstacles, "obstacle"),
+        doc(
+            "collections",
+            shapes.size(),
+            "documents",
+            documents,
+            "bytes",
+            bytes,
+            "oplogSeconds",
+            window,
+            "estimateSeconds",
+            estimate,
+            "obstacles",
+            obstacles));
+    return obstacles == 0;
+  }
+
+  private static String duration(long seconds) {
+    return seconds < 120
+        ? seconds + " s"
+        : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
+  }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.feed.Batch;
+import io.tapdb.tools.migrate.feed.Change;
+import io.tapdb.tools.migrate.feed.Feed;
+import io.tapdb.tools.migrate.move.Route;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.state.Copy;
+import io.tapdb.tools.migrate.state.Ledger;
+import io.tapdb.tools.migrate.state.Move;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Turns a finished move round. Both sides were equal at a known moment, so nothing is copied.
+ *
+ * @param route from the new cluster to the old one
+ */
+record WayBack(Route route, Move forward, Report report) {
+  /**
+   * Stores the move back in the old cluster. A login with the role {@code restore} writes through
+   * its block; for any other the block has to go.
+   *
+   * @param sparesBlock whether it then stays until applications write to the new cluster
+   */
+  void open(boolean sparesBlock) {
+    List<Copy> copies =
+        new Ledger(route.origin(), forward.id()).copies().stream().map(Copy::reversed).toList();
+    if (store(copies) || (sparesBlock && storeBeforeFirstWrite(copies))) {
+      return;
+    }
+    UserWrites writes = new UserWrites(route.target());
+    if (!writes.allow() || !store(copies)) {
+      throw Failure.lasting("the old cluster blocks writes; " + writes.howToLift());
+    }
+    report.warn(
+        "lifted the block of "
+            + route.target()
+            + ", so that it can follow; no application may write there");
+  }
+
+  /** Returns false if writes are blocked. */
+  private boolean store(List<Copy> copies) {
+    try {
+      Ledger.create(route.target(), forward.reversed(route.origin().identity()), copies);
+      return true;
+    } catch (Failure failure) {
+      if (failure.is(ErrorCode.USER_WRITES_BLOCKED)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  /** Waits for a write on the new cluster; returns whether somebody has lifted the block before. */
+  private boolean storeBeforeFirstWrite(List<Copy> copies) {
+    report.say(
+        "This login cannot write through the block of "
+            + route.target()
+            + ", which is lifted at the first write on "
+            + route.origin());
+    Set<Namespace> expiring =
+        route.atOrigin().all().stream()
+            .filter(Shape::expires)
+            .map(Shape::name)
+            .collect(Collectors.toSet());
+    try (Feed feed = route.feed(Math.max(forward.switched(), forward.ended()))) {
+      while (!store(copies)) {
+        Batch batch = feed.poll(500);
+        if (batch != null
+            && batch.changes().stream()
+                .anyMatch(
+                    change ->
+                        change.kind() != Change.Kind.DELETE || !expiring.contains(change.name()))) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.catalog;
+
+import static io.tapdb.tools.migrate.side.Bsons.fields;
+import static io.tapdb.tools.migrate.side.Bsons.part;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.side.Bsons;
+import io.tapdb.tools.migrate.side.Server;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Turns a definition of the origin into the one that the target is to have.
+ *
+ * @param hasEnded whether the move is finished; until then the target neither deletes by age nor
+ *     refuses what the origin has taken
+ */
+public record Adaptation(Server target, boolean hasEnded) {
+  static final String EXPIRY = "expireAfterSeconds";
+
+  private static final List<String> LINKS = List.of("mirror", "sources", "writable");
+  private static final List<String> GUARDS =
+      List.of("discard", "maxDocumentBytes", "allowDelete", "allowPurge");
+
+  /** Options that say nothing about the data. */
+  private static final List<String> IDLE =
+      List.of("flags", "autoIndexId", "temp", "recordPreImages");
+
+  /** The definition for the target. */
+  public Shape of(Shape origin) {
+    Map<String, Value> options = fields(origin.options());
+    IDLE.forEach(options::remove);
+    leftOut(origin).forEach(options::remove);
+    if (!hasEnded) {
+      options.remove(EXPIRY);
+      GUARDS.forEach(options::remove);
+    }
+    options.computeIfPresent("collation", Adaptation::withoutVersion);
+    Doc series = part(origin.options(), "timeseries");
+    if (series.has("granularity")) {
+      options.put(
+          "timeseries", Value.of(series.without("bucketMaxSpanSeconds", "bucketRoundingSeconds")));
+    }
+    return new Shape(
+        origin.name(),
+        origin.uuid(),
+        Bsons.of(options),
+        origin.indexes().stream().map(this::index).toList());
+  }
+
+  /** The options of TapDB's own that do not carry over. */
+  public List<String> leftOut(Shape origin) {
+    List<String> names = new ArrayList<>(LINKS);
+    if (!target.isTapdb()) {
+      names.addAll(GUARDS);
+      names.addAll(List.of("storage", "expiry"));
+      if (!origin.isSeries() && !origin.options().has("clusteredIndex")) {
+        names.add(EXPIRY);
+      }
+    }
+    return names.stream().filter(origin.options()::has).toList();
+  }
+
+  private Doc index(Doc listed) {
+    Map<String, Value> index = fields(listed.without("v", "ns", "background", "dropDups"));
+    index.computeIfPresent("collation", Adaptation::withoutVersion);
+    if (!hasEnded) {
+      // every version can change the age of a TTL index at once, but none can remove it
+      index.replace(EXPIRY, Value.of(Integer.MAX_VALUE));
+      index.remove("prepareUnique");
+    }
+    return Bsons.of(index);
+  }
+
+  private static Value withoutVersion(String field, Value collation) {
+    return Value.of(collation.doc().without("version"));
+  }
+}

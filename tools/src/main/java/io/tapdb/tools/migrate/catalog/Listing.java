@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.catalog;
+
+import static io.tapdb.tools.migrate.side.Bsons.at;
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.elements;
+import static io.tapdb.tools.migrate.side.Bsons.part;
+import static io.tapdb.tools.migrate.side.Bsons.text;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.side.Side;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Reads the definitions of one side. */
+public record Listing(Side side, Scope scope) {
+  /** The names of the databases that may have something in the scope. */
+  public Set<String> databases() {
+    Set<String> names =
+        new TreeSet<>(
+            elements(
+                side.admin(
+                    doc(
+                        "listDatabases",
+                        1,
+                        "nameOnly",
+                        true,
+                        "authorizedDatabases",
+                        scope.selection().isAll() ? false : null)),
+                "databases",
+                each -> text(each.doc(), "name")));
+    names.removeIf(name -> !scope.touches(name));
+    return names;
+  }
+
+  /** All in the scope. */
+  public List<Shape> all() {
+    return in(databases());
+  }
+
+  /** All that the scope has of some databases. */
+  public List<Shape> in(Set<String> databases) {
+    return databases.stream().flatMap(each -> everythingIn(each, scope::has).stream()).toList();
+  }
+
+  /** Those of a database with chosen names, in the scope or not. */
+  public List<Shape> everythingIn(String database, Predicate<Namespace> chosen) {
+    return collections(side, database, Doc.EMPTY).stream()
+        .filter(each -> chosen.test(each.name()))
+        .map(this::withIndexes)
+        .toList();
+  }
+
+  /** The one of that name. */
+  public Optional<Shape> one(Namespace name) {
+    return withoutIndexes(side, name).map(this::withIndexes);
+  }
+
+  /** The same, more quickly. */
+  public static Optional<Shape> withoutIndexes(Side side, Namespace name) {
+    Doc filter =
+        doc("name", doc("$in", List.of(name.collection(), Scope.BUCKETS + name.collection())));
+    return collections(side, name.database(), filter).stream().findFirst();
+  }
+
+  private static List<Shape> collections(Side side, String database, Doc filter) {
+    Map<String, Doc> rows = new TreeMap<>();
+    side.open(database, doc("listCollections", 1, "filter", filter))
+        .drain(row -> rows.put(text(row, "name"), row.detached()));
+    List<Shape> shapes = new ArrayList<>();
+    rows.forEach(
+        (name, row) -> {
+          if (!name.startsWith(Scope.BUCKETS)) {
+            Doc stored =
+                part(row, "info").has("uuid") ? row : rows.getOrDefault(Scope.BUCKETS + name, row);
+            shapes.add(
+                new Shape(
+                    new Namespace(database, name),
+                    at(stored, "info", "uuid"),
+                    part(row, "options"),
+                    List.of()));
+          }
+        });
+    return shapes;
+  }
+
+  private Shape withIndexes(Shape shape) {
+    if (shape.isView()) {
+      return shape;
+    }
+    try {
+      List<Doc> indexes =
+          side.all(
+              shape.name().database(),
+              doc("listIndexes", shape.name().collection(), "includeBuildUUIDs", true));
+      indexes.removeIf(index -> index.has("buildUUID"));
+      return new Shape(
+          shape.name(), shape.uuid(), shape.options(), shape.listed().secondary(indexes));
+    } catch (Failure failure) {
+      throw failure.is(ErrorCode.NAMESPACE_NOT_FOUND, ErrorCode.COMMAND_NOT_SUPPORTED_ON_VIEW)
+          ? moved(shape)
+          : failure;
+    }
+  }
+
+  /** The passing failure of a read whose collection no longer has its name. */
+  public static Failure moved(Shape shape) {
+    return Failure.of(ErrorCode.QUERY_PLAN_KILLED, shape.name() + " was dropped or renamed");
+  }
+
+  /** Whether a collection has a document; a view has none of its own. */
+  public boolean hasData(Shape shape) {
+    return !shape.isView()
+        && !side.first(shape.name().database(), doc("find", shape.name().collection())).isEmpty();
+  }
+
+  /** The {@code size} and {@code count} of a collection, as far as the server tells them. */
+  public Doc statistics(Shape shape) {
+    return shape.isView()
+        ? Doc.EMPTY
+        : Side.ifAllowed(
+            () -> side.run(shape.name().database(), doc("collStats", shape.name().collection())));
+  }
+}

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.data;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.catalog.Listing;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.side.Bsons;
+import io.tapdb.tools.migrate.side.Cursor;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.side.Key;
+import io.tapdb.tools.migrate.side.Side;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * A collection on both sides, under the same name.
+ *
+ * @param shape its definition at the origin
+ * @param position reads of the origin see at least this timestamp, and nothing that can roll back
+ */
+public record Pair(Side origin, Side target, Shape shape, long position) {
+  /** How many documents to read before their size is known. */
+  static final int FIRST_CHUNK = 16;
+
+  private static final int CHUNK_DOCUMENTS = 10_000;
+  private static final long RANGE_BYTES = 64 << 20;
+  private static final int MAX_RANGES = 8;
+  private static final int SAMPLES_PER_RANGE = 16;
+
+  /**
+   * The beginning of a range.
+   *
+   * @param read the range that has exactly these documents
+   * @param rest null at the end
+   */
+  public record Chunk(List<Doc> documents, Range read, Range rest) {
+    public long bytes() {
+      return documents.stream().mapToLong(Doc::length).sum();
+    }
+
+    /** How many documents like these have so many bytes. */
+    int countFor(long wanted) {
+      return Math.clamp(wanted * documents.size() / Math.max(1, bytes()), 1, CHUNK_DOCUMENTS);
+    }
+  }
+
+  public Namespace name() {
+    return shape.name();
+  }
+
+  /** Divides a collection of about that size. Time series have {@link Measurements#ranges}. */
+  public List<Range> ranges(long bytes) {
+    List<Value> cuts = new ArrayList<>();
+    int count = (int) Math.min(MAX_RANGES, bytes / RANGE_BYTES);
+    List<Value> last = new ArrayList<>();
+    readOrigin(
+        doc("sort", doc("_id", -1), "projection", doc("_id", 1), "limit", 1),
+        each -> last.add(each.get("_id")));
+    if (count > 1 && !last.isEmpty()) {
+      Doc below = doc("$expr", doc("$lt", List.of("$_id", doc("$literal", last.getFirst()))));
+      List<Doc> sample =
+          aggregate(
+              doc("$sample", doc("size", count * SAMPLES_PER_RANGE)),
+              doc("$group", doc("_id", "$_id")),
+              doc("$match", below),
+              doc("$sort", doc("_id", 1)));
+      for (int i = SAMPLES_PER_RANGE; i < sample.size(); i += SAMPLES_PER_RANGE) {
+        cuts.add(sample.get(i).get("_id"));
+      }
+    }
+    cuts.addAll(last);
+    // a range needs a lower bound below its upper one
+    cuts.removeIf(Value.MIN_KEY::sameBytes);
+    return Range.cutAt(cuts);
+  }
+
+  /** A few results from the origin that only guide the division. */
+  List<Doc> aggregate(Doc... stages) {
+    List<Doc> results = new ArrayList<>();
+    Doc command =
+        doc(
+            "aggregate",
+            name().collection(),
+            "pipeline",
+            List.of(stages),
+            "allowDiskUse",
+            true,
+            "cursor",
+            Doc.EMPTY);
+    new Cursor(origin.patientSession(), name().database(), command).drain(results::add);
+    return results;
+  }
+
+  /** Reads at most so many documents from the beginning of a range. No cursor stays open. */
+  Chunk chunk(Range range, int count) {
+    List<Doc> documents = new ArrayList<>();
+    boolean hasMore;
+    // one more, with which the rest begins
+    try (Cursor cursor =
+        openOrigin(Bsons.with(range.byId(), "limit", count + 1, "batchSize", count + 2))) {
+      while (cursor.hasMore() && documents.size() < 2) {
+        documents.addAll(next(cursor));
+      }
+      hasMore = cursor.hasMore() || documents.size() > count;
+    }
+    if (!hasMore) {
+      return new Chunk(documents, range, null);
+    }
+    Value next = documents.removeLast().get("_id").detached();
+    if (next.sameBytes(range.from())) {
+      throw Failure.lasting(
+          name()
+              + " has the _id "
+              + new Key(next)
+              + " on several shards; the target can hold it only once");
+    }
+    return new Chunk(
+        documents,
+        new Range(range.from(), next, false),
+        range.isTail() ? null : new Range(next, range.to(), false));
+  }
+
+  /** Hands over what a {@code find} with these options reads at the origin. */
+  public void readOrigin(Doc options, Consumer<Doc> reader) {
+    readBatches(options, batch -> batch.forEach(reader));
+  }
+
+  /** The same batch by batch. */
+  public void readBatches(Doc options, Consumer<List<Doc>> reader) {
+    try (Cursor cursor = openOrigin(options)) {
+      while (cursor.hasMore()) {
+        reader.accept(next(cursor));
+      }
+    }
+  }
+
+  private Cursor openOrigin(Doc options) {
+    requireName();
+    Doc concern = doc("level", "majority", "afterClusterTime", Value.timestamp(position));
+    return open(
+        origin,
+        Bsons.with(
+            options,
+            "readConcern",
+            concern,
+            "collectionUUID",
+            originChecksName() ? shape.uuid() : null));
+  }
+
+  private List<Doc> next(Cursor cursor) {
+    try {
+      return cursor.next();
+    } finally {
+      requireName();
+    }
+  }
+
+  private boolean originChecksName() {
+    return !origin.server().isTapdb() && origin.server().major() >= 6 && !shape.isSeries();
+  }
+
+  /** After a rename, a read by name would find nothing or the documents of another collection. */
+  private void requireName() {
+    if (!originChecksName()
+        && Listing.withoutIndexes(origin, name())
+            .filter(now -> now.key().equals(shape.key()))
+            .isEmpty()) {
+      throw Listing.moved(shape);
+    }
+  }
+
+  /** Hands over what a {@code find} with these options reads at the target. */
+  public void readTarget(Doc options, Consumer<Doc> reader) {
+    open(target, options).drain(reader);
+  }
+
+  /** The same for at most so many documents of a range. */
+  public void readTarget(Range range, int count, Consumer<Doc> reader) {
+    readTarget(Bsons.with(range.byId(), "limit", count, "batchSize", count), reader);
+  }
+
+  private Cursor open(Side side, Doc options) {
+    Doc find = new DocWriter().put("find", name().collection()).copyAll(options).build();
+    return new Cursor(
+        shape.isSeries() ? side.patientSession() : side.session(), name().database(), find);
+  }
+
+  /** Filters of bounded size that together match these values of {@code _id}. */
+  public static List<Doc> filters(Collection<Key> ids) {
+    List<Doc> filters = new ArrayList<>();
+    Iterator<Key> each = ids.iterator();
+    while (each.hasNext()) {
+      DocWriter some = DocWriter.array();
+      while (each.hasNext() && some.size() < (32 << 10)) {
+        some.add(each.next().value());
+      }
+      filters.add(doc("_id", doc("$in", some.buildArray())));
+    }
+    return filters;
+  }
+
+  /** The options of a {@code find} for all that match. */
+  public static Doc matching(Doc filter) {
+    return doc("filter", filter, "batchSize", CHUNK_DOCUMENTS);
+  }
+
+  /** Whether both sides have the same documents; it reads them all. */
+  public boolean isEqual() {
+    AtomicLong sum = new AtomicLong();
+    readOrigin(Doc.EMPTY, each -> sum.addAndGet(Bsons.checksum(each)));
+    readTarget(Doc.EMPTY, each -> sum.addAndGet(-Bsons.checksum(each)));
+    return sum.get() == 0;
+  }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.data;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.fields;
+import static io.tapdb.tools.migrate.side.Bsons.number;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.side.Bsons;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The checksums of some measurements, from which equal ones are struck. Servers keep neither the
+ * order of their fields nor that within the meta field, and only TapDB gives each an {@code _id}.
+ */
+final class Tally {
+  /**
+   * What stands for a measurement.
+   *
+   * @param id the checksum of its {@code _id}; 0 if it has none
+   */
+  record Print(long content, long id, long time) {
+    static Print of(Doc measurement, String timeField, String metaField) {
+      Map<String, Value> fields = new TreeMap<>(fields(measurement));
+      Value id = fields.remove("_id");
+      fields.computeIfPresent(metaField, (name, meta) -> Bsons.sorted(meta));
+      return new Print(
+          Bsons.checksum(Bsons.of(fields)),
+          id == null ? 0 : Bsons.checksum(doc("", id)),
+          number(measurement, timeField));
+    }
+  }
+
+  private final Map<Long, List<Print>> byContent = new HashMap<>();
+
+  private long added;
+
+  long added() {
+    return added;
+  }
+
+  void add(Print print) {
+    added++;
+    byContent.computeIfAbsent(print.content(), any -> new ArrayList<>(1)).add(print);
+  }
+
+  /** Removes one that differs at most by lacking or having an {@code _id}, if there is one. */
+  boolean strike(Print print) {
+    List<Print> alike = byContent.get(print.content());
+    return alike != null
+        && (alike.remove(print)
+            || alike.stream()
+                .filter(each -> each.id() == 0 || print.id() == 0)
+                .findFirst()
+                .map(alike::remove)
+                .orElse(false));
+  }
+
+  /** The times of those that are left. */
+  LongSummaryStatistics rest() {
+    return byContent.values().stream()
+        .flatMap(List::stream)
+        .mapToLong(Print::time)
+        .summaryStatistics();
+  }
+}

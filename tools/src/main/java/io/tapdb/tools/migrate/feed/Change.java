@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.feed;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.catalog.Shape;
+import java.util.List;
+
+/**
+ * One change at the origin.
+ *
+ * @param time its timestamp, which all changes of a transaction share
+ * @param name of the collection at that time
+ * @param uuid of the collection; missing if the origin does not tell
+ * @param id of the document
+ * @param body the new document, or an update as the oplog has it
+ */
+public record Change(long time, Kind kind, Namespace name, Value uuid, Value id, Doc body) {
+  /** What has happened. */
+  public enum Kind {
+    INSERT,
+    REPLACE,
+    UPDATE,
+    DELETE,
+    /** The document has changed, and only reading it tells how. */
+    UNKNOWN,
+    /** An empty collection was created. */
+    CREATE,
+    /** The collection may have contents that the feed has not shown. */
+    RESET,
+    /** Some other definition in the database has changed. */
+    DEFINE
+  }
+
+  static Change ofDefinition(long time, Kind kind, Namespace name, Value uuid) {
+    return new Change(time, kind, name, uuid, Value.MISSING, Doc.EMPTY);
+  }
+
+  /** What a rename means to a move, which knows collections by database and UUID. */
+  static List<Change> ofRename(long time, Namespace from, Namespace to, Value uuid, Scope scope) {
+    boolean isFollowed =
+        !uuid.isMissing() && scope.has(from) && from.database().equals(to.database());
+    Kind kind = isFollowed ? Kind.DEFINE : Kind.RESET;
+    return List.of(ofDefinition(time, kind, from, uuid), ofDefinition(time, kind, to, uuid));
+  }
+
+  public boolean isOfDocument() {
+    return !id.isMissing();
+  }
+
+  /** The key of its collection; the name if there is no UUID. */
+  public String key() {
+    return Shape.key(name, uuid);
+  }
+
+  /** Whether it concerns a move. A change without a collection is of the whole database. */
+  boolean isIn(Scope scope) {
+    return name.collection().isEmpty() ? scope.touches(name.database()) : scope.has(name);
+  }
+
+  /** A copy that does not keep the whole reply in memory. */
+  Change detached() {
+    return new Change(time, kind, name, uuid.detached(), id.detached(), body.detached());
+  }
+
+  /** About the memory that it takes. */
+  int bytes() {
+    return 512 + id.length() + body.length();
+  }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.feed;
+
+import static io.tapdb.tools.migrate.side.Bsons.at;
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.number;
+import static io.tapdb.tools.migrate.side.Bsons.part;
+import static io.tapdb.tools.migrate.side.Bsons.text;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.side.Bsons;
+import io.tapdb.tools.migrate.side.Server;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Reads the events of a change stream as changes. */
+record StreamEvents(Scope scope, Server origin, Consumer<Change> changes) {
+  /** The timestamp with which the data of a resume token begin, or 0. */
+  static long timeOf(String token) {
+    return token.startsWith("82") ? HexFormat.fromHexDigitsToLong(token, 2, 18) : 0;
+  }
+
+  /** The command that opens the stream after a timestamp. */
+  static Doc command(Server origin, long after) {
+    Doc options =
+        doc("allChangesForCluster", true, "startAtOperationTime", Value.timestamp(after + 1));
+    if (origin.hasExactStreams()) {
+      options =
+          Bsons.with(
+              options,
+              "showExpandedEvents",
+              true,
+              "showRawUpdateDescription",
+              true,
+              "showSystemEvents",
+              origin.isTapdb() ? null : true);
+    }
+    return doc(
+        "aggregate", 1, "pipeline", List.of(doc("$changeStream", options)), "cursor", Doc.EMPTY);
+  }
+
+  void read(Doc event) {
+    long time = number(event, "clusterTime");
+    Namespace name = name(part(event, "ns"));
+    Value uuid = event.get("collectionUUID");
+    String type = text(event, "operationType");
+    if (type.equals("rename")) {
+      Change.ofRename(time, name, name(part(event, "to")), uuid, scope).forEach(changes);
+      return;
+    }
+    Doc body = part(event, type.equals("update") ? "rawUpdateDescription" : "fullDocument");
+    Change.Kind kind =
+        switch (type) {
+          case "insert" -> Change.Kind.INSERT;
+          case "replace" -> Change.Kind.REPLACE;
+          // the usual description tells neither the order of fields nor a dot in a name from a path
+          case "update" -> body.isEmpty() ? Change.Kind.UNKNOWN : Change.Kind.UPDATE;
+          case "delete" -> Change.Kind.DELETE;
+          // a shard also creates a collection when it gets a first chunk of it
+          case "create" -> origin.isSharded() ? Change.Kind.DEFINE : Change.Kind.CREATE;
+          case "drop" -> uuid.isMissing() ? Change.Kind.RESET : Change.Kind.DEFINE;
+          default -> Change.Kind.DEFINE;
+        };
+    changes.accept(new Change(time, kind, name, uuid, at(event, "documentKey", "_id"), body));
+  }
+
+  private static Namespace name(Doc named) {
+    return Scope.named(text(named, "db"), text(named, "coll"));
+  }
+}

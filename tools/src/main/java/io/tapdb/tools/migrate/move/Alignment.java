@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.move;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.isSet;
+import static io.tapdb.tools.migrate.side.Bsons.number;
+import static io.tapdb.tools.migrate.side.Bsons.text;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.migrate.catalog.Gap;
+import io.tapdb.tools.migrate.catalog.Listing;
+import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.feed.Change;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.state.Copy;
+import io.tapdb.tools.migrate.state.Lease;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Gives the target the collections and views that the origin has now. It compares listings instead
+ * of replaying commands, so it can be repeated, and works whatever the feed shows of definitions.
+ * Changes find their collection by its UUID, so it does no harm that names are ahead of them.
+ */
+final class Alignment {
+  private final Route route;
+  private final Lease lease;
+  private final IndexBuilds builds;
+  private final Map<String, Carried> carried = new LinkedHashMap<>();
+
+  /** Reads what the move has at the target. */
+  Alignment(Route route, Lease lease, IndexBuilds builds) {
+    this.route = route;
+    this.lease = lease;
+    this.builds = builds;
+    Map<String, Shape> present = new HashMap<>();
+    for (String database : route.atTarget().databases()) {
+      route
+          .atTarget()
+          .everythingIn(
+              database,
+              name -> route.scope().has(name) || name.collection().startsWith(Scope.STATE))
+          .forEach(each -> present.put(each.key(), each));
+    }
+    for (Copy copy : lease.ledger().copies()) {
+      if (present.containsKey(copy.targetKey())) {
+        carried.put(copy.key(), new Carried(copy, present.get(copy.targetKey())));
+      } else {
+        lease.forget(copy.key());
+      }
+    }
+  }
+
+  List<Carried> all() {
+    return List.copyOf(carried.values());
+  }
+
+  /** The collection of a change; null if the origin no longer has it. */
+  Carried of(Change change) {
+    if (!change.uuid().isMissing()) {
+      return carried.get(change.key());
+    }
+    return carried.values().stream()
+        .filter(each -> each.present.name().equals(change.name()))
+        .findAny()
+        .orElse(null);
+  }
+
+  /** Aligns all databases. */
+  void align() {
+    Set<String> databases = route.atOrigin().databases();
+    carried.values().forEach(each -> databases.add(each.present.name().database()));
+    align(databases);
+  }
+
+  /** Prepares the target for a batch. */
+  void follow(List<Change> changes) {
+    Set<String> databases = new TreeSet<>();
+    Set<String> created = new HashSet<>();
+    for (Change change : changes.stream().filter(each -> !each.isOfDocument()).toList()) {
+      databases.add(change.name().database());
+      if (change.kind() == Change.Kind.CREATE) {
+        created.add(change.key());
+      } else if (change.kind() == Change.Kind.RESET) {
+        created.remove(change.key());
+        Optional.ofNullable(of(change)).ifPresent(this::drop);
+      }
+    }
+    if (databases.isEmpty()) {
+      return;
+    }
+    align(databases);
+    // all that these ever get comes as changes
+    List<Carried> empty =
+        created.stream()
+            .map(carried::get)
+            .filter(each -> each != null && each.portions == null)
+            .toList();
+    empty.forEach(each -> each.divide(List.of()));
+    lease.save(empty.stream().map(Carried::stored).toList());
+  }
+
+  private void align(Set<String> databases) {
+    Map<String, Shape> shapes = new LinkedHashMap<>();
+    route.atOrigin().in(databases).forEach(each -> shapes.put(each.key(), each));
+    long listedAt = route.origin().now();
+    List<Carried> kept = new ArrayList<>();
+    for (Carried each : all()) {
+      if (databases.contains(each.present.name().database())) {
+        each.shape = shapes.get(each.key);
+        if (canStay(each)) {
+          kept.add(each);
+          shapes.remove(each.key);
+        } else {
+          drop(each);
+        }
+      }
+    }
+    rename(kept.stream().filter(Alignment::isRenamed).toList());
+    kept.forEach(each -> modify(each, false));
+    shapes.values().forEach(shape -> create(shape, listedAt));
+  }
+
+  private static boolean isRenamed(Carried each) {
+    return !each.present.name().equals(each.shape.name());
+  }
+
+  private boolean canStay(Carried each) {
+    return each.shape != null
+        && !route.gap(each.present, each.shape, false).needsNewCopy()
+        && !(isRenamed(each) && each.shape.isSeries() && !route.target().server().isTapdb());
+  }
+
+  /** Drops it at the target. If the origin has it, the next alignment begins a new copy. */
+  void drop(Carried each) {
+    builds.await(each);
+    drop(each.present.name());
+    lease.forget(each.key);
+    carried.remove(each.key);
+  }
+
+  private void drop(Namespace name) {
+    lease.require();
+    route.target().write(name.database(), doc("drop", name.collection()));
+  }
+
+  private void rename(List<Carried> renamed) {
+    Set<Namespace> wanted =
+        renamed.stream().map(each -> each.shape.name()).collect(Collectors.toSet());
+    for (Carried each : renamed) {
+      // names that have changed hands
+      if (wanted.contains(each.present.name())) {
+        rename(
+            each,
+            new Namespace(each.shape.name().database(), Scope.STATE + "." + UUID.randomUUID()));
+      }
+    }
+    renamed.forEach(each -> rename(each, each.shape.name()));
+  }
+
+  private void rename(Carried each, Namespace to) {
+    builds.await(each);
+    vacate(to);
+    route
+        .target()
+        .write(
+            "admin", doc("renameCollection", each.present.name().toString(), "to", to.toString()));
+    each.present = listed(to);
+  }
+
+  /** An empty collection may be from a process that ended before it could record it. */
+  private void vacate(Namespace name) {
+    lease.require();
+    Optional<Shape> found = Listing.withoutIndexes(route.target(), name);
+    if (found.isPresent()) {
+      if (route.atTarget().hasData(found.get())) {
+        throw Failure.lasting(
+            "the target has data in "
+                + name
+                + " that are not from this move: drop or rename that collection, and run this again");
+      }
+      drop(name);
+    }
+  }
+
+  private void create(Shape shape, long listedAt) {
+    Namespace name = shape.name();
+    vacate(name);
+    route
+        .target()
+        .write(name.database(), route.adapted(shape, false).listed().create(name.collection()));
+    Shape present = listed(name);
+    Gap gap = route.gap(present, shape, false);
+    if (gap.needsNewCopy()) {
+      throw Failure.lasting(
+          "the target cannot define "
+              + name
+              + " as the origin does: "
+              + gap.differences().getFirst());
+    }
+    long size = number(route.atOrigin().statistics(shape), "size");
+    Copy copy =
+        new Copy(
+            shape.key(), present.key(), shape.isView() ? List.of() : null, listedAt, size, 0, 0);
+    lease.save(List.of(copy));
+    Carried made = new Carried(copy, present);
+    made.shape = shape;
+    carried.put(made.key, made);
+    modify(made, false);
+  }
+
+  /** Changes options and drops indexes, and notes those that have to be built. */
+  void modify(Carried each, boolean hasEnded) {
+    if (builds.isRunning(each)
+        && !route.gap(each.present, each.shape, hasEnded).commands().isEmpty()) {
+      builds.await(each);
+      each.present = listed(each.present.name());
+    }
+    Gap gap = route.gap(each.present, each.shape, hasEnded);
+    if (!gap.commands().isEmpty()) {
+      lease.require();
+      gap.commands()
+          .forEach(command -> route.target().write(each.present.name().database(), command));
+      each.present = listed(each.present.name());
+    }
+    each.missingIndexes = gap.missingIndexes();
+  }
+
+  /** Takes note of indexes that were built or dropped. */
+  void relist(Carried each) {
+    each.present = listed(each.present.name());
+    modify(each, false);
+  }
+
+  /**
+   * Drops indexes that stand in the way of changes from a time when the origin did not have them.
+   * They are built again once the move has caught up.
+   *
+   * @return whether there was one
+   */
+  boolean suspendIndexes(Carried each, boolean onlyUnique) {
+    builds.await(each);
+    Namespace name = each.present.name();
+    List<Doc> indexes =
+        listed(name).indexes().stream()
+            .filter(index -> !onlyUnique || isSet(index, "unique"))
+            .toList();
+    indexes.forEach(
+        index ->
+            route
+                .target()
+                .write(
+                    name.database(),
+                    doc("dropIndexes", name.collection(), "index", text(index, "name"))));
+    each.readAt = route.origin().now();
+    relist(each);
+    return !indexes.isEmpty();
+  }
+
+  private Shape listed(Namespace name) {
+    return route
+        .atTarget()
+        .one(name)
+        .orElseThrow(
+            () -> Failure.of(ErrorCode.QUERY_PLAN_KILLED, name + " was dropped at the target"));
+  }
+}

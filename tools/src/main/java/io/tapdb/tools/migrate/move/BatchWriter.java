@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.move;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.data.Measurements;
+import io.tapdb.tools.migrate.data.NetChanges;
+import io.tapdb.tools.migrate.data.Pair;
+import io.tapdb.tools.migrate.data.Slices;
+import io.tapdb.tools.migrate.feed.Batch;
+import io.tapdb.tools.migrate.feed.Change;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.side.Session;
+import io.tapdb.tools.migrate.state.Lease;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Writes a batch of changes and its position in one transaction of the target. What no transaction
+ * can write goes ahead of it, in a way that can be repeated.
+ */
+final class BatchWriter {
+  private static final int MAX_LOADED_BYTES = 48 << 20;
+
+  private final Route route;
+  private final Lease lease;
+  private final Alignment alignment;
+  private final Slices slices = new Slices();
+  private long position;
+  private long lastSplit;
+
+  /** The collection whose write is under way, and so has failed if one does. */
+  private Carried writing;
+
+  BatchWriter(Route route, Lease lease, Alignment alignment, long position) {
+    this.route = route;
+    this.lease = lease;
+    this.alignment = alignment;
+    this.position = position;
+  }
+
+  long position() {
+    return position;
+  }
+
+  /**
+   * Applies a batch.
+   *
+   * @param touched is told the key of each collection with its changed ids, or slices
+   */
+  void apply(Batch batch, BiConsumer<String, List<Value>> touched) {
+    alignment.follow(batch.changes());
+    Map<Carried, List<Change>> grouped = byCollection(batch);
+    grouped.forEach(
+        (each, changes) -> {
+          if (each.shape.isSeries()) {
+            Pair pair = route.pair(each.shape, changes.getLast().time());
+            List<Doc> changed = slices.of(pair, changes);
+            touched.accept(each.key, changed.stream().map(Value::of).toList());
+            changed.forEach(slice -> new Measurements(pair).carry(slice, inserted -> {}));
+          } else {
+            touched.accept(each.key, changes.stream().map(Change::id).toList());
+          }
+        });
+    commitInParts(batch, grouped);
+  }
+
+  private Map<Carried, List<Change>> byCollection(Batch batch) {
+    Map<Carried, List<Change>> grouped = new LinkedHashMap<>();
+    for (Change change : batch.changes()) {
+      Carried each = change.isOfDocument() ? alignment.of(change) : null;
+      // a copy that has not begun will read the result
+      if (each != null
+          && each.portions != null
+          && !each.shape.isView()
+          && (!each.shape.isCapped() || each.isCopied())) {
+        grouped.computeIfAbsent(each, any -> new ArrayList<>()).add(change);
+      }
+    }
+    return grouped;
+  }
+
+  private void commitInParts(Batch batch, Map<Carried, List<Change>> grouped) {
+    try {
+      commit(resolve(grouped), batch.end());
+    } catch (Failure failure) {
+      if (batch.changes().size() < 2
+          || !failure.is(
+              ErrorCode.TRANSACTION_TOO_LARGE, ErrorCode.TRANSACTION_TOO_LARGE_FOR_CACHE)) {
+        throw failure;
+      }
+      batch.halves().forEach(half -> commitInParts(half, byCollection(half)));
+      return;
+    }
+    position = batch.end();
+    if (batch.splitsTransaction() && lastSplit != position) {
+      lastSplit = position;
+      route
+          .warnings()
+          .accept(
+              "a transaction on "
+                  + batch.changes().getLast().name()
+                  + " is too large for one of the target, and arrives in parts");
+    }
+  }
+
+  private Map<Carried, NetChanges> resolve(Map<Carried, List<Change>> grouped) {
+    AtomicLong loaded = new AtomicLong();
+    Consumer<Doc> bounded =
+        document -> {
+          if (loaded.addAndGet(document.length()) > MAX_LOADED_BYTES) {
+            throw Failure.of(ErrorCode.TRANSACTION_TOO_LARGE, "too many large documents at once");
+          }
+        };
+    Map<Carried, NetChanges> resolved = new LinkedHashMap<>();
+    grouped.forEach(
+        (each, changes) -> {
+          if (!each.shape.isSeries()) {
+            Pair pair = route.pair(each.shape, changes.getLast().time());
+            NetChanges net =
+                new NetChanges(
+                    changes, !each.isSettled(position), route.origin().server().isSharded());
+            Pair.filters(net.updated())
+                .forEach(
+                    ids ->
+                        pair.readTarget(Pair.matching(ids), bounded.andThen(net::foundAtTarget)));
+            Pair.filters(net.unknown(each.isCopied() && !each.shape.isCapped()))
+                .forEach(
+                    ids ->
+                        pair.readOrigin(Pair.matching(ids), bounded.andThen(net::foundAtOrigin)));
+            resolved.put(each, net);
+          }
+        });
+    return resolved;
+  }
+
+  /** Tries the cheapest writes first, then those that clear their way, then without indexes. */
+  private void commit(Map<Carried, NetChanges> resolved, long end) {
+    Set<Carried> clearing = new HashSet<>(resolved.keySet());
+    clearing.removeIf(each -> each.isSettled(position) && !each.shape.isCapped());
+    while (true) {
+      try (Session outside = route.target().session()) {
+        write(outside, resolved, clearing, false);
+        lease.advance(end, inside -> write(inside, resolved, clearing, true));
+        return;
+      } catch (Failure failure) {
+        boolean hasWayOut =
+            writing != null
+                && !failure.passes()
+                && (clearing.add(writing)
+                    || (failure.isOfIndex()
+                        && alignment.suspendIndexes(writing, failure.is(ErrorCode.DUPLICATE_KEY))));
+        if (!hasWayOut) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  private void write(
+      Session session,
+      Map<Carried, NetChanges> resolved,
+      Set<Carried> clearing,
+      boolean inTransaction) {
+    resolved.forEach(
+        (each, net) -> {
+          if (inTransaction == (!each.shape.isCapped() && !each.shape.isAdministrative())) {
+            writing = each;
+            write(session, each.shape, net.writes(clearing.contains(each), each.shape.isCapped()));
+          }
+        });
+    writing = null;
+  }
+
+  private void write(Session session, Shape shape, NetChanges.Writes writes) {
+    // MongoDB 4.4 deletes from a capped collection only by itself
+    boolean canDelete = !shape.isCapped() || route.target().server().major() >= 5;
+    if (canDelete) {
+      session.delete(shape.name(), Pair.filters(writes.deletes()));
+    }
+    session.update(
+        shape.name(),
+        writes.replacements().stream().map(each -> replacement(each, !shape.isCapped())).toList());
+    if (canDelete) {
+      session.insert(shape.name(), writes.inserts());
+    } else {
+      session.insert(shape.name(), writes.inserts(), ErrorCode.DUPLICATE_KEY);
+    }
+  }
+
+  private static Doc replacement(Doc document, boolean upserts) {
+    Value id = document.get("_id");
+    return new DocWriter(document.length() + id.length() + 64)
+        .put("q", doc("_id", id.isDocument() ? doc("$eq", id) : id))
+        .put("u", document)
+        .put("upsert", upserts)
+        .build();
+  }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.move;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.data.Crew;
+import io.tapdb.tools.migrate.data.Range;
+import io.tapdb.tools.migrate.state.Copy;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A {@link Copy} while a process works on it, with its definitions as they were last listed. */
+final class Carried {
+  final String key;
+  final long size;
+  final AtomicLong bytes;
+  final AtomicLong documents;
+
+  /** At the origin; null until that is listed. */
+  Shape shape;
+
+  /** At the target. */
+  Shape present;
+
+  /** Null until it is divided. */
+  List<Crew.Portion> portions;
+
+  long readAt;
+  List<Doc> missingIndexes = List.of();
+
+  Carried(Copy copy, Shape present) {
+    this.present = present;
+    key = copy.key();
+    size = copy.size();
+    bytes = new AtomicLong(copy.bytes());
+    documents = new AtomicLong(copy.documents());
+    readAt = copy.readAt();
+    if (copy.rest() != null) {
+      divide(copy.rest());
+    }
+  }
+
+  void divide(List<Range> ranges) {
+    portions = ranges.stream().map(Crew.Portion::new).toList();
+  }
+
+  boolean isCopied() {
+    return portions != null && portions.stream().allMatch(each -> each.rest() == null);
+  }
+
+  boolean isSettled(long position) {
+    return isCopied() && readAt <= position;
+  }
+
+  Copy stored() {
+    List<Range> rest =
+        portions == null
+            ? null
+            : portions.stream().map(Crew.Portion::rest).filter(Objects::nonNull).toList();
+    return new Copy(key, present.key(), rest, readAt, size, bytes.get(), documents.get());
+  }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.move;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.migrate.data.Crew;
+import io.tapdb.tools.migrate.data.Measurements;
+import io.tapdb.tools.migrate.data.Pair;
+import io.tapdb.tools.migrate.data.Range;
+import io.tapdb.tools.migrate.side.Session;
+import io.tapdb.tools.migrate.state.Lease;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/** Copies the documents that collections had when the move found them. */
+record Copier(Route route, Lease lease, Crew crew) {
+  /** Copies for one round, and returns whether there was anything to copy. */
+  boolean round(List<Carried> all, long position) {
+    Set<Carried> advanced = ConcurrentHashMap.newKeySet();
+    List<BooleanSupplier> tasks = new ArrayList<>();
+    for (Carried each : all) {
+      for (BooleanSupplier task : tasks(each, route.pair(each.shape, position))) {
+        tasks.add(
+            () -> {
+              advanced.add(each);
+              return task.getAsBoolean();
+            });
+      }
+    }
+    if (tasks.isEmpty()) {
+      return false;
+    }
+    try {
+      crew.round(tasks);
+    } finally {
+      long now = route.origin().now();
+      advanced.forEach(each -> each.readAt = now);
+      lease.save(advanced.stream().map(Carried::stored).toList());
+    }
+    return true;
+  }
+
+  private List<BooleanSupplier> tasks(Carried each, Pair pair) {
+    if (each.portions == null) {
+      // until then the feed may still show its creation, which makes a copy needless
+      return each.readAt > pair.position() ? List.of() : List.of(() -> divide(each, pair));
+    }
+    return each.portions.stream()
+        .filter(portion -> portion.rest() != null)
+        .<BooleanSupplier>map(portion -> () -> copy(each, pair, portion))
+        .toList();
+  }
+
+  private static boolean divide(Carried each, Pair pair) {
+    if (each.shape.isCapped()) {
+      each.divide(List.of(Range.ALL));
+    } else {
+      each.divide(each.shape.isSeries() ? new Measurements(pair).ranges() : pair.ranges(each.size));
+    }
+    return false;
+  }
+
+  private boolean copy(Carried each, Pair pair, Crew.Portion portion) {
+    lease.require();
+    if (each.shape.isSeries()) {
+      new Measurements(pair)
+          .carry(portion.rest().filter(each.shape.timeField()), batch -> count(each, batch));
+    } else if (each.shape.isCapped()) {
+      // only one cursor keeps the order of insertion
+      pair.readBatches(doc("hint", doc("$natural", 1)), batch -> insert(each, batch));
+    } else {
+      return crew.advance(pair, portion, chunk -> insert(each, chunk.documents()));
+    }
+    portion.complete();
+    return false;
+  }
+
+  /** A document that is there already has had all its changes since it came. */
+  private void insert(Carried each, List<Doc> documents) {
+    lease.require();
+    try (Session session = route.target().session()) {
+      session.insert(each.shape.name(), documents, ErrorCode.DUPLICATE_KEY);
+    }
+    count(each, documents);
+  }
+
+  private void count(Carried each, List<Doc> documents) {
+    long bytes = documents.stream().mapToLong(Doc::length).sum();
+    each.bytes.addAndGet(bytes);
+    each.documents.addAndGet(documents.size());
+    crew.pay(bytes);
+  }
+}

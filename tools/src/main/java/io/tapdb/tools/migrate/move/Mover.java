@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.move;
+
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.migrate.catalog.Logins;
+import io.tapdb.tools.migrate.data.Crew;
+import io.tapdb.tools.migrate.feed.Batch;
+import io.tapdb.tools.migrate.feed.Feed;
+import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Lease;
+import io.tapdb.tools.migrate.state.Move;
+import io.tapdb.tools.migrate.state.Progress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Works on a move, step by step: a round of copying, then the changes that have come meanwhile.
+ *
+ * <p>The two never overlap, and a copy reads at least what the position has. So a change of a
+ * document that is not there yet can be passed over, and one that a copied document already has is
+ * applied again, as are all after it. Once the position is past the last read, the collection is
+ * <em>settled</em>: it is the origin's as of the position.
+ *
+ * <p>After any passing failure it forgets what it has in memory, and begins as after a kill.
+ */
+public final class Mover implements Pace, AutoCloseable {
+  private static final int FOLLOW_MILLIS = 1000;
+  private static final int REFRESH_MILLIS = 1000;
+
+  private final Route route;
+  private final Lease lease;
+  private final Copier copier;
+  private final IndexBuilds builds;
+  private final Consumer<Progress> observer;
+  private BiConsumer<String, List<Value>> touched = (collection, ids) -> {};
+  private long changes;
+  private long awaited;
+  private long nextRefresh = Waits.millis();
+
+  private boolean isLoaded;
+  private boolean carriesUsers;
+  private Set<String> logins;
+  private Alignment alignment;
+  private BatchWriter writer;
+  private Feed feed;
+
+  /** One for a lease that is held. */
+  public Mover(Route route, Lease lease, Crew crew, Consumer<Progress> observer) {
+    this.route = route;
+    this.lease = lease;
+    this.observer = observer;
+    copier = new Copier(route, lease, crew);
+    builds = new IndexBuilds(route);
+  }
+
+  private void insist(Runnable work) {
+    Waits.insist(
+        route.warnings(),
+        () -> {
+          lease.require();
+          if (!isLoaded) {
+            load();
+          }
+          isLoaded = false;
+          work.run();
+          isLoaded = true;
+        });
+  }
+
+  private void load() {
+    closeFeed();
+    Move move = lease.fence();
+    carriesUsers = move.carriesUsers();
+    logins = move.logins();
+    changes = Math.max(changes, lease.ledger().progress().changes());
+
+    feed = route.feed(move.position());
+    alignment = new Alignment(route, lease, builds);
+    for (Carried each : alignment.all()) {
+      if (each.present.isCapped() && !each.isCopied() && route.atTarget().hasData(each.present)) {
+        alignment.drop(each);
+      }
+    }
+    alignment.align();
+    writer = new BatchWriter(route, lease, alignment, move.position());
+  }
+
+  /** Drops what the move has of some collections, so that it copies them again. */
+  public void recopy(Selection chosen) {
+    insist(
+        () -> {
+          chosen.requireAllIn(
+              alignment.all().stream().map(each -> each.shape.listed()).toList(), "this move");
+          alignment.all().stream()
+              .filter(each -> chosen.has(each.shape.name()))
+              .forEach(alignment::drop);
+          alignment.align();
+        });
+  }
+
+  /** Drops all that the move has copied, and goes on from the present. Before the first step. */
+  public void restart() {
+    Waits.insist(
+        route.warnings(),
+        () -> {
+          lease.fence();
+          Alignment old = new Alignment(route, lease, builds);
+          old.all().forEach(old::drop);
+          lease.advance(route.origin().now(), nothing -> {});
+        });
+  }
+
+  /** Works for a second or two, or waits a moment if there is nothing to do. */
+  public void step() {
+    insist(
+        () -> {
+          if (Waits.millis() >= nextRefresh) {
+            refresh(false);
+          }
+          follow(copier.round(alignment.all(), writer.position()) ? 0 : 20);
+          builds.tend(alignment, writer.position());
+          report();
+        });
+  }
+
+  private void follow(long waitMillis) {
+    long end = Waits.millis() + FOLLOW_MILLIS;
+    long known = route.origin().latest();
+    feed.hurry(alignment.all().stream().mapToLong(each -> each.readAt).reduce(awaited, Math::max));
+    Batch batch = feed.poll(waitMillis);
+    while (batch != null) {
+      lease.require();
+      writer.apply(batch, touched);
+      changes += batch.changes().size();
+      // a backlog comes before the copy, or it would have to wait in the oplog
+      batch =
+          batch.end() >= known || (waitMillis > 0 && Waits.millis() >= end) ? null : feed.poll(50);
+    }
+  }
+
+  /** Compares what the feed does not show. That takes at most a tenth of the time. */
+  private void refresh(boolean withSeries) {
+    long begun = Waits.millis();
+    // no change stream shows all definitions
+    boolean aligns = !route.sight().readsOplog();
+    for (Carried each : alignment.all()) {
+      if (route.sight().shows(each.shape) || !each.isCopied()) {
+        continue;
+      }
+      if (each.shape.isSeries()) {
+        each.portions = withSeries ? null : each.portions;
+      } else if (!route.pair(each.shape, route.origin().now()).isEqual()) {
+        alignment.drop(each);
+        aligns = true;
+      }
+    }
+    if (aligns) {
+      alignment.align();
+    }
+    if (carriesUsers) {
+      carryLogins();
+    }
+    nextRefresh = Waits.millis() + Math.max(REFRESH_MILLIS, 10 * (Waits.millis() - begun));
+  }
+
+  private void carryLogins() {
+    Logins both = route.logins();
+    Set<String> claimed = both.claimed(logins);
+    if (!claimed.equals(logins)) {
+      lease.saveLogins(claimed);
+      logins = claimed;
+    }
+    both.carry(claimed);
+  }
+
+  /** Brings up to date all that the feed does not show; the next steps complete that. */
+  public void refreshAll() {
+    insist(() -> refresh(true));
+  }
+
+  private Progress.Phase phase() {
+    List<Carried> all = alignment.all();
+    if (!all.stream().allMatch(each -> each.isSettled(writer.position()))) {
+      return Progress.Phase.COPYING;
+    }
+    return isReady() ? Progress.Phase.FOLLOWING : Progress.Phase.INDEXING;
+  }
+
+  private void report() {
+    long bytes = 0;
+    long total = 0;
+    long documents = 0;
+    for (Carried each : alignment.all()) {
+      bytes += each.bytes.get();
+      total += Math.max(each.bytes.get(), each.isCopied() ? 0 : each.size);
+      documents += each.documents.get();
+    }
+    Progress progress = new Progress(phase(), bytes, total, documents, changes, writer.position());
+    lease.publish(progress);
+    observer.accept(progress);
+  }
+
+  /** It also completes the copies and index builds that are due by then. */
+  @Override
+  public long catchUp(BiConsumer<String, List<Value>> listener) {
+    touched = listener;
+    insist(() -> awaited = route.origin().now());
+    do {
+      step();
+    } while (writer.position() < awaited);
+    // only those, since an origin may make new ones all the time
+    Set<String> due = new HashSet<>(unready());
+    while (!due.isEmpty()) {
+      step();
+      due.retainAll(unready());
+    }
+    return writer.position();
+  }
+
+  private Set<String> unready() {
+    return alignment.all().stream()
+        .filter(
+            each ->
+                !each.isSettled(writer.position())
+                    || !each.missingIndexes.isEmpty()
+                    || builds.isRunning(each))
+        .map(each -> each.key)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether all is copied and indexed. */
+  public boolean isReady() {
+    return unready().isEmpty();
+  }
+
+  /** How many changes it has applied. */
+  public long changes() {
+    return changes;
+  }
+
+  @Override
+  public List<Twin> twins() {
+    return alignment.all().stream()
+        .filter(each -> each.isSettled(writer.position()))
+        .map(each -> new Twin(each.shape, each.present))
+        .toList();
+  }
+
+  @Override
+  public void doubt() {
+    insist(() -> alignment.align());
+  }
+
+  /** Records the end, and lets the target delete by age. It can be repeated, and copies nothing. */
+  public void end() {
+    closeFeed();
+    Waits.insist(
+        route.warnings(),
+        () -> {
+          boolean isListed = isLoaded;
+          isLoaded = false;
+          if (!lease.fence().isSwitched()) {
+            lease.markSwitched();
+          }
+          if (!isListed) {
+            alignment = new Alignment(route, lease, builds);
+            alignment
+                .all()
+                .forEach(
+                    each ->
+                        each.shape =
+                            route.atOrigin().one(each.present.name()).orElse(each.present));
+          }
+          alignment.all().forEach(each -> alignment.modify(each, true));
+          lease.markEnded();
+        });
+  }
+
+  private void closeFeed() {
+    if (feed != null) {
+      feed.close();
+      feed = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    closeFeed();
+    builds.close();
+  }
+}

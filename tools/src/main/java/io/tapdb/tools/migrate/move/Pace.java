@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.move;
+
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.catalog.Shape;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** A target that follows its origin, as a verification sees it. */
+public interface Pace {
+  /** A definition on both sides. */
+  record Twin(Shape origin, Shape target) {}
+
+  /**
+   * Returns when the target has all that the origin had at the call.
+   *
+   * @param touched is told the key of each collection with the ids, or slices, that have changed
+   *     since the last call
+   * @return the position that the target has reached
+   */
+  long catchUp(BiConsumer<String, List<Value>> touched);
+
+  /** The collections and views that can be compared now. */
+  List<Twin> twins();
+
+  /** A read has failed, so names may have changed. */
+  void doubt();
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.move;
+
+import io.tapdb.tools.migrate.catalog.Adaptation;
+import io.tapdb.tools.migrate.catalog.Gap;
+import io.tapdb.tools.migrate.catalog.Listing;
+import io.tapdb.tools.migrate.catalog.Logins;
+import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.data.Pair;
+import io.tapdb.tools.migrate.feed.Feed;
+import io.tapdb.tools.migrate.feed.Sight;
+import io.tapdb.tools.migrate.side.Side;
+import java.util.function.Consumer;
+
+/**
+ * What all parts of a move work on.
+ *
+ * @param warnings go to the user
+ */
+public record Route(Side origin, Side target, Scope scope, Sight sight, Consumer<String> warnings) {
+  public Listing atOrigin() {
+    return new Listing(origin, scope);
+  }
+
+  public Listing atTarget() {
+    return new Listing(target, scope);
+  }
+
+  /** A collection of the origin on both sides. */
+  public Pair pair(Shape shape, long position) {
+    return new Pair(origin, target, shape, position);
+  }
+
+  /** What the target is to have for a definition of the origin. */
+  public Shape adapted(Shape shape, boolean hasEnded) {
+    return new Adaptation(target.server(), hasEnded).of(shape);
+  }
+
+  /** How a definition at the target differs from that. */
+  public Gap gap(Shape present, Shape shape, boolean hasEnded) {
+    return new Gap(present, adapted(shape, hasEnded), target.server());
+  }
+
+  /** Reads the users and roles. */
+  public Logins logins() {
+    return new Logins(origin, target, scope);
+  }
+
+  /** Begins to read the changes after a timestamp. */
+  public Feed feed(long after) {
+    return new Feed(origin, sight, scope, after);
+  }
+}

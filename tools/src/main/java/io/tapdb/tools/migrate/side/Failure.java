@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.side;
+
+import static io.tapdb.tools.migrate.side.Bsons.number;
+import static io.tapdb.tools.migrate.side.Bsons.text;
+
+import com.mongodb.MongoCommandException;
+import com.mongodb.MongoConnectionPoolClearedException;
+import com.mongodb.MongoException;
+import com.mongodb.MongoServerUnavailableException;
+import com.mongodb.MongoSocketException;
+import com.mongodb.MongoTimeoutException;
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.bson.Doc;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Why a step of a move has failed, and whether that passes by itself. */
+public final class Failure extends RuntimeException {
+  /** Servers' codes: the network, elections, lost cursors, conflicts and overload. */
+  private static final Set<Integer> PASSING =
+      Stream.of(
+              List.of(6, 7, 50, 89, 202, 262, 9001),
+              List.of(64, 91, 133, 134, 189, 211, 10107, 11600, 11602, 13388, 13435, 13436),
+              List.of(43, 136, 175, 234, 237, 361, 11601),
+              List.of(24, 46, 112, 117, 225, 239, 246, 251, 276, 12586, 12587),
+              List.of(146, 365, 462))
+          .flatMap(List::stream)
+          .collect(Collectors.toSet());
+
+  private static final Set<String> PASSING_LABELS =
+      Set.of(
+          "TransientTransactionError",
+          "UnknownTransactionCommitResult",
+          "RetryableWriteError",
+          "ResumableChangeStreamError",
+          "SystemOverloadedError");
+
+  private final int code;
+  private final boolean passes;
+
+  private Failure(int code, boolean passes, String message) {
+    super(message);
+    this.code = code;
+    this.passes = passes;
+  }
+
+  /** One that the user has to mend. */
+  public static Failure lasting(String message) {
+    return new Failure(0, false, message);
+  }
+
+  /** One with a server's code, which says whether it passes. */
+  public static Failure of(ErrorCode code, String message) {
+    return new Failure(code.code(), PASSING.contains(code.code()), message);
+  }
+
+  static Failure of(String what, Doc error) {
+    int code = (int) number(error, "code");
+    return new Failure(
+        code, PASSING.contains(code), what + ": " + text(error, "errmsg") + " (" + code + ")");
+  }
+
+  static Failure of(String what, MongoException thrown) {
+    if (thrown instanceof MongoSocketException
+        || thrown instanceof MongoTimeoutException
+        || thrown instanceof MongoConnectionPoolClearedException
+        || thrown instanceof MongoServerUnavailableException) {
+      return of(ErrorCode.HOST_UNREACHABLE, what + ": " + thrown.getMessage());
+    }
+    if (thrown.getCause() instanceof MongoException cause) {
+      return of(what, cause);
+    }
+    String reason =
+        thrown instanceof MongoCommandException refused
+            ? refused.getErrorMessage() + " (" + refused.getCode() + ")"
+            : thrown.getMessage();
+    if (thrown.getCode() == ErrorCode.UNAUTHORIZED.code()) {
+      // MongoDB repeats the command, which may hold documents or the hashes of passwords
+      reason = "not authorized (13); docs/migrating.md lists the roles that the login needs";
+    }
+    boolean passes =
+        PASSING.contains(thrown.getCode())
+            || !Collections.disjoint(PASSING_LABELS, thrown.getErrorLabels());
+    return new Failure(thrown.getCode(), passes, what + ": " + reason);
+  }
+
+  /** Whether it has one of these codes. */
+  public boolean is(ErrorCode... codes) {
+    return Stream.of(codes).anyMatch(each -> each.code() == code);
+  }
+
+  /**
+   * Whether the target refused a document because of an index: a duplicate, parallel arrays, a bad
+   * shape or a hashed array.
+   */
+  public boolean isOfIndex() {
+    return Set.of(11000, 171, 16755, 16766).contains(code);
+  }
+
+  public boolean passes() {
+    return passes;
+  }
+}

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.side;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.elements;
+import static io.tapdb.tools.migrate.side.Bsons.number;
+import static io.tapdb.tools.migrate.side.Bsons.part;
+import static io.tapdb.tools.migrate.side.Bsons.text;
+
+import com.mongodb.ClientSessionOptions;
+import com.mongodb.MongoException;
+import com.mongodb.ReadConcern;
+import com.mongodb.ReadPreference;
+import com.mongodb.TransactionOptions;
+import com.mongodb.WriteConcern;
+import com.mongodb.client.ClientSession;
+import com.mongodb.client.MongoClient;
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bson.ByteBuf;
+import org.bson.RawBsonDocument;
+import org.bson.codecs.BsonDocumentCodec;
+
+/** Commands of one thread on one side, in or outside of a transaction. Nothing is decoded. */
+public final class Session implements AutoCloseable {
+  private static final int COMMAND_BYTES = 4 << 20;
+  private static final int STATEMENTS = 20_000;
+  private static final TransactionOptions DURABLE =
+      TransactionOptions.builder()
+          .readPreference(ReadPreference.primary())
+          .readConcern(ReadConcern.LOCAL)
+          .writeConcern(WriteConcern.MAJORITY)
+          .build();
+
+  private final Side side;
+  private final MongoClient client;
+  private final ClientSession session;
+
+  Session(Side side, MongoClient client) {
+    this.side = side;
+    this.client = client;
+    this.session =
+        client.startSession(ClientSessionOptions.builder().causallyConsistent(false).build());
+  }
+
+  /** What {@code killSessions} calls it. */
+  public Doc id() {
+    return bytes(
+        new RawBsonDocument(session.getServerSession().getIdentifier(), new BsonDocumentCodec()));
+  }
+
+  private static Doc bytes(RawBsonDocument raw) {
+    ByteBuf buffer = raw.getByteBuffer();
+    return new Doc(buffer.array(), buffer.position(), buffer.remaining());
+  }
+
+  /** Runs a command; it fails also if a statement does, unless with a harmless code. */
+  Doc run(String database, Doc command, ErrorCode... harmless) {
+    RawBsonDocument raw = new RawBsonDocument(command.bytes(), command.offset(), command.length());
+    Doc reply;
+    try {
+      reply = bytes(client.getDatabase(database).runCommand(session, raw, RawBsonDocument.class));
+    } catch (MongoException thrown) {
+      throw Failure.of(describe(database, command), thrown);
+    }
+    side.heard(reply);
+    if (reply.has("writeConcernError")) {
+      throw Failure.of(describe(database, command), part(reply, "writeConcernError"));
+    }
+    for (Doc error : elements(reply, "writeErrors", Value::doc)) {
+      if (Stream.of(harmless).noneMatch(code -> code.code() == number(error, "code"))) {
+        throw Failure.of(describe(database, command), error);
+      }
+    }
+    return reply;
+  }
+
+  private String describe(String database, Doc command) {
+    String collection = text(command, command.firstName());
+    return command.firstName()
+        + (collection.isEmpty() ? "" : " of " + database + "." + collection)
+        + " at "
+        + side;
+  }
+
+  /** Runs a command that writes. Outside of a transaction it waits for a majority. */
+  public Doc write(String database, Doc command) {
+    return run(database, Bsons.with(command, "writeConcern", concern()));
+  }
+
+  private Doc concern() {
+    return session.hasActiveTransaction() ? null : Side.MAJORITY;
+  }
+
+  /** Inserts documents as they are, whatever a validator says. */
+  public void insert(Namespace into, List<Doc> documents, ErrorCode... harmless) {
+    Doc command =
+        doc(
+            "insert",
+            into.collection(),
+            "bypassDocumentValidation",
+            true,
+            "bypassEmptyTsReplacement",
+            side.server().keepsEmptyTimestamps() ? true : null);
+    send(into.database(), command, "documents", documents, harmless);
+  }
+
+  /** Runs statements of {@code update}, whatever a validator says. */
+  public void update(Namespace in, List<Doc> statements) {
+    send(
+        in.database(),
+        doc("update", in.collection(), "bypassDocumentValidation", true),
+        "updates",
+        statements);
+  }
+
+  /** Deletes all that match any of the filters, and returns their number. */
+  public long delete(Namespace from, List<Doc> filters, ErrorCode... harmless) {
+    List<Doc> statements = filters.stream().map(each -> doc("q", each, "limit", 0)).toList();
+    return send(from.database(), doc("delete", from.collection()), "deletes", statements, harmless);
+  }
+
+  private long send(
+      String database, Doc head, String field, List<Doc> statements, ErrorCode... harmless) {
+    Doc options = doc("ordered", false, "writeConcern", concern());
+    long written = 0;
+    int from = 0;
+    while (from < statements.size()) {
+      int to = from + 1;
+      int bytes = statements.get(from).length();
+      while (to < statements.size()
+          && to - from < STATEMENTS
+          && bytes + statements.get(to).length() <= COMMAND_BYTES) {
+        bytes += statements.get(to++).length();
+      }
+      DocWriter command =
+          new DocWriter(bytes + 8 * (to - from) + 1024)
+              .copyAll(head)
+              .copyAll(options)
+              .putDocs(field, statements.subList(from, to));
+      written += number(run(database, command.build(), harmless), "n");
+      from = to;
+    }
+    return written;
+  }
+
+  /** Commits the writes of some work together, on a majority. It is not tried again. */
+  public void transaction(Runnable work) {
+    session.startTransaction(DURABLE);
+    boolean isComplete = false;
+    try {
+      work.run();
+      isComplete = true;
+      session.commitTransaction();
+    } catch (MongoException thrown) {
+      throw Failure.of("commitTransaction at " + side, thrown);
+    } finally {
+      if (!isComplete) {
+        session.abortTransaction();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+}

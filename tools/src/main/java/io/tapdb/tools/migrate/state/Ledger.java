@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.state;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.number;
+import static io.tapdb.tools.migrate.side.Bsons.part;
+import static io.tapdb.tools.migrate.side.Bsons.text;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.side.Bsons;
+import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.side.Session;
+import io.tapdb.tools.migrate.side.Side;
+import java.util.List;
+
+/** The stored state of one move. Only the holder of its {@link Lease} advances it. */
+public record Ledger(Side target, String id) {
+  static final Namespace MOVES = new Namespace(Scope.STATE, "moves");
+  static final Namespace COPIES = new Namespace(Scope.STATE, "copies");
+  static final Namespace LEASES = new Namespace(Scope.STATE, "leases");
+
+  /** All moves into a side. */
+  public static List<Move> moves(Side target) {
+    return target.all(Scope.STATE, doc("find", MOVES.collection())).stream().map(Move::of).toList();
+  }
+
+  /** The same for an origin, whose login need not be allowed to read them. */
+  public static List<Move> movesIfAllowed(Side side) {
+    return Side.ifAllowed(() -> side.first(Scope.STATE, doc("find", MOVES.collection()))).isEmpty()
+        ? List.of()
+        : moves(side);
+  }
+
+  /** Stores a new move, unless it is there. */
+  public static void create(Side target, Move move, List<Copy> copies) {
+    Ledger ledger = new Ledger(target, move.id());
+    try (Session session = target.session()) {
+      session.insert(LEASES, List.of(doc("_id", move.id(), "owner", "")), ErrorCode.DUPLICATE_KEY);
+      // transactions cannot create it everywhere
+      session.write(
+          Scope.STATE,
+          doc(
+              "createIndexes",
+              COPIES.collection(),
+              "indexes",
+              List.of(doc("key", doc("move", 1), "name", "move_1"))));
+      session.insert(COPIES, copies.stream().map(ledger::stored).toList(), ErrorCode.DUPLICATE_KEY);
+      session.insert(MOVES, List.of(move.toDoc()), ErrorCode.DUPLICATE_KEY);
+    }
+  }
+
+  public Move move() {
+    return Move.of(row(MOVES));
+  }
+
+  /** Makes the next process that takes the move up leave users and roles as they are. */
+  public Move leaveUsersOut() {
+    target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("users", false))));
+    return move();
+  }
+
+  public List<Copy> copies() {
+    return target
+        .all(Scope.STATE, doc("find", COPIES.collection(), "filter", doc("move", id)))
+        .stream()
+        .map(Copy::of)
+        .toList();
+  }
+
+  /** What the last tool has reported. */
+  public Progress progress() {
+    return Progress.of(part(row(LEASES), "progress"), move());
+  }
+
+  /** Whether a tool has been at work within the last seconds. */
+  public boolean isRunning() {
+    return silence(row(LEASES)) < Lease.PATIENT_MILLIS;
+  }
+
+  /** The milliseconds since the holder of a lease was heard of, by the target's clock. */
+  long silence(Doc lease) {
+    return text(lease, "owner").isEmpty()
+        ? Long.MAX_VALUE
+        : number(target.admin(doc("isMaster", 1)), "localTime") - number(lease, "beat");
+  }
+
+  Doc row(Namespace of) {
+    Doc row = target.first(Scope.STATE, doc("find", of.collection(), "filter", doc("_id", id)));
+    if (row.isEmpty()) {
+      throw Failure.lasting("the state of this move was removed from " + of + " at " + target);
+    }
+    return row;
+  }
+
+  /** The command that updates its row in a collection if that has some values. */
+  Doc update(Namespace in, Doc condition, Doc update) {
+    return doc(
+        "update",
+        in.collection(),
+        "updates",
+        List.of(doc("q", Bsons.with(condition, "_id", id), "u", update)));
+  }
+
+  Doc selector(String key) {
+    return doc("_id", id + " " + key);
+  }
+
+  Doc stored(Copy copy) {
+    return new DocWriter()
+        .copyAll(selector(copy.key()))
+        .put("move", id)
+        .copyAll(copy.toDoc())
+        .build();
+  }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.verify;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.tools.migrate.catalog.Logins;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.move.Route;
+import io.tapdb.tools.migrate.side.Key;
+import io.tapdb.tools.migrate.state.Move;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Something that is not the same on both sides.
+ *
+ * @param kind {@code changed}, {@code missing}, {@code extra}, {@code definition} or {@code user}
+ */
+public record Difference(String namespace, String kind, String text) {
+  /** How documents with these checksums differ; null stands for none. */
+  static Difference ofDocument(Namespace name, Key id, Long atOrigin, Long atTarget) {
+    String document = "the document with _id " + id;
+    if (atTarget == null) {
+      return new Difference(name.toString(), "missing", document + " is missing");
+    }
+    return atOrigin == null
+        ? new Difference(name.toString(), "extra", document + " is only at the target")
+        : new Difference(name.toString(), "changed", document + " differs");
+  }
+
+  /** Those of definitions, from new listings of both sides. */
+  public static List<Difference> ofDefinitions(Route route, boolean hasEnded) {
+    Set<String> databases = route.atOrigin().databases();
+    Map<Namespace, Shape> present = new LinkedHashMap<>();
+    route.atTarget().in(databases).forEach(each -> present.put(each.name(), each));
+    List<Difference> found = new ArrayList<>();
+    for (Shape shape : route.atOrigin().in(databases)) {
+      Shape has = present.remove(shape.name());
+      List<String> texts =
+          has == null ? List.of("it is missing") : route.gap(has, shape, hasEnded).differences();
+      texts.forEach(text -> found.add(new Difference(shape.name().toString(), "definition", text)));
+    }
+    present.values().stream()
+        .filter(route.atTarget()::hasData)
+        .forEach(
+            each ->
+                found.add(
+                    new Difference(
+                        each.name().toString(), "definition", "it is only at the target")));
+    return found;
+  }
+
+  /** Those of users and roles; with a move, of the ones that it may change. */
+  public static List<Difference> ofLogins(Route route, Optional<Move> move) {
+    Logins logins = route.logins();
+    return logins
+        .differences(move.map(known -> logins.claimed(known.logins())).orElse(logins.names()))
+        .stream()
+        .map(text -> new Difference("admin", "user", text))
+        .toList();
+  }
+}
