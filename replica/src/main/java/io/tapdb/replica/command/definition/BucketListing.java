@@ -38,7 +38,7 @@ final class BucketListing {
     DocWriter row = new DocWriter().put("name", buckets.collection()).put("type", "collection");
     row.open("options").put("validator", VALIDATOR).put(CollectionEntry.CLUSTERED_INDEX, true);
     for (String option : List.of(Collation.FIELD, "expireAfterSeconds", TimeSeriesOptions.OPTION)) {
-      row.put(option, owner.options().get(option));
+      row.put(option, Collation.shownIn(owner.options()).get(option));
     }
     return row.close()
         .open("info")

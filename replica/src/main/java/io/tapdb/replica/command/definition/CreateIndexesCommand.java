@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.CatalogChanges;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.define.CreateIndexes;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
@@ -60,8 +61,16 @@ public final class CreateIndexesCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    Namespace namespace = Targets.writable(invocation, arguments);
+    Namespace named = Targets.collection(invocation, arguments);
+    CollectionEntry series = data.engine().databases().catalog().ownerOfBuckets(named);
+    Namespace namespace = Targets.writable(series == null ? named : series.namespace());
     List<Doc> specs = arguments.documents("indexes");
+    if (series != null) {
+      specs =
+          specs.stream()
+              .map(spec -> BucketIndexes.ofMeasurements(spec, series.timeSeries()))
+              .toList();
+    }
     if (specs.isEmpty()) {
       throw new TapdbException(ErrorCode.BAD_VALUE, "Must specify at least one index to create");
     }

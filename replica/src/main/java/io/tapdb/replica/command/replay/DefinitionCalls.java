@@ -30,7 +30,7 @@ record DefinitionCalls(Entry entry, Catalog catalog) {
     if (entry.kind() == Entry.Kind.CREATE) {
       return entry.isOfAccounts() ? List.of() : List.of(create());
     }
-    if (entry.uuid() != null && !entry.hasCollectionIn(catalog)) {
+    if ((entry.uuid() != null || entry.target().isBuckets()) && !entry.hasCollectionIn(catalog)) {
       return List.of();
     }
     Doc logged = entry.object();
@@ -63,7 +63,8 @@ record DefinitionCalls(Entry entry, Catalog catalog) {
     Doc logged = entry.object();
     // these describe buckets, not measurements
     DocWriter command =
-        command(entry.isOfBuckets() ? logged.without("validator", "clusteredIndex") : logged);
+        command(
+            entry.target().isBuckets() ? logged.without("validator", "clusteredIndex") : logged);
     return entry.uuid() == null || CreateView.isAsked(logged) || entry.target().isLocal()
         ? Call.of(database(), command, ErrorCode.NAMESPACE_EXISTS)
         : Call.creating(entry.uuid(), database(), command);
@@ -93,8 +94,7 @@ record DefinitionCalls(Entry entry, Catalog catalog) {
   /** A collection that is in the way, and that the entry has not dropped, gets another name. */
   private List<Call> rename() {
     Namespace to =
-        Entry.withoutBuckets(
-            Namespace.parse(Arguments.lenient(entry.object()).requiredString("to")));
+        Namespace.parse(Arguments.lenient(entry.object()).requiredString("to")).withoutBuckets();
     boolean drops = Truth.of(entry.object().get("dropTarget"));
     Call rename = rename(entry.collection(), to, drops);
     CollectionEntry other = catalog.find(to);

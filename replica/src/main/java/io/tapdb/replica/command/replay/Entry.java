@@ -22,8 +22,6 @@ import java.util.UUID;
  */
 record Entry(
     int place, Kind kind, Namespace target, UUID uuid, Value id, Doc object, boolean upserts) {
-  private static final String BUCKETS = "system.buckets.";
-
   /** What an entry does. */
   enum Kind {
     INSERT,
@@ -41,22 +39,13 @@ record Entry(
 
   /** The name in the catalog, where a time series has no second one for its buckets. */
   Namespace collection() {
-    return withoutBuckets(target);
-  }
-
-  static Namespace withoutBuckets(Namespace name) {
-    return name.collection().startsWith(BUCKETS)
-        ? new Namespace(name.database(), name.collection().substring(BUCKETS.length()))
-        : name;
-  }
-
-  boolean isOfBuckets() {
-    return !collection().equals(target);
+    return target.withoutBuckets();
   }
 
   /** Whether the collection exists, and is not another one of that name. */
   boolean hasCollectionIn(Catalog catalog) {
-    CollectionEntry present = catalog.find(collection());
+    CollectionEntry present =
+        target.isBuckets() ? catalog.ownerOfBuckets(target) : catalog.find(target);
     return present != null && (uuid == null || uuid.equals(present.uuid()));
   }
 

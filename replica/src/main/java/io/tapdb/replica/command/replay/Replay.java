@@ -7,8 +7,10 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.account.User;
 import io.tapdb.replica.command.Invocation;
@@ -62,7 +64,7 @@ final class Replay extends TaskChain {
     this.invocation = invocation;
     this.entries = entries;
     this.concern = services.acknowledgement().concern(invocation);
-    this.documents = new DocumentCalls(invocation.validation().bypasses());
+    this.documents = new DocumentCalls(invocation);
     this.last = endOfLog();
     int largest = entries.stream().mapToInt(entry -> entry.object().length()).max().orElse(0);
     invocation.operation().memory().grow(2L * largest, "the commands of applyOps");
@@ -112,7 +114,12 @@ final class Replay extends TaskChain {
     if (entry.target().isViewList()) {
       return new ViewCalls(entry, catalog).calls();
     }
-    boolean exists = entry.isOfAccounts() || entry.hasCollectionIn(catalog);
+    CollectionEntry collection =
+        entry.hasCollectionIn(catalog) ? catalog.find(entry.collection()) : null;
+    if (collection != null && collection.isTimeSeries() && !entry.id().isMissing()) {
+      return documents.ofSeries(entry, collection.timeSeries());
+    }
+    boolean exists = entry.isOfAccounts() || collection != null;
     return switch (entry.kind()) {
       case INSERT, UPDATE -> {
         if (!exists) {
@@ -152,7 +159,12 @@ final class Replay extends TaskChain {
               : refusal;
     } else if (reply.has("writeErrors")) {
       writeFailed(call, reply.get("writeErrors").doc().documents().getFirst());
-    } else if (call.is("update") && reply.get("n").int32() == 0) {
+    } else if (call.is("count") && Numbers.toLong(reply.get("n")) > 1) {
+      failure =
+          new TapdbException(
+              ErrorCode.COMMAND_NOT_SUPPORTED,
+              "several measurements have its _id, and it does not say which one it has changed");
+    } else if (call.is("update") && !entries.get(first).upserts() && reply.get("n").int32() == 0) {
       failure =
           new TapdbException(
               ErrorCode.UNKNOWN_ERROR,

@@ -40,7 +40,7 @@ record ViewCalls(Entry entry, Catalog catalog) {
     Namespace source =
         new Namespace(
             name.database(), Arguments.lenient(entry.object()).requiredString(ViewEntry.VIEW_ON));
-    if (!source.equals(name) && Entry.withoutBuckets(source).equals(name)) {
+    if (source.equals(name.buckets())) {
       // a time series, which the entries about its buckets define
       return List.of();
     }

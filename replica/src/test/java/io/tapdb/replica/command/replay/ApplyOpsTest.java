@@ -142,6 +142,31 @@ class ApplyOpsTest {
   }
 
   @Test
+  void measurementsArriveOnceOrTheReplayFails() {
+    String buckets = "system.buckets.s";
+    String bucket =
+        write(
+            "i",
+            buckets,
+            "{_id: 1, control: {version: 1}, meta: 'a', data: {_id: {'0': 1}, t: {'0': {$date: 5}}}}");
+    node.ok(
+        apply(
+            command(
+                "{create: 'system.buckets.s', clusteredIndex: true, timeseries: {timeField: 't', metaField: 'm'}}"),
+            command(
+                "{createIndexes: 'system.buckets.s', name: 'i', key: {'meta.x': 1, 'control.max.t': -1, 'control.min.t': -1}}"),
+            bucket,
+            bucket,
+            write("i", "s", "{_id: 1, t: {$date: 5}, m: 'a'}"),
+            write("u", "s", "{$set: {x: 7}}")));
+    assertThat(node.find("{find: 's'}")).singleElement().matches(each -> each.has("x"));
+    assertThat(shown("{listIndexes: 's'}")).contains("key: {m.x: 1, t: -1}");
+    node.fails(115, apply(write("d", buckets, "{_id: 1}")));
+    node.fails(115, apply(write("i", "s", "{_id: 1, t: {$date: 6}}"), write("d", "s", "{_id: 1}")));
+    assertThat(node.find("{find: 's'}")).hasSize(2);
+  }
+
+  @Test
   void theRulesOfCollectionsApply() {
     node.ok("{create: 'c', validator: {a: 1}}");
     node.ok("{create: 'm', mirror: 'c'}");
