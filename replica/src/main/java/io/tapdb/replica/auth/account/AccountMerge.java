@@ -27,6 +27,7 @@ import java.util.random.RandomGenerator;
  */
 public record AccountMerge(Map<Namespace, Namespace> sources, String database, boolean replaces) {
   private static final String USER_ID = "userId";
+  private static final Set<String> OF_MONGORESTORE = Set.of("admin.tempusers", "admin.temproles");
 
   /**
    * Adds as much as the edit holds.
@@ -37,7 +38,7 @@ public record AccountMerge(Map<Namespace, Namespace> sources, String database, b
     Map<Namespace, Set<String>> restored = new LinkedHashMap<>();
     // roles first, and drops last, so that an interruption locks nobody out
     for (Namespace target : List.of(Role.STORED, User.STORED)) {
-      if (sources.containsKey(target)) {
+      if (sources.containsKey(target) && !isEmptyInDump(edit.stored(), sources.get(target))) {
         restored.put(target, check(edit.stored(), target));
       }
     }
@@ -48,6 +49,11 @@ public record AccountMerge(Map<Namespace, Namespace> sources, String database, b
     if (replaces) {
       restored.forEach((target, ids) -> dropOthers(edit, target, ids));
     }
+  }
+
+  /** {@code mongorestore} names its collections even if it had nothing to put into them. */
+  private static boolean isEmptyInDump(StoredDocuments stored, Namespace source) {
+    return OF_MONGORESTORE.contains(source.toString()) && !stored.exists(source);
   }
 
   /** Returns the ids of the documents that are restored. */
