@@ -48,6 +48,8 @@ class OplogReplayTest {
       {collMod: 'some', viewOn: 'people', pipeline: [{$match: {_id: 1}}]}
       {create: 'gone', viewOn: 'people', pipeline: []}
       {drop: 'gone'}
+      {create: 'series', timeseries: {timeField: 't', metaField: 'm'}}
+      {drop: 'series'}
       {create: 'last', capped: true, size: 4096, max: 2}
       {insert: 'last', documents: [{_id: 1}, {_id: 2}, {_id: 3}]}
       {collMod: 'last', cappedSize: 8192}

@@ -19,9 +19,23 @@ import java.util.Map;
  * Applies a {@link DocDiff} to a document that may be newer than the one it was computed for, as in
  * a dump. What does not fit becomes null or is left out, since a later entry overwrites it.
  */
-record LenientDiff(UpdateContext context, WorkMeter meter) {
+final class LenientDiff {
+  /** The least that a null takes in a long array. */
+  private static final int NULL_BYTES = 8;
+
   /** A change of a field: the letter of its section, and its value there. */
   private record Change(char section, Value value) {}
+
+  private final UpdateContext context;
+  private final WorkMeter meter;
+
+  /** The elements added to all arrays so far; a few bytes of a diff can ask for millions. */
+  private long added;
+
+  LenientDiff(UpdateContext context, WorkMeter meter) {
+    this.context = context;
+    this.meter = meter;
+  }
 
   Doc document(Doc before, Doc diff) {
     Map<String, Change> changes = changes(diff);
@@ -33,7 +47,7 @@ record LenientDiff(UpdateContext context, WorkMeter meter) {
       if (change == null) {
         after.copy(field);
       } else if (change.section != 'd' && change.section != 'i') {
-        checkSize(after.put(field, changed(field.value(), changes.remove(field.name()))));
+        after.put(field, changed(field.value(), changes.remove(field.name())));
       }
     }
     changes.forEach(
@@ -117,20 +131,18 @@ record LenientDiff(UpdateContext context, WorkMeter meter) {
       require(resized.type() == BsonTypes.INT32 && resized.int32() >= 0, "l");
       length = resized.int32();
     }
+    added += Math.max(0, length - present);
+    if (added * NULL_BYTES > context.limits().maxBytes()) {
+      throw UpdateRun.tooLarge(context);
+    }
     DocWriter after = DocWriter.array();
     FieldCursor element = before.fields();
     for (int i = 0; i < length; i++) {
       meter.step();
       Value old = i < present && element.next() ? element.value() : Value.NULL;
-      checkSize(after.add(changes.containsKey(i) ? changed(old, changes.get(i)) : old));
+      after.add(changes.containsKey(i) ? changed(old, changes.get(i)) : old);
     }
     return after.buildArray();
-  }
-
-  private void checkSize(DocWriter growing) {
-    if (growing.size() > context.limits().maxBytes()) {
-      throw UpdateRun.tooLarge(context);
-    }
   }
 
   private static void require(boolean holds, String part) {

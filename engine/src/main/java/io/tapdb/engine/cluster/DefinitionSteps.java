@@ -16,6 +16,7 @@ import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.CreateCollection;
+import io.tapdb.engine.define.DropCollection;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.define.TimeSeriesOptions;
 import io.tapdb.engine.write.MemoryApplier;
@@ -68,7 +69,7 @@ final class DefinitionSteps {
   }
 
   static void drop(PlanBuilder plan, CollectionEntry collection) {
-    define(plan, collection, begin("drop", collection), Doc.EMPTY);
+    define(plan, collection, begin("drop", collection), DropCollection.about(collection));
   }
 
   /** Removes all documents of a collection in memory. */

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
@@ -41,6 +42,16 @@ public record DropCollection(Namespace namespace) implements WriteTask<Integer> 
     plan.define(
         collection.namespace().database(),
         collection.uuid(),
-        new DocWriter().put("drop", collection.namespace().collection()).build());
+        new DocWriter().put("drop", collection.namespace().collection()).build(),
+        about(collection));
+  }
+
+  /**
+   * What readers of the log must know of a dropped collection: MongoDB has two for a time series.
+   */
+  public static Doc about(CollectionEntry collection) {
+    return new DocWriter()
+        .put(TimeSeries.OPTION, collection.options().get(TimeSeries.OPTION))
+        .build();
   }
 }

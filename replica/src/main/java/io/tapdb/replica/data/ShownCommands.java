@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** Gives a logged change of definitions the shape that MongoDB logs; see {@link ShownEntries}. */
 public final class ShownCommands {
@@ -85,6 +86,7 @@ public final class ShownCommands {
       case "startIndexBuild" -> build(command);
       case "commitIndexBuild", "abortIndexBuild" -> about.isEmpty() ? logged : build(about);
       case "dropIndexes" -> dropIndexes();
+      case "drop" -> about.has(TimeSeriesOptions.OPTION) ? dropSeries() : entry(command, about);
       default -> entry(Collation.shownIn(command), about);
     };
   }
@@ -169,14 +171,29 @@ public final class ShownCommands {
     if (names.size() == 1) {
       return entry(begin().put(INDEX, names.getFirst()).build(), specs.getFirst());
     }
-    DocWriter all = new DocWriter().openArray(ShownEntries.OPERATIONS);
-    for (int i = 0; i < names.size(); i++) {
-      all.addOpen().put("op", "c").put("ns", logged.get("ns")).put("ui", logged.get("ui"));
-      all.put("o2", unlessEmpty(specs.get(i)))
-          .put("o", begin().put(INDEX, names.get(i)).build())
-          .close();
-    }
-    return entry(all.close().build(), Doc.EMPTY).without("ui");
+    return together(
+        IntStream.range(0, names.size())
+            .mapToObj(i -> part(begin().put(INDEX, names.get(i)).build(), specs.get(i)))
+            .toList());
+  }
+
+  /** In MongoDB it is a view and the collection of its buckets. */
+  private Doc dropSeries() {
+    String buckets = new Namespace("", command.get(name).string()).buckets().collection();
+    return together(
+        List.of(
+            part(command, Doc.EMPTY).without("ui"),
+            part(new DocWriter().put(name, buckets).build(), Doc.EMPTY).without("ui")));
+  }
+
+  private Doc part(Doc object, Doc second) {
+    DocWriter part = new DocWriter().put("op", "c").put("ns", logged.get("ns"));
+    return part.put("ui", logged.get("ui")).put("o2", unlessEmpty(second)).put("o", object).build();
+  }
+
+  private Doc together(List<Doc> parts) {
+    return entry(new DocWriter().putDocs(ShownEntries.OPERATIONS, parts).build(), Doc.EMPTY)
+        .without("ui");
   }
 
   /** The specifications in the {@code indexes} of a logged document. */

@@ -12,6 +12,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.bucket.BucketReader;
 import io.tapdb.engine.catalog.TimeSeries;
+import io.tapdb.replica.auth.account.User;
 import io.tapdb.replica.command.Invocation;
 import java.util.List;
 import java.util.Objects;
@@ -57,6 +58,17 @@ final class DocumentCalls {
     DocWriter command = Call.begin("delete", entry.target()).openArray("deletes").addOpen();
     return Call.of(
         entry.target().database(), command.put("q", byId(entry)).put("limit", 1).close().close());
+  }
+
+  /** Follows the first user or role: it adds the schema's version, which a restore will demand. */
+  static Call completeAccounts(Namespace stored) {
+    String source = stored.equals(User.STORED) ? "tempUsersCollection" : "tempRolesCollection";
+    return Call.of(
+        "admin",
+        new DocWriter()
+            .put("_mergeAuthzCollections", 1)
+            .put(source, stored.toString())
+            .put("db", ""));
   }
 
   /** For a time series, where no index keeps {@code _id} unique; a count shows whether it is. */

@@ -129,7 +129,10 @@ final class Replay extends TaskChain {
                   + (entry.uuid() == null ? "" : " with the UUID " + entry.uuid()));
         }
         boolean inserts = entry.kind() == Entry.Kind.INSERT && first >= replacesUpTo;
-        yield List.of(inserts ? documents.insert(takeInserts(entry)) : documents.update(entry));
+        Call write = inserts ? documents.insert(takeInserts(entry)) : documents.update(entry);
+        yield collection == null
+            ? List.of(write, DocumentCalls.completeAccounts(entry.target()))
+            : List.of(write);
       }
       case DELETE -> exists ? List.of(documents.delete(entry)) : List.of();
       default -> new DefinitionCalls(entry, catalog).calls();

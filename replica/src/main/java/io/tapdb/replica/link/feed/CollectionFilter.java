@@ -72,7 +72,7 @@ final class CollectionFilter implements EntryFilter {
       throw new TapdbException(
           ErrorCode.COLLECTION_UUID_MISMATCH,
           subject.namespace()
-              + " was dropped and restored with its old UUID; define the link anew");
+              + " was dropped and restored with its old UUID; remove the link and create it again");
     }
   }
 

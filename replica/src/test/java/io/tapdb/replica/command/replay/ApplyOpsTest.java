@@ -109,6 +109,8 @@ class ApplyOpsTest {
     node.fails(31056, apply(command("{applyOps: [], partialTxn: true}")));
     node.fails(26, apply(write("i", "none", "{_id: 1}")));
     node.fails(9, apply(write("u", "c", "{$v: 2, diff: {x: {}}}")));
+    String huge = write("u", "c", "{$v: 2, diff: {sa: {a: true, l: 2000000000}}}");
+    assertThat(node.run("test", apply(huge)).toString()).contains("16777216");
     node.fails(66, apply(write("u", "c", "{$v: 2, diff: {u: {_id: 2}}}")));
     node.fails(
         8, "{applyOps: [{op: 'u', ns: 'test.c', o2: {_id: 2}, o: {}}], alwaysUpsert: false}");
@@ -164,6 +166,18 @@ class ApplyOpsTest {
     node.fails(115, apply(write("d", buckets, "{_id: 1}")));
     node.fails(115, apply(write("i", "s", "{_id: 1, t: {$date: 6}}"), write("d", "s", "{_id: 1}")));
     assertThat(node.find("{find: 's'}")).hasSize(2);
+  }
+
+  @Test
+  void theFirstRoleBringsTheVersionOfTheSchemaAndOutlastsAnEmptyDump() {
+    node.ok(
+        apply(
+            "{op: 'i', ns: 'admin.system.roles', o: {_id: 'test.r', role: 'r', db: 'test', privileges: [], roles: []}}"));
+    assertThat(node.ok("admin", "{find: 'system.version'}").toString()).contains("authSchema");
+    node.ok(
+        "admin",
+        "{_mergeAuthzCollections: 1, tempRolesCollection: 'admin.temproles', db: '', drop: true}");
+    assertThat(node.ok("{rolesInfo: 1}").toString()).contains("test.r");
   }
 
   @Test

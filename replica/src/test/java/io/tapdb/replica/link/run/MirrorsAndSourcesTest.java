@@ -182,6 +182,24 @@ class MirrorsAndSourcesTest {
   }
 
   @Test
+  void anOriginThatIsRestoredUnderItsUuidIsNotTakenForTheOldOne() {
+    String create =
+        "{applyOps: [{op: 'c', ns: 'test.$cmd', o: {create: 'A'},"
+            + " ui: {$uuid: '00000000-0000-4000-8000-000000000001'}}]}";
+    db.ok(create, "{create: 'COPY', mirror: 'A'}");
+    node.fill("A", 1, 3, "");
+    db.pass(1100);
+    db.ok("{drop: 'A'}", create);
+    node.fill("A", 11, 15, "");
+    db.pass(2500);
+    assertThat(db.link("COPY", "failedTask.code")).isEqualTo("361");
+    assertThat(db.documents("COPY")).hasSize(3);
+    db.ok("{drop: 'COPY'}", "{create: 'COPY', mirror: 'A'}");
+    db.pass(1100);
+    assertThat(db.documents("COPY")).hasSize(5);
+  }
+
+  @Test
   void aRenamedOriginAndARenamedTargetStayLinked() {
     db.ok("{create: 'A'}", "{create: 'COPY', mirror: 'A'}");
     db.control("{renameCollection: 'test.A', to: 'test.B'}");
