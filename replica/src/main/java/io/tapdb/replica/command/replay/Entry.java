@@ -46,7 +46,9 @@ record Entry(
   boolean hasCollectionIn(Catalog catalog) {
     CollectionEntry present =
         target.isBuckets() ? catalog.ownerOfBuckets(target) : catalog.find(target);
-    return present != null && (uuid == null || uuid.equals(present.uuid()));
+    // a dump has no UUID for a time series, so none is preserved
+    return present != null
+        && (uuid == null || present.isTimeSeries() || uuid.equals(present.uuid()));
   }
 
   /** Whether it is about users or roles, whose collections the node defines by itself. */

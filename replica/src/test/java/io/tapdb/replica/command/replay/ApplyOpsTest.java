@@ -158,7 +158,7 @@ class ApplyOpsTest {
             command(
                 "{createIndexes: 'system.buckets.s', name: 'i', key: {'meta.x': 1, 'control.max.t': -1, 'control.min.t': -1}}"),
             bucket,
-            bucket,
+            bucket.replace("o2:", UI + ", o2:"),
             write("i", "s", "{_id: 1, t: {$date: 5}, m: 'a'}"),
             write("u", "s", "{$set: {x: 7}}")));
     assertThat(node.find("{find: 's'}")).singleElement().matches(each -> each.has("x"));
