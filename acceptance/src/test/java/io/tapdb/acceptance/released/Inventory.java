@@ -74,8 +74,21 @@ final class Inventory {
       Document then = before.get(name, Document.class);
       now.keySet().retainAll(then.keySet());
       forgetWhatWasNotCounted(now, then);
+      renameCollationVersions(then);
       assertThat(now).as(name).isEqualTo(then);
       assertThat(keys(now)).as("keys of the indexes of " + name).isEqualTo(keys(then));
+    }
+  }
+
+  /** Up to 0.6.0, collations were listed with a version that MongoDB refuses in a dump. */
+  private static void renameCollationVersions(Document part) {
+    if (part.get("collation") instanceof Document collation) {
+      collation.replace("version", "79.1", "57.1");
+    }
+    for (Object inner : part.values()) {
+      if (inner instanceof Document document) {
+        renameCollationVersions(document);
+      }
     }
   }
 
