@@ -53,6 +53,10 @@ public record Range(Value from, Value to, boolean isTail) {
 
   /** The options of a {@code find}. Unlike a filter, bounds of the index span all types. */
   Doc byId() {
+    if (from.sameBytes(Value.MAX_KEY)) {
+      // MongoDB refuses a lower bound that nothing is above
+      return doc("filter", doc("_id", from));
+    }
     Doc index = doc("_id", 1);
     return doc(
         "hint",
