@@ -72,6 +72,23 @@ class BenchTest {
   }
 
   @Test
+  @Tag("soak")
+  void timeSeriesAreLoadedWeighedAndQueried() throws IOException {
+    assertThat(
+            run(
+                "series",
+                "--sides=tapdb",
+                "--members=1",
+                "--data=day",
+                "--scale=0.01",
+                "--warm-up=0",
+                "--pairs=1",
+                "--seconds=0"))
+        .hasSize(5)
+        .allSatisfy(finding -> assertThat(finding.getDouble("value")).isPositive());
+  }
+
+  @Test
   void startupTellsTimeAndMemory() throws IOException {
     List<Document> findings = run("startup", "--runs=1", "--idle=0");
     assertThat(findings)
