@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bucket;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -16,6 +18,7 @@ import org.bson.types.ObjectId;
 final class OpenBucket {
   private static final int MAX_ROWS = 1000;
   private static final int MAX_BYTES = 125 << 10;
+  private static final int MAX_DOCUMENT_BYTES = 16 << 20;
 
   private final BucketLayout layout;
   private final Comparator<Value> order;
@@ -91,7 +94,15 @@ final class OpenBucket {
     writer.close().close().put("meta", meta).open("data");
     fields.forEach((name, field) -> writer.put(name, field.column.build()));
     Doc content = writer.close().build();
-    return new DocWriter().put("_id", id(number, content)).copyAll(content).build();
+    Doc bucket = new DocWriter().put("_id", id(number, content)).copyAll(content).build();
+    if (bucket.length() > MAX_DOCUMENT_BYTES) {
+      throw new TapdbException(
+          ErrorCode.BSON_OBJECT_TOO_LARGE,
+          "the measurement at "
+              + fields.get(layout.timeField()).extremes.max()
+              + " is too large for a bucket, which holds its values three times in 16 MiB");
+    }
+    return bucket;
   }
 
   /**

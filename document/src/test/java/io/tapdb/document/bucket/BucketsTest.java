@@ -129,6 +129,12 @@ class BucketsTest {
   }
 
   @Test
+  void aBucketThatCouldNotBeRestoredIsNotMade() {
+    Doc large = new DocWriter().putDate("t", 0).put("v", "x".repeat(6 << 20)).build();
+    assertThatThrownBy(() -> pack(List.of(large))).hasMessageContaining("too large for a bucket");
+  }
+
+  @Test
   void aBucketCannotInflateWithoutBounds() {
     String runs = "09000000000000000000" + "80ff00000000000000".repeat(1000) + "00";
     Doc bucket =

@@ -59,7 +59,7 @@ public final class CollStatsCommand extends Command {
       log(scale, stats);
     } else {
       data.engine().listings().refuseView(namespace);
-      Listings.Size size = data.engine().listings().sizeOf(namespace);
+      Listings.Size size = data.engine().listings().sizeOf(Targets.stored(data, namespace));
       write(size == null ? NONE : size, scale, stats);
       if (size != null && size.options().has(TimeSeries.OPTION)) {
         stats.open(TimeSeries.OPTION).put("bucketsNs", namespace.buckets().toString()).close();

@@ -12,6 +12,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.CollectionPlans;
 import io.tapdb.engine.query.ResolvedView;
 import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Targets;
 import io.tapdb.replica.command.VirtualCollections;
 import io.tapdb.replica.command.definition.CollStatsCommand;
 import io.tapdb.replica.data.NodeData;
@@ -95,7 +96,7 @@ public record CollectionReports(
     }
     return data.engine()
         .reads()
-        .plans(namespace)
+        .plans(Targets.stored(data, namespace))
         .orElseThrow(
             () ->
                 request.error(
@@ -131,7 +132,7 @@ public record CollectionReports(
 
   /** A view without stages stands for its collection. */
   private Optional<CollectionPlans> plans(ReportRequest request) {
-    Namespace named = request.collection();
+    Namespace named = Targets.stored(data, request.collection());
     ResolvedView view =
         named.isViewList() ? null : ResolvedView.of(data.engine().databases().catalog(), named);
     if (view != null && !view.stages().isEmpty()) {

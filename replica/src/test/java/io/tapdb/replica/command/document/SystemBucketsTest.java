@@ -89,6 +89,15 @@ class SystemBucketsTest {
   }
 
   @Test
+  void statisticsAreThoseOfTheCollection() {
+    insert("ordered: true", GOOD);
+    assertThat(node.ok("{collStats: 'system.buckets.c'}").get("size").int32()).isPositive();
+    assertThat(
+            node.find("{aggregate: 'system.buckets.c', pipeline: [{$indexStats: {}}], cursor: {}}"))
+        .hasSize(1);
+  }
+
+  @Test
   void theNameExistsOnlyWithATimeSeriesCollection() {
     assertThat(node.find("{listCollections: 1}"))
         .extracting(row -> row.get("name").string())
