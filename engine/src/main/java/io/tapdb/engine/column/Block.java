@@ -33,10 +33,13 @@ public final class Block {
   private final long[] recordIds;
   private final ByteSink scratch = new ByteSink(256);
 
-  /** The fields that were asked for last, and what they leave of each shape. */
-  private Fields selection = Fields.ALL;
+  /**
+   * What some fields leave of each shape. A query has few such: to test rows, and to return them.
+   */
+  private record Selection(Fields fields, int[][] shapes) {}
 
-  private int[][] selectedShapes;
+  private Selection selection;
+  private Selection earlierSelection;
 
   public Block(byte[] bytes) {
     this.bytes = bytes;
@@ -52,7 +55,8 @@ public final class Block {
     for (int i = 0; i < shapes.length; i++) {
       shapes[i] = readShape(in);
     }
-    selectedShapes = shapes;
+    selection = new Selection(Fields.ALL, shapes);
+    earlierSelection = selection;
     series = BytesCodec.read(in);
     seriesEnds = IntegerCodec.read(in, series.length);
     for (int i = 1; i < series.length; i++) {
@@ -170,10 +174,13 @@ public final class Block {
   }
 
   private int[] selected(int shape, Fields fields) {
-    if (fields != selection) {
-      selection = fields;
-      selectedShapes = new int[shapes.length][];
+    if (fields != selection.fields()) {
+      Selection other = earlierSelection;
+      earlierSelection = selection;
+      selection =
+          fields == other.fields() ? other : new Selection(fields, new int[shapes.length][]);
     }
+    int[][] selectedShapes = selection.shapes();
     if (selectedShapes[shape] == null) {
       int[] kept = shapes[shape].clone();
       int count = 0;

@@ -31,6 +31,16 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
 
   @Override
   public IntFunction<Value> values(String name) {
+    for (int number : block.shape(from)) {
+      Column column = block.column(number);
+      if (holds(column, Column.ROOT, name)) {
+        boolean isPlain = column.layout != Layout.NESTED && column.type != Column.WHOLE;
+        if (isPlain && block.endOfShape(from, to) == to) {
+          return row -> block.value(column, from + row);
+        }
+        break;
+      }
+    }
     return row -> value(name, from + row);
   }
 

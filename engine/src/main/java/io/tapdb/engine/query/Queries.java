@@ -3,6 +3,7 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.aggregate.PathValues;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
@@ -73,6 +74,10 @@ public final class Queries {
     try {
       ParsedQuery query = ParsedQuery.of(request, parsing(passed));
       CollectionEntry collection = first.find(request.namespace());
+      if (collection != null && collection.isTimeSeries() && first.snapshot().isMemoryOnly()) {
+        // blocks are read on a worker, so a plan would be made in vain
+        throw WouldBlock.INSTANCE;
+      }
       if (collection == null) {
         first.close();
         return new EmptyCursor();
