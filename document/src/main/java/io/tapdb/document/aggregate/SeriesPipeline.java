@@ -2,11 +2,19 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Variables;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.NearFilter;
+import io.tapdb.document.filter.SearchFilters;
 import io.tapdb.document.sort.SortPattern;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Adapts the beginning of a pipeline to a collection that is stored by series and time. */
 public final class SeriesPipeline {
@@ -37,6 +45,26 @@ public final class SeriesPipeline {
       stages.remove(1);
     }
     return new PushedDownFind(find.filter(), sort, 0, find.needed(), Pipeline.of(stages));
+  }
+
+  /** Turns a {@code $geoNear} with a key for which there is no index into a scan and a sort. */
+  public static PushedDownFind nearWithoutIndex(
+      PushedDownFind find, Predicate<NearFilter> hasIndex) {
+    List<Stage> stages = new ArrayList<>(find.rest().stages());
+    NearFilter near = SearchFilters.of(find.filter()).near();
+    if (near == null
+        || near.path() == null
+        || !(stages.getFirst() instanceof GeoNear stage)
+        || hasIndex.test(near)) {
+      return find;
+    }
+    Doc byDistance = new DocWriter().put(stage.arguments().distanceField().text(), 1).build();
+    stages.add(1, new Sort(SortPattern.parse(byDistance), 0));
+    stages.addFirst(new MeasuredDistance(near));
+    List<Filter> others = find.filter().children().stream().filter(each -> each != near).toList();
+    Dependencies needed = new Dependencies();
+    needed.addWhole();
+    return new PushedDownFind(Filters.and(others), null, 0, needed, Pipeline.of(stages));
   }
 
   /** Whether a stage computes the partition of a window as an object of paths in the meta field. */

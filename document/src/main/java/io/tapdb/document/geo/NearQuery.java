@@ -3,6 +3,8 @@ package io.tapdb.document.geo;
 
 import com.google.common.geometry.S2Point;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -23,7 +25,13 @@ public final class NearQuery {
   private final double max;
 
   /** The nearest of several shapes. */
-  public record Nearest(Value shape, double distance) {}
+  public record Nearest(Value shape, double distance) {
+    /** The row with both as its metadata. */
+    public Doc attachTo(Doc row) {
+      return Metadata.GEO_NEAR_POINT.attach(
+          Metadata.GEO_NEAR_DISTANCE.attach(row, Value.of(distance)), shape);
+    }
+  }
 
   private NearQuery(Position origin, boolean spherical, boolean inMetres, double min, double max) {
     this.origin = origin;

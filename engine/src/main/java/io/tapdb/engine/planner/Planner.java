@@ -142,14 +142,20 @@ public final class Planner {
 
   private List<Access> rivals(List<IndexAccess> uses, OrAccess branches) {
     List<Access> found = new ArrayList<>();
+    boolean indexGivesOrder = spec.sort() != null;
     if (collection.isTimeSeries() && hint.index() == null && allowed == null) {
       SeriesAccess series = new SeriesAccess(scope(), hint, options.keys());
-      if (series.isLikeIndex()) {
+      if (series.readsOneRowPerSeries() || series.isLikeIndex()) {
         found.add(series.access(scanDirection(), memory));
       }
+      if (series.readsOneRowPerSeries()) {
+        return found;
+      }
+      // a trial sees the first rows only, but to fetch all one by one costs more than a merge
+      indexGivesOrder &= spec.limit() > 0 || !series.givesOrder();
     }
     for (IndexAccess use : uses) {
-      if (use.choice().isBounded() || (spec.sort() != null && use.isOrdered())) {
+      if (use.choice().isBounded() || (indexGivesOrder && use.isOrdered())) {
         found.add(use.access());
       }
     }

@@ -6,6 +6,7 @@ import io.tapdb.document.aggregate.SeriesDemand;
 import io.tapdb.document.aggregate.SeriesFields;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Metadata;
+import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -63,9 +64,16 @@ final class SeriesAccess {
 
   /** Whether it does for the query what an index would: it reads less than all, or saves a sort. */
   boolean isLikeIndex() {
-    return hint.index() != null
-        || filter.isBounded()
-        || (spec.sort() != null && timeDirection() != 0);
+    return hint.index() != null || filter.isBounded() || givesOrder();
+  }
+
+  boolean givesOrder() {
+    return spec.sort() != null && timeDirection() != 0;
+  }
+
+  /** Whether it examines no more than that, where an index would have to read all keys. */
+  boolean readsOneRowPerSeries() {
+    return spec.ofSeries() != null && spec.ofSeries().end() != 0 && filter.ofRow() == Always.TRUE;
   }
 
   /**

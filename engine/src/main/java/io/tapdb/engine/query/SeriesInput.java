@@ -13,6 +13,7 @@ import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.plan.SeriesStage;
 import io.tapdb.engine.plan.Stage;
 import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.search.GeoAccess;
 
 /**
  * The input of a pipeline that comes straight from the scan of a time series collection.
@@ -33,7 +34,7 @@ record SeriesInput(Rows rows, SeriesStage scan) implements SeriesBatches {
     }
     TimeSeries definition = collection.timeSeries();
     return SeriesPipeline.adapt(
-        find,
+        SeriesPipeline.nearWithoutIndex(find, near -> GeoAccess.hasIndex(collection, near)),
         new SeriesFields(definition.timeField(), definition.metaField()),
         collection.collation().equals(request.options().effectiveCollation()),
         operation);

@@ -13,6 +13,7 @@ import io.tapdb.document.filter.SearchFilters;
 import io.tapdb.document.geo.Grid;
 import io.tapdb.document.geo.KeySpan;
 import io.tapdb.document.geo.NearQuery;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.geo.GeoKeys;
 import io.tapdb.engine.plan.Fetch;
@@ -59,6 +60,13 @@ public final class GeoAccess implements SpecialAccess {
                     .thenComparingLong(scan -> scan.bounds().boundedFields()))
             .orElseThrow(() -> noIndex("GEONEAR field=" + path + " "));
     return List.of(new Access(best.index().name(), best, scope.spec().sort() == null));
+  }
+
+  /** Whether a collection has an index that can answer a search at a given path. */
+  public static boolean hasIndex(CollectionEntry collection, NearFilter near) {
+    return fields(collection.indexes(), near.query())
+        .filter(field -> !field.index.building() && !field.index.hidden())
+        .anyMatch(field -> field.path().text().equals(near.path().text()));
   }
 
   /** A geospatial field of an index. */

@@ -6,7 +6,6 @@ import io.tapdb.document.QueryMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Metadata;
-import io.tapdb.document.bson.Value;
 import io.tapdb.document.geo.Grid;
 import io.tapdb.document.geo.NearQuery;
 import io.tapdb.engine.plan.Reader;
@@ -160,11 +159,7 @@ final class NearestFirst extends Stage {
     Doc document = reader.document(recordId);
     NearQuery.Nearest nearest =
         document == null ? null : node.measure(document, reader.operation().meter());
-    if (nearest == null) {
-      return null;
-    }
-    Doc row = Metadata.GEO_NEAR_DISTANCE.attach(document, Value.of(nearest.distance()));
-    return Metadata.GEO_NEAR_POINT.attach(row, nearest.shape());
+    return nearest == null ? null : nearest.attachTo(document);
   }
 
   private static double distance(Doc row) {

@@ -120,6 +120,38 @@ class SeriesPlansTest {
   }
 
   @Test
+  void anIndexDoesNotReplaceTheLastPointsWithAllOfItsKeys() {
+    TestEngine own = new TestEngine();
+    own.create("{timeseries: {timeField: 't', metaField: 'm'}}");
+    own.createIndex("{key: {'m.k': 1, t: -1}, name: 'k'}");
+    own.insert(IntStream.range(0, 400).mapToObj(id -> measurement(id * POINTS)).toList());
+    AggregateRequest last =
+        TestEngine.pipeline(
+            "[{$sort: {'m.k': 1, t: -1}}, {$group: {_id: '$m.k', v: {$first: '$v'}}}]",
+            Value.MISSING);
+    assertThat(
+            own.engine()
+                .reads()
+                .explain(last, Verbosity.QUERY_PLANNER, Operation.UNSTOPPABLE)
+                .toString())
+        .doesNotContain("IXSCAN");
+  }
+
+  @Test
+  void geoNearWithAKeyNeedsNoIndex() {
+    TestEngine own = new TestEngine();
+    own.create("{timeseries: {timeField: 't'}}");
+    for (String rest :
+        List.of("l: [0, 3]", "l: [2, 0]", "l: [0, 9]", "l: 'x'", "l: [0, 1], v: 1")) {
+      own.insert("{t: {$date: 1}, " + rest + "}");
+    }
+    String near =
+        "[{$geoNear: {near: [0, 0], key: 'l', distanceField: 'd', maxDistance: 5}}, {$match: {v: null}}, {$project: {_id: 0, d: 1}}]";
+    assertThat(own.aggregate(near, Value.MISSING))
+        .containsExactly(Json.parse("{d: 2.0}").toString(), Json.parse("{d: 3.0}").toString());
+  }
+
+  @Test
   void theDefaultIndexTakesMinAndMax() {
     KeyRequest keys =
         new KeyRequest(
