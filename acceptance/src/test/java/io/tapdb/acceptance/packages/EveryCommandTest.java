@@ -87,7 +87,7 @@ class EveryCommandTest {
         dynamicTest("metrics", this::metrics),
         dynamicTest("SIGUSR1", this::rotation),
         dynamicTest("rollback", this::rollback),
-        dynamicTest("cluster and the nightly example", this::cluster),
+        dynamicTest("cluster, the nightly example and migrate", this::cluster),
         dynamicTest("backup, restore, inspect and user", this::backup),
         dynamicTest("the memory engine", this::memoryEngine),
         dynamicTest("sim", this::sim),
@@ -295,9 +295,11 @@ class EveryCommandTest {
             tapdb cluster status --dir set
             tapdb shell $uri --quiet "$archive/examples/nightly-sync/trades.js"
             "$archive/examples/nightly-sync/sync.sh" $uri "tapdb://root:$(<set/password)@127.0.0.1:$port" out in
+            tapdb migrate check --from "mongodb://root:$(<set/password)@127.0.0.1:$port/?compressors=zstd"
             """);
 
-    assertThat(output).contains("PRIMARY", "Restored collection \"db1.mt\"");
+    assertThat(output)
+        .contains("PRIMARY", "Restored collection \"db1.mt\"", "Nothing stands in the way");
   }
 
   private void backup() throws Exception {

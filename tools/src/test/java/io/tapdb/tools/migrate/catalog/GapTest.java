@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.catalog;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.part;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.side.Bsons;
+import io.tapdb.tools.migrate.side.Server;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Goal: definitions are compared by their effect, and changed in the cheapest way. */
+class GapTest {
+  private static final Server MONGODB = new Server(false, false, 8, 0, 0);
+
+  private static Shape shape(String json) {
+    Doc all = Json.parse(json);
+    List<Doc> indexes =
+        all.has("index")
+            ? List.of(Bsons.with(part(all, "index"), "name", "i", "key", doc("a", 1)))
+            : List.of();
+    return new Shape(new Namespace("d", "c"), Value.MISSING, all.without("index"), indexes);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      {validationLevel: 'strict'} | {flags: 1, storage: 'memory', mirror: 'x'} | false | []
+      {collation: {locale: 'de', version: '1'}} | {collation: {locale: 'de'}} | false | []
+      {capped: true, size: 100096} | {capped: true, size: 100000} | false | []
+      {capped: true, size: 100000} | {capped: true, size: 100096} | false | [collMod]
+      {} | {capped: true, size: 4096} | false | [copy]
+      {viewOn: 'a'} | {viewOn: 'b'} | false | [copy]
+      {validator: {a: 1}} | {} | false | [collMod]
+      {index: {unique: true}} | {index: {v: 1, unique: 1, sparse: false, background: true}} | false | []
+      {index: {}} | {index: {hidden: true}} | false | [collMod]
+      {index: {}} | {index: {unique: true}} | false | [dropIndexes, build]
+      {index: {}} | {} | false | [dropIndexes]
+      {index: {expireAfterSeconds: 2147483647}} | {index: {expireAfterSeconds: 5}} | false | []
+      {index: {expireAfterSeconds: 2147483647}} | {index: {expireAfterSeconds: 5}} | true | [collMod]
+      {clusteredIndex: {}} | {clusteredIndex: {}, expireAfterSeconds: 5} | false | []
+      {clusteredIndex: {}} | {clusteredIndex: {}, expireAfterSeconds: 5} | true | [collMod]
+      """)
+  void theStepsFollowFromTheDefinitions(
+      String present, String origin, boolean hasEnded, String expected) {
+    Gap gap = new Gap(shape(present), new Adaptation(MONGODB, hasEnded).of(shape(origin)), MONGODB);
+    List<String> steps = new ArrayList<>(gap.needsNewCopy() ? List.of("copy") : List.of());
+    gap.commands().forEach(command -> steps.add(command.firstName()));
+    gap.missingIndexes().forEach(index -> steps.add("build"));
+    assertThat(steps).hasToString(expected);
+    assertThat(gap.differences().isEmpty()).isEqualTo(steps.isEmpty());
+  }
+}

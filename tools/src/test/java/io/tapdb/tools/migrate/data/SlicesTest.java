@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.data;
+
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.number;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.feed.Change;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Goal: a change of a bucket leads to a slice that has all it can have touched, and little else.
+ */
+class SlicesTest {
+  private static final Shape SERIES =
+      new Shape(
+          new Namespace("d", "c"),
+          Value.MISSING,
+          Json.parse("{timeseries: {timeField: 't', metaField: 'm', bucketMaxSpanSeconds: 60}}"),
+          List.of());
+  private static final Doc BUCKET =
+      Json.parse(
+          "{_id: {$oid: '000000010000000000000000'}, meta: 7, control: {version: 2, min: {t: {$date: 1000}}, max: {t: {$date: 2000}}}}");
+
+  private final Slices slices = new Slices();
+
+  private String slice(Change.Kind kind, Doc body) {
+    Change change = new Change(1, kind, SERIES.name(), Value.MISSING, BUCKET.get("_id"), body);
+    Doc filter = slices.ofBuckets(SERIES, List.of(change), any -> List.of()).getFirst();
+    return number(filter, "t", "$gte")
+        + " "
+        + number(filter, "t", "$lte")
+        + (filter.has("m") ? " one" : " all");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      UPDATE | {scontrol: {smax: {u: {t: {$date: 3000}}}}, sdata: {b: {}}} | 2000 3000 one
+      UPDATE | {sdata: {st: {i: {"5": {$date: 1500}}}}} | 1500 1500 one
+      UPDATE | {scontrol: {u: {version: 3}}, sdata: {b: {}}} | 1000 61000 one
+      UPDATE | {u: {meta: 8}} | 1000 61000 all
+      DELETE | {} | 1000 61000 one
+      """)
+  void aKnownBucketNarrowsTheSlice(Change.Kind kind, String diff, String expected) {
+    Doc update = doc("diff", Json.parse(diff));
+    assertThat(slice(kind, update)).isEqualTo("1000 61000 all");
+    assertThat(slice(Change.Kind.INSERT, BUCKET)).isEqualTo("1000 2000 one");
+    assertThat(slice(kind, update)).isEqualTo(expected);
+  }
+
+  @Test
+  void measurementsAreEqualInAnyOrderOfFieldsAndCountedEach() {
+    Function<String, Tally.Print> print = json -> Tally.Print.of(Json.parse(json), "t", "m");
+    Tally tally = new Tally();
+    Stream.of("{_id: 1, m: {a: 1, b: 2}}", "{v: 1}").map(print).forEach(tally::add);
+    assertThat(
+            Stream.of(
+                    "{_id: 2, m: {a: 1, b: 2}}",
+                    "{m: {b: 2, a: 1}, _id: 1}",
+                    "{v: 1.0}",
+                    "{_id: 9, v: 1}",
+                    "{v: 1}")
+                .map(print)
+                .map(tally::strike))
+        .containsExactly(false, true, false, true, false);
+  }
+}
