@@ -296,10 +296,16 @@ class EveryCommandTest {
             tapdb shell $uri --quiet "$archive/examples/nightly-sync/trades.js"
             "$archive/examples/nightly-sync/sync.sh" $uri "tapdb://root:$(<set/password)@127.0.0.1:$port" out in
             tapdb migrate check --from "mongodb://root:$(<set/password)@127.0.0.1:$port/?compressors=zstd"
+            files='tlsCAFile=ca.pem&tlsCertificateKeyFile=client.pem&tlsCertificateKeyFilePassword=secret'
+            tapdb migrate check --from "$anonymous&$files&authMechanism=MONGODB-X509" 2>&1 || true
             """);
 
     assertThat(output)
-        .contains("PRIMARY", "Restored collection \"db1.mt\"", "Nothing stands in the way");
+        .contains(
+            "PRIMARY",
+            "Restored collection \"db1.mt\"",
+            "Nothing stands in the way",
+            "--from is no replica set");
   }
 
   private void backup() throws Exception {

@@ -3,6 +3,7 @@ package io.tapdb.tools.migrate;
 
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.tools.backup.Sizes;
 import io.tapdb.tools.definitions.Selection;
 import io.tapdb.tools.migrate.catalog.Listing;
@@ -38,6 +39,7 @@ final class Cutover {
 
   private static final int QUIET_MILLIS = 2000;
   private static final int ATTEMPTS = 4;
+  private static final int RETRY_MILLIS = 3000;
 
   private final Route route;
   private final Ledger ledger;
@@ -61,12 +63,14 @@ final class Cutover {
     Verification verification = new Verification(route, mover, crew, true);
     mover.refreshAll();
     verification.complete(route.sight()::shows, 2, report::comparing);
-    awaitShortRound(verification);
     Thread onSignal = new Thread(this::lift);
     Runtime.getRuntime().addShutdownHook(onSignal);
     try {
-      long begun = Waits.millis();
-      block();
+      long begun;
+      do {
+        awaitShortRound(verification);
+        begun = Waits.millis();
+      } while (!beginPause());
       awaitSilence(mover, verification);
       requireEqual(verification, persist(this::definitions));
       owesLift.set(false);
@@ -100,7 +104,8 @@ final class Cutover {
     }
   }
 
-  private void block() {
+  /** Blocks writes where that is possible; returns false if it has to be tried again. */
+  private boolean beginPause() {
     // a block is of the whole cluster, and would stop applications that do not move
     boolean isWhole =
         route.scope().selection().isAll()
@@ -110,7 +115,21 @@ final class Cutover {
     if (isWhole && route.origin().server().canBlockWrites()) {
       report.say("Blocking writes at the origin; " + writes.howToLift());
       owesLift.set(true);
-      isBlocked = persist(writes::block);
+      try {
+        isBlocked = writes.block();
+      } catch (Failure passing) {
+        report.warn(
+            (passing.is(ErrorCode.MAX_TIME_MS_EXPIRED)
+                    ? "the block has to wait for an open transaction or a long write"
+                    : passing.getMessage())
+                + "; trying again");
+        if (persist(writes::areBlocked)) {
+          isBlocked = persist(writes::block);
+          return true;
+        }
+        Waits.sleep(RETRY_MILLIS);
+        return false;
+      }
       owesLift.set(isBlocked);
     }
     if (!isBlocked) {
@@ -120,14 +139,16 @@ final class Cutover {
                   : "The origin has data that do not move, so writes are not blocked")
               + "; checking that they have ended");
     }
+    return true;
   }
 
   private void lift() {
     if (owesLift.getAndSet(false)) {
-      report.warn(
-          writes.allow()
-              ? "the origin takes writes again"
-              : "the origin is still blocked; " + writes.howToLift());
+      try {
+        report.warn(writes.allow() ? "the origin takes writes again" : writes.howToLift());
+      } catch (Failure unreachable) {
+        report.warn("the origin may still be blocked; " + writes.howToLift());
+      }
     }
   }
 

@@ -71,12 +71,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
             claim,
             (mover, crew) -> {
               prepare.accept(mover);
-              UserWrites writes = new UserWrites(origin);
-              if (persist(writes::areBlocked)) {
-                report.warn(
-                    "the origin blocks writes, but the move is not finished; "
-                        + writes.howToLift());
-              }
+              warnOfBlock();
               while (true) {
                 mover.step();
               }
@@ -113,8 +108,19 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     } else {
       Ledger ledger = new Ledger(target, own().orElseThrow(this::noMove).id());
       report.status(ledger.progress(), origin.now(), ledger.isRunning());
+      if (!ledger.move().isSwitched()) {
+        warnOfBlock();
+      }
     }
     return true;
+  }
+
+  /** A finish that was killed leaves its block. */
+  private void warnOfBlock() {
+    UserWrites writes = new UserWrites(origin);
+    if (persist(writes::areBlocked)) {
+      report.warn("the origin blocks writes, but the move is not finished; " + writes.howToLift());
+    }
   }
 
   boolean verify() {
@@ -175,7 +181,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
       report.say(
           "The old cluster follows the new one while this runs. To go on later, use tapdb migrate run with --from and --to exchanged; to go back, tapdb migrate finish likewise");
       options.names = move.names();
-      Migration back = new Migration(target, origin, options, report);
+      Migration back = new Migration(/* origin= */ target, /* target= */ origin, options, report);
       back.follow(persist(() -> back.current(true)).orElseThrow(back::noMove), any -> {});
     }
     return true;

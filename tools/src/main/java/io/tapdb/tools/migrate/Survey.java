@@ -2,14 +2,19 @@
 package io.tapdb.tools.migrate;
 
 import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.elements;
 import static io.tapdb.tools.migrate.side.Bsons.number;
+import static io.tapdb.tools.migrate.side.Bsons.part;
+import static io.tapdb.tools.migrate.side.Bsons.text;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.tools.backup.Sizes;
 import io.tapdb.tools.backup.ToolNode;
 import io.tapdb.tools.definitions.Refusals;
 import io.tapdb.tools.migrate.catalog.Adaptation;
 import io.tapdb.tools.migrate.catalog.Logins;
+import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.feed.Sight;
 import io.tapdb.tools.migrate.move.Route;
@@ -26,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What stands in the way of a move, and what else its operator should know. It changes nothing. */
 final class Survey {
@@ -158,25 +164,47 @@ final class Survey {
   private void lookAtLogins(Set<String> brought) {
     attempt(
         () -> {
-          Logins.read(route.origin())
-              .forEach(
-                  (name, stored) -> {
-                    if (target.isTapdb()
-                        && name.startsWith("user $external.")
-                        && route.scope().covers("$external")
-                        && !name.contains("=")) {
-                      remark(
-                          "",
-                          "the "
-                              + name
-                              + " will not be able to log in: TapDB has only passwords and certificates");
-                    }
-                  });
+          Logins.read(route.origin()).forEach(this::lookAtLogin);
           if (route.target() != null) {
             Logins logins = route.logins();
             logins.kept(logins.claimed(brought)).forEach(text -> remark("", text));
           }
         });
+  }
+
+  private void lookAtLogin(String name, Doc stored) {
+    Scope scope = route.scope();
+    List<Doc> roles = elements(stored, "roles", Value::doc);
+    if (!scope.covers(text(stored, "db"))) {
+      Stream<Doc> resources =
+          elements(stored, "privileges", each -> part(each.doc(), "resource")).stream();
+      if (Stream.concat(roles.stream(), resources)
+          .anyMatch(each -> scope.touches(text(each, "db")))) {
+        remark(
+            "",
+            "the "
+                + name
+                + " has rights on what moves, but moves only with --ns "
+                + text(stored, "db"));
+      }
+      return;
+    }
+    roles.stream()
+        .filter(role -> !scope.covers(text(role, "db")))
+        .forEach(
+            role ->
+                remark(
+                    "",
+                    "the "
+                        + name
+                        + " has the role "
+                        + text(role, "role")
+                        + " of "
+                        + text(role, "db")
+                        + ", which is not in --ns"));
+    if (target.isTapdb() && name.startsWith("user $external.") && !name.contains("=")) {
+      remark("", "the " + name + " cannot log in: TapDB has only passwords and certificates");
+    }
   }
 
   /** Tries the definitions on an empty node in this process. */

@@ -8,6 +8,9 @@ import io.tapdb.tools.migrate.side.Side;
 
 /** The block of users' writes on one side. */
 record UserWrites(Side side) {
+  /** MongoDB waits for open transactions, and holds all other writes back meanwhile. */
+  private static final int BLOCK_MILLIS = 2000;
+
   /** Whether the side says that they are blocked; a router does not tell. */
   boolean areBlocked() {
     return number(
@@ -15,7 +18,7 @@ record UserWrites(Side side) {
         == 2;
   }
 
-  /** Blocks them, and returns whether the side has allowed that. */
+  /** Blocks them, and returns whether the side has allowed that. It fails if that takes long. */
   boolean block() {
     return set(true);
   }
@@ -27,7 +30,16 @@ record UserWrites(Side side) {
 
   private boolean set(boolean isBlocked) {
     return side.server().canBlockWrites()
-        && !Side.ifAllowed(() -> side.admin(doc("setUserWriteBlockMode", 1, "global", isBlocked)))
+        && !Side.ifAllowed(
+                () ->
+                    side.admin(
+                        doc(
+                            "setUserWriteBlockMode",
+                            1,
+                            "global",
+                            isBlocked,
+                            "maxTimeMS",
+                            isBlocked && !side.server().isSharded() ? BLOCK_MILLIS : null)))
             .isEmpty();
   }
 

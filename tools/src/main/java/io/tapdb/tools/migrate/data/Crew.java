@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.data;
 
+import io.tapdb.tools.migrate.side.Cursor;
 import io.tapdb.tools.migrate.side.Waits;
 import java.util.List;
 import java.util.Queue;
@@ -9,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Threads that work through ranges in rounds, between which their caller applies changes. */
 public final class Crew implements AutoCloseable {
@@ -27,6 +29,7 @@ public final class Crew implements AutoCloseable {
   /** What is left of a range. */
   public static final class Portion {
     private Range rest;
+    private Cursor inOrder;
     private int count = Pair.FIRST_CHUNK;
 
     /** All of it. */
@@ -68,10 +71,30 @@ public final class Crew implements AutoCloseable {
 
   /** Hands over the next chunk of a portion, and returns whether more is left. */
   public boolean advance(Pair pair, Portion portion, Consumer<Pair.Chunk> work) {
+    return take(portion, () -> pair.chunk(portion.rest, portion.count), work);
+  }
+
+  /** The same for a whole collection in the order of insertion. It cannot go on after a failure. */
+  public boolean advanceInOrder(Pair pair, Portion portion, Consumer<Pair.Chunk> work) {
+    if (portion.inOrder == null) {
+      portion.inOrder = pair.inOrder();
+    }
+    boolean hasMore = false;
+    try {
+      hasMore = take(portion, () -> pair.chunk(portion.inOrder, portion.count), work);
+      return hasMore;
+    } finally {
+      if (!hasMore) {
+        portion.inOrder.close();
+      }
+    }
+  }
+
+  private boolean take(Portion portion, Supplier<Pair.Chunk> read, Consumer<Pair.Chunk> work) {
     int permits = portion.count <= Pair.FIRST_CHUNK ? 1 : 0;
     heavy.acquireUninterruptibly(permits);
     try {
-      Pair.Chunk chunk = pair.chunk(portion.rest, portion.count);
+      Pair.Chunk chunk = read.get();
       work.accept(chunk);
       portion.rest = chunk.rest();
       portion.count =

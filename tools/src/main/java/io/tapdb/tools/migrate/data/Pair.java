@@ -129,13 +129,25 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
         range.isTail() ? null : new Range(next, range.to(), false));
   }
 
+  /** Opens the origin's documents in the order of insertion, which only one cursor can keep. */
+  Cursor inOrder() {
+    return openOrigin(doc("hint", doc("$natural", 1), "batchSize", FIRST_CHUNK));
+  }
+
+  /** Reads at most so many documents from that cursor. */
+  Chunk chunk(Cursor inOrder, int count) {
+    List<Doc> documents = inOrder.next(doc("batchSize", count));
+    requireName();
+    return new Chunk(documents, Range.ALL, inOrder.hasMore() ? Range.ALL : null);
+  }
+
   /** Hands over what a {@code find} with these options reads at the origin. */
   public void readOrigin(Doc options, Consumer<Doc> reader) {
     readBatches(options, batch -> batch.forEach(reader));
   }
 
   /** The same batch by batch. */
-  public void readBatches(Doc options, Consumer<List<Doc>> reader) {
+  void readBatches(Doc options, Consumer<List<Doc>> reader) {
     try (Cursor cursor = openOrigin(options)) {
       while (cursor.hasMore()) {
         reader.accept(next(cursor));

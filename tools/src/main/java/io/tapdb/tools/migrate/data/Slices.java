@@ -20,6 +20,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +33,9 @@ public final class Slices {
   private static final int REMEMBERED_BUCKETS = 50_000;
   private static final int MAX_METAS = 500;
   private static final long GROUP_MILLIS = 60_000;
+
+  /** The time in an {@code _id} wraps round, so one after 2038 may mean one before 1970. */
+  private static final long ID_PERIOD = 1000L << 32;
 
   /**
    * What is known of a bucket.
@@ -101,11 +105,17 @@ public final class Slices {
           .forEach(found -> buckets.put(new Place(key, Key.of(found)), bucket(shape, found)));
     }
     Map<Long, List<Span>> groups = new TreeMap<>();
+    Consumer<Span> group =
+        span ->
+            groups.computeIfAbsent(span.from() / GROUP_MILLIS, any -> new ArrayList<>()).add(span);
     for (Change change : changes) {
       Span span = span(shape, new Place(key, new Key(change.id())), change);
-      groups.computeIfAbsent(span.from() / GROUP_MILLIS, any -> new ArrayList<>()).add(span);
+      group.accept(span);
+      if (span.meta().isMissing() && span.from() >= ID_PERIOD / 2) {
+        group.accept(new Span(span.meta(), span.from() - ID_PERIOD, span.to() - ID_PERIOD));
+      }
     }
-    return groups.values().stream().flatMap(group -> filters(shape, group).stream()).toList();
+    return groups.values().stream().flatMap(spans -> filters(shape, spans).stream()).toList();
   }
 
   private static Bucket bucket(Shape shape, Doc stored) {

@@ -214,11 +214,33 @@ final class Alignment {
     Copy copy =
         new Copy(
             shape.key(), present.key(), shape.isView() ? List.of() : null, listedAt, size, 0, 0);
-    lease.save(List.of(copy));
     Carried made = new Carried(copy, present);
     made.shape = shape;
-    carried.put(made.key, made);
     modify(made, false);
+    tryIndexes(made);
+    lease.save(List.of(copy));
+    carried.put(made.key, made);
+  }
+
+  /** So that an index which TapDB refuses ends the move before the copy, not after it. */
+  private void tryIndexes(Carried empty) {
+    if (route.target().server().isTapdb() && empty.size > 0 && !empty.missingIndexes.isEmpty()) {
+      Namespace name = empty.present.name();
+      route
+          .target()
+          .write(
+              name.database(),
+              empty.present.listed().createIndexes(name.collection(), empty.missingIndexes));
+      dropIndexes(name, empty.missingIndexes);
+    }
+  }
+
+  private void dropIndexes(Namespace of, List<Doc> indexes) {
+    for (Doc index : indexes) {
+      route
+          .target()
+          .write(of.database(), doc("dropIndexes", of.collection(), "index", text(index, "name")));
+    }
   }
 
   /** Changes options and drops indexes, and notes those that have to be built. */
@@ -257,13 +279,7 @@ final class Alignment {
         listed(name).indexes().stream()
             .filter(index -> !onlyUnique || isSet(index, "unique"))
             .toList();
-    indexes.forEach(
-        index ->
-            route
-                .target()
-                .write(
-                    name.database(),
-                    doc("dropIndexes", name.collection(), "index", text(index, "name"))));
+    dropIndexes(name, indexes);
     each.readAt = route.origin().now();
     relist(each);
     return !indexes.isEmpty();

@@ -81,15 +81,19 @@ final class BatchWriter {
     Map<Carried, List<Change>> grouped = new LinkedHashMap<>();
     for (Change change : batch.changes()) {
       Carried each = change.isOfDocument() ? alignment.of(change) : null;
-      // a copy that has not begun will read the result
-      if (each != null
-          && each.portions != null
-          && !each.shape.isView()
-          && (!each.shape.isCapped() || each.isCopied())) {
+      if (each != null && !each.shape.isView() && !isLeftToCopy(each, change)) {
         grouped.computeIfAbsent(each, any -> new ArrayList<>()).add(change);
       }
     }
     return grouped;
+  }
+
+  /**
+   * A copy that has not begun will read the result, and that of a capped collection all inserts.
+   */
+  private static boolean isLeftToCopy(Carried each, Change change) {
+    return each.portions == null
+        || (change.kind() == Change.Kind.INSERT && each.shape.isCapped() && !each.isCopied());
   }
 
   private void commitInParts(Batch batch, Map<Carried, List<Change>> grouped) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.move;
 
-import static io.tapdb.tools.migrate.side.Bsons.doc;
-
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.tools.migrate.data.Crew;
@@ -16,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Copies the documents that collections had when the move found them. */
 record Copier(Route route, Lease lease, Crew crew) {
@@ -70,14 +69,13 @@ record Copier(Route route, Lease lease, Crew crew) {
     if (each.shape.isSeries()) {
       new Measurements(pair)
           .carry(portion.rest().filter(each.shape.timeField()), batch -> count(each, batch));
-    } else if (each.shape.isCapped()) {
-      // only one cursor keeps the order of insertion
-      pair.readBatches(doc("hint", doc("$natural", 1)), batch -> insert(each, batch));
-    } else {
-      return crew.advance(pair, portion, chunk -> insert(each, chunk.documents()));
+      portion.complete();
+      return false;
     }
-    portion.complete();
-    return false;
+    Consumer<Pair.Chunk> insert = chunk -> insert(each, chunk.documents());
+    return each.shape.isCapped()
+        ? crew.advanceInOrder(pair, portion, insert)
+        : crew.advance(pair, portion, insert);
   }
 
   /** A document that is there already has had all its changes since it came. */

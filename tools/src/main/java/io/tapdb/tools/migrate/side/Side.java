@@ -105,6 +105,12 @@ public final class Side implements AutoCloseable {
             .applyToClusterSettings(
                 cluster ->
                     cluster.serverSelector(Side::oneRouter).localThreshold(1, TimeUnit.HOURS));
+    PemOptions.of(uri.getConnectionString())
+        .ifPresent(
+            context ->
+                settings.applyToSslSettings(
+                    tls ->
+                        tls.context(context).enabled(!Boolean.FALSE.equals(uri.getSslEnabled()))));
     if (silenceSeconds == 0) {
       settings.applyToSocketSettings(socket -> socket.readTimeout(0, TimeUnit.SECONDS));
     }

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.tools.migrate.side;
+
+import io.tapdb.proto.tls.KeyedCertificate;
+import io.tapdb.proto.tls.Pem;
+import io.tapdb.proto.tls.Trust;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/** The files for TLS that URIs name for other clients, and that MongoDB's Java driver ignores. */
+final class PemOptions {
+  private PemOptions() {}
+
+  /** The context for the files of a URI, if it names any. */
+  static Optional<SSLContext> of(String uri) {
+    Optional<Path> authority = option(uri, "tlsCAFile").map(Path::of);
+    Optional<Path> own = option(uri, "tlsCertificateKeyFile").map(Path::of);
+    if (authority.isEmpty() && own.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      String password = option(uri, "tlsCertificateKeyFilePassword").orElse(null);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          own.isEmpty()
+              ? null
+              : new KeyManager[] {KeyedCertificate.read(own.get(), password).keyManager()},
+          authority.isEmpty()
+              ? null
+              : new TrustManager[] {Trust.of(Pem.certificates(authority.get()))},
+          null);
+      return Optional.of(context);
+    } catch (IOException | GeneralSecurityException unusable) {
+      throw Failure.lasting(unusable.getMessage());
+    }
+  }
+
+  private static Optional<String> option(String uri, String name) {
+    return Pattern.compile("(?i)[?&]" + name + "=([^&]*)")
+        .matcher(uri)
+        .results()
+        .findFirst()
+        .map(
+            found -> URLDecoder.decode(found.group(1).replace("+", "%2B"), StandardCharsets.UTF_8));
+  }
+}
