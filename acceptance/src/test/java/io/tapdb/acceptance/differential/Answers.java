@@ -27,9 +27,10 @@ final class Answers {
   private static final String BAG = "bag";
 
   private static final Set<String> OF_THE_SERVER =
-      Set.of("$clusterTime", "operationTime", "electionId", "opTime", "ok");
+      Set.of("$clusterTime", "operationTime", "electionId", "opTime", "bytesFreed", "ok");
   private static final Set<String> OF_AN_ERROR =
       Set.of("code", "errorLabels", "index", "errInfo", STORED);
+  private static final BsonString TIME_SERIES = new BsonString("s");
   private static final Duration RECENT = Duration.ofDays(1);
 
   private Answers() {}
@@ -38,6 +39,10 @@ final class Answers {
   static BsonDocument of(BsonDocument command, BsonDocument reply) {
     BsonDocument answer = Values.rewritten(reply, Answers::comparable).asDocument();
     answer.keySet().removeAll(OF_THE_SERVER);
+    if (command.get(command.getFirstKey()).equals(TIME_SERIES)) {
+      Stream.of(RESULTS, STORED)
+          .forEach(part -> answer.computeIfPresent(part, (name, rows) -> inAnyFieldOrder(rows)));
+    }
     answer.computeIfPresent(STORED, (name, stored) -> Values.withSortedElements(stored));
     if (!Requests.definesOrder(command)) {
       answer.computeIfPresent(RESULTS, (name, results) -> Values.withSortedElements(results));
@@ -70,6 +75,13 @@ final class Answers {
 
   static int modified(BsonDocument reply) {
     return reply.getNumber("nModified", new BsonInt32(0)).intValue();
+  }
+
+  /** MongoDB does not keep the order of a measurement's fields. */
+  private static BsonValue inAnyFieldOrder(BsonValue rows) {
+    return rows instanceof BsonArray all
+        ? new BsonArray(all.stream().map(Values::withSortedFields).toList())
+        : rows;
   }
 
   private static BsonDocument error(BsonDocument reply) {

@@ -3,6 +3,7 @@ package io.tapdb.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,10 @@ import org.junit.jupiter.api.Test;
 class ScriptsTest {
   @Test
   void everyRuleIsUsed() {
-    assertThat(Search.SCRIPTS.reachableFrom("SCRIPT").keySet()).containsAll(Search.SCRIPTS.names());
+    assertThat(
+            Stream.of("SCRIPT", "SERIES")
+                .flatMap(rule -> Search.SCRIPTS.reachableFrom(rule).keySet().stream()))
+        .containsAll(Search.SCRIPTS.names());
   }
 
   @Test
