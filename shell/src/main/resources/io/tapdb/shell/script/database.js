@@ -127,7 +127,8 @@
       return this.runCommand({ dbStats: 1, ...(typeof scale === 'object' ? scale : { scale }) });
     }
     printCollectionStats() {
-      for (const { name } of this.getCollectionInfos({ type: 'collection' }, { nameOnly: true })) {
+      const stored = { type: { $ne: 'view' }, name: { $not: /^system\.buckets\./ } };
+      for (const { name } of this.getCollectionInfos(stored, { nameOnly: true })) {
         globalThis.print(host.printable(name));
         globalThis.printjson(this.getCollection(name).stats());
       }

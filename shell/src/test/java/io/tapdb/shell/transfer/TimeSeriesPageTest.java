@@ -67,6 +67,8 @@ class TimeSeriesPageTest {
             .as(line.group(1))
             .isEqualTo(comparable(line.group(2)));
       }
+      engine.eval("db.printCollectionStats()", "test");
+      assertThat(output.take()).contains("prices").doesNotContain("system.buckets.prices");
     } finally {
       node.close();
     }

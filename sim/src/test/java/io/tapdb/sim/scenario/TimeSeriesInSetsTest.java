@@ -56,9 +56,10 @@ class TimeSeriesInSetsTest {
     assertThat(a.ok("test", command).toString()).doesNotContain("writeErrors");
   }
 
+  /** Turns all measurements into columns, whichever collection is compacted. */
   private static void flush(TestSet set) {
-    set.advance(100);
-    set.ok("admin", "{fsync: 1}");
+    set.ok("other", "{create: 'any'}");
+    set.ok("other", "{compact: 'any', force: true}");
   }
 
   private void insertTwin() {
@@ -103,6 +104,7 @@ class TimeSeriesInSetsTest {
     ok("{create: 'plain', mirror: 'c'}");
     ok("{create: 'mirror', mirror: 'plain', " + SERIES + "}");
     ok("{create: 'archive', sources: ['c'], " + SERIES + "}");
+    fails(a, "local", 72, "{create: 'own', expireAfterSeconds: 1, " + SERIES + "}");
     a.ok("local", "{create: 'own', mirror: 'test.c', timeseries: {timeField: 't'}}");
     awaitCopy("test", "archive");
     flush(a);
@@ -118,11 +120,7 @@ class TimeSeriesInSetsTest {
   @Test
   void whatHasExpiredAtAMirrorStaysAwayAndTheRestIsFollowed() {
     ok("{create: 'recent', mirror: 'c', expireAfterSeconds: 86400, " + SERIES + "}");
-    clusters.await(
-        () -> {
-          flush(a);
-          return Clusters.count(a, "test", "recent") == 10;
-        });
+    clusters.await(() -> Clusters.count(a, "test", "recent") == 10);
     Doc compared = a.ok("admin", "{startReplication: 'test.recent', compare: true}");
     assertThat(Clusters.number(compared, "differed")).isZero();
     ok(MOVE);

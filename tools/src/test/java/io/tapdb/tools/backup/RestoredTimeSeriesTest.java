@@ -29,6 +29,7 @@ class RestoredTimeSeriesTest {
       client.ok("{createIndexes: 'c', indexes: [{key: {m: 1, t: 1}, name: 'own'}]}");
       client.ok(
           "{insert: 'c', documents: [{_id: 1, m: 1, t: {$date: 1}}, {_id: 2, t: {$date: 2}}]}");
+      client.ok("{compact: 'c', force: true}");
       String hashes = Nodes.hashes(client);
       String indexes = RawClient.batch(client.ok("{listIndexes: 'c'}")).toString();
       Tool.ok("backup", uri, "--dir", backup);

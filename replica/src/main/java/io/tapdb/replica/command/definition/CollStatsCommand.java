@@ -53,7 +53,10 @@ public final class CollStatsCommand extends Command {
   }
 
   /** The statistics of a collection; those of an empty one if it does not exist. */
-  public Doc stats(Namespace namespace, int scale) {
+  public Doc stats(Namespace named, int scale) {
+    // monitors ask for everything that is listed as a collection
+    boolean isOfSeries = data.engine().databases().catalog().ownerOfBuckets(named) != null;
+    Namespace namespace = isOfSeries ? named.withoutBuckets() : named;
     DocWriter stats = new DocWriter();
     if (VirtualCollections.isLog(namespace)) {
       log(scale, stats);

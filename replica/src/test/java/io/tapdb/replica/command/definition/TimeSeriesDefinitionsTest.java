@@ -103,6 +103,7 @@ class TimeSeriesDefinitionsTest {
     assertThat(shown("{listIndexes: 'c'}")).isEqualTo("[{v: 2, key: {m: 1, t: 1}, name: m_1_t_1}]");
     assertThat(node.ok("{collStats: 'c'}").toString())
         .contains("\"totalIndexSize\": 0", "\"nindexes\": 1", "test.system.buckets.c");
+    assertThat(show(node.ok("{collStats: 'system.buckets.c'}"), "count")).isEqualTo("3");
     node.ok("{dropIndexes: 'c', index: {m: 1, t: 1}}");
     node.ok("{createIndexes: 'c', indexes: [{key: {_id: 1}}, {key: {'m.x': 'hashed'}}]}");
     node.ok("{collMod: 'c', index: {keyPattern: {_id: 1}, hidden: true}}");
