@@ -74,17 +74,36 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
           refused.forEach(line -> terminal.warn("left out: " + line));
           shortfall.lines().forEach(line -> terminal.warn("incomplete: " + line));
         };
-    Thread interrupted = new Thread(report);
+    Thread interrupted = new Thread(() -> endEarly(report));
     Runtime.getRuntime().addShutdownHook(interrupted);
     try {
       load(survey, target, accounts, shortfall);
     } finally {
-      Runtime.getRuntime().removeShutdownHook(interrupted);
-      report.run();
+      if (cancel(interrupted)) {
+        report.run();
+      }
     }
     failIf(
         !shortfall.lines().isEmpty(),
         "the restore is incomplete; all that is not named above is restored");
+  }
+
+  private void endEarly(Runnable report) {
+    report.run();
+    try {
+      stage.close();
+    } catch (IOException left) {
+      terminal.warn("temporary files are left: " + DirectoryDisk.explain(left));
+    }
+  }
+
+  /** False if the hook is running: Ctrl-C also ends the other side of a pipe. */
+  private static boolean cancel(Thread hook) {
+    try {
+      return Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException shuttingDown) {
+      return false;
+    }
   }
 
   private Mode mode() {

@@ -23,6 +23,10 @@ final class IndexChanges {
 
   /** The indexes after a command; null if the command is not known. */
   static List<Doc> after(Dumped collection, Change change) {
+    if (change.body().has("names")) {
+      // as TapDB 0.6.0 shows them, without specifications
+      return null;
+    }
     List<Doc> indexes = new ArrayList<>(collection.indexes());
     Consumer<Doc> add =
         logged -> {

@@ -116,7 +116,9 @@ public final class Loading implements AutoCloseable {
 
   private Filling create(Dumped dumped) {
     inserts.check();
-    shortfall.pending(label(dumped.namespace()), "has none of its dumped documents");
+    shortfall.pending(
+        label(dumped.namespace()),
+        "lacks documents" + (dumped.indexes().isEmpty() ? "" : " and indexes"));
     Filling filling = new Filling(dumped, to.create(dumped));
     fillings.put(dumped.namespace(), filling);
     return filling;
@@ -239,20 +241,13 @@ public final class Loading implements AutoCloseable {
     @Override
     public void written(long more, long size) {
       documents.addAndGet(more);
-      shortfall.pending(
-          Shortfall.quoted(name),
-          "has only a part of its dumped documents"
-              + (lacksIndexes() ? ", and lacks its indexes" : ""));
-      progress.accept(bytes.addAndGet(size));
-    }
 
-    private boolean lacksIndexes() {
-      return isNew && !dumped.indexes().isEmpty();
+      progress.accept(bytes.addAndGet(size));
     }
 
     @Override
     public void ended() {
-      if (lacksIndexes()) {
+      if (isNew && !dumped.indexes().isEmpty()) {
         shortfall.pending(Shortfall.quoted(name), "lacks its indexes");
       } else {
         shortfall.done(Shortfall.quoted(name));
