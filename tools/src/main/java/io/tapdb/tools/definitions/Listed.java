@@ -3,6 +3,7 @@ package io.tapdb.tools.definitions;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.define.CreateIndexes;
@@ -26,7 +27,17 @@ public record Listed(Namespace namespace, Doc options) {
 
   /** The command that creates it under a name. */
   public Doc create(String name) {
-    return new DocWriter().put("create", name).copyAll(options).build();
+    return new DocWriter().put("create", name).copyAll(portable(options)).build();
+  }
+
+  /**
+   * Without the version of its collation, which is that of the ICU that a server was built with.
+   */
+  private static Doc portable(Doc definition) {
+    Value collation = definition.get("collation");
+    return collation.isDocument()
+        ? DocEdits.with(definition, "collation", Value.of(collation.doc().without("version")))
+        : definition;
   }
 
   /** Those of its listed indexes that do not come with the collection. */
@@ -59,7 +70,8 @@ public record Listed(Namespace namespace, Doc options) {
 
   /** The command that creates some of its listed indexes again. */
   public Doc createIndexes(String name, List<Doc> indexes) {
-    List<Doc> specs = indexes.stream().map(each -> CreateIndexes.repeating(each, options)).toList();
+    List<Doc> specs =
+        indexes.stream().map(each -> CreateIndexes.repeating(portable(each), options)).toList();
     return new DocWriter().put("createIndexes", name).putDocs("indexes", specs).build();
   }
 }

@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.link.LinkOptions;
 import java.util.Set;
 
 /**
@@ -33,6 +34,12 @@ record Change(String kind, Namespace stream, Doc body, Value id) {
     if (!op.equals("c") || body.isEmpty()) {
       Doc key = op.equals("u") && entry.get("o2").isDocument() ? entry.get("o2").doc() : body;
       return new Change(op, stream, body, key.get("_id"));
+    }
+    Value own =
+        entry.get("o2").isDocument() ? entry.get("o2").doc().get("ownOptions") : Value.MISSING;
+    if (own.isDocument()) {
+      // TapDB logs apart what MongoDB would refuse
+      body = new DocWriter().copyAll(body).copyAll(LinkOptions.without(own.doc())).build();
     }
     Value first = body.get(body.firstName());
     String name = first.isString() ? first.string() : "";

@@ -101,6 +101,7 @@ class DumpRestoreTest {
   void collectionsThatExistAreOnlyChangedOnRequest() throws IOException {
     client.ok("{insert: 'c', documents: [{_id: 0}, {_id: 1}]}");
     new Dumps()
+        .with("test.icu", "{options: {collation: {locale: 'en', version: '69.1'}}}")
         .with("test.c", "{}", "{_id: 1, v: 1}")
         .with("test.ttl", "{indexes: [{key: {t: 1}, name: 't', expireAfterSeconds: 1}]}")
         .folder(directory);
