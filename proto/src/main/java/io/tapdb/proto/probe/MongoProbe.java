@@ -45,7 +45,9 @@ public final class MongoProbe {
       while (reply.position() < Math.max(PREFIX_BYTES, reply.getInt(0))) {
         exchange.step(request, reply);
       }
-      String fields = new String(reply.array(), 0, reply.position(), StandardCharsets.ISO_8859_1);
+      String fields =
+          new String(
+              reply.array(), reply.arrayOffset(), reply.position(), StandardCharsets.ISO_8859_1);
       return reply.getInt(OP_CODE_AT) == OP_MSG
           && fields.contains("\4versionArray\0")
           && !fields.contains("\2tapdbVersion\0");

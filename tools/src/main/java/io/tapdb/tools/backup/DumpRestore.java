@@ -225,6 +225,7 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
             + name
             + " from "
             + Sizes.count(restored.documents(), dumped.isTimeSeries() ? "bucket" : "document")
+            + (dump.hasOplog() ? " and the oplog" : "")
             + (restored.indexes() == 0
                 ? ""
                 : ", and built " + Copies.count(Value.of(restored.indexes()), "index", "indexes"))
