@@ -2,12 +2,14 @@
 package io.tapdb.tools.dump;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.tools.definitions.Endpoint;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -42,8 +44,11 @@ final class HeldBuckets implements AutoCloseable {
 
   /** Keeps some of the buckets of a collection, and passes the others on. */
   Dump.Sink sift(
-      Namespace series, Predicate<Doc> isHeld, Dump.Sink others, Inserts.Outcome outcome) {
-    Dump.Sink held = inserts.into(placeOf(series), outcome::refused);
+      Namespace series,
+      Predicate<Doc> isHeld,
+      Dump.Sink others,
+      BiConsumer<Doc, TapdbException> refused) {
+    Dump.Sink held = inserts.into(placeOf(series), refused::accept);
     return new Dump.Sink() {
       @Override
       public void accept(Doc bucket) {

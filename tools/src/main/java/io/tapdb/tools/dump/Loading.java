@@ -110,7 +110,7 @@ public final class Loading implements AutoCloseable {
     }
     Filling filling = create(dumped);
     return dumped.isTimeSeries() && survey.dump().hasOplog()
-        ? buckets.sift(dumped.namespace(), survey::mayChange, filling.sink(), filling)
+        ? buckets.sift(dumped.namespace(), survey::mayChange, filling.sink(), filling::refused)
         : filling.sink();
   }
 
