@@ -4,38 +4,42 @@ package io.tapdb.server.grpc;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.tapdb.server.port.Turns;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.function.IntSupplier;
 
 /**
  * Keeps a socket that opens many calls at once from holding its event loop. One read can bring a
- * thousand, and gRPC would set all of them up before the loop turns to another socket. So while a
- * socket opens calls, its reads go to HTTP/2 in slices, which wait when its turn is over. Confined
- * to that loop.
+ * thousand, and gRPC would set all of them up before the loop turns to another socket. So reads go
+ * to HTTP/2 in slices of some frames, which wait when the socket's turn is over. A slice ends with
+ * a frame or with its read, so slicing costs no copy. Confined to that loop.
  */
 final class CallPacer extends ChannelInboundHandlerAdapter {
-  /** Some tens of calls. */
-  static final int SLICE_BYTES = 1024;
+  static final int SLICE_FRAMES = 32;
+
+  /** A frame begins with the length of what follows its header, in so many bytes. */
+  private static final int LENGTH_BYTES = 3;
 
   private final Turns turns;
-  private final IntSupplier lastCall;
   private final Runnable onChange;
   private final Queue<ByteBuf> held = new ArrayDeque<>(0);
 
-  /** The newest call before the previous read; none at first, so that the first read is sliced. */
-  private int callBeforeLastRead = -1;
+  /** What is left of a frame whose length is known; at first, of the client's preface. */
+  private int frameBytes = Http2CodecUtil.connectionPrefaceBuf().readableBytes();
+
+  /** The length of the next frame, as far as its bytes have come. */
+  private int length;
+
+  private int lengthBytes;
 
   /**
    * A pacer that holds nothing.
    *
-   * @param lastCall the id of the newest stream
    * @param onChange called when {@link #holdsBytes} may have changed
    */
-  CallPacer(Turns turns, IntSupplier lastCall, Runnable onChange) {
+  CallPacer(Turns turns, Runnable onChange) {
     this.turns = turns;
-    this.lastCall = lastCall;
     this.onChange = onChange;
   }
 
@@ -49,31 +53,43 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
     ByteBuf bytes = (ByteBuf) message;
     if (holdsBytes()) {
       held.add(bytes);
-    } else if (passSlices(context, bytes)) {
-      context.fireChannelRead(bytes);
-    } else {
-      held.add(bytes);
-      turns.inNextTurn(() -> passOneSlice(context));
-      onChange.run();
+      return;
     }
+    for (int slice = nextSlice(bytes); slice < bytes.readableBytes(); slice = nextSlice(bytes)) {
+      context.fireChannelRead(bytes.readRetainedSlice(slice));
+      if (!turns.mayGoOn()) {
+        held.add(bytes);
+        turns.inNextTurn(() -> passOneSlice(context));
+        onChange.run();
+        return;
+      }
+    }
+    context.fireChannelRead(bytes);
   }
 
-  /** Passes slices while calls are being opened; false if the rest has to wait. */
-  private boolean passSlices(ChannelHandlerContext context, ByteBuf bytes) {
-    int before = lastCall.getAsInt();
-    // slicing costs a copy, which the messages of long-lived streams are spared
-    boolean opening = before != callBeforeLastRead;
-    callBeforeLastRead = before;
-    while (opening && bytes.readableBytes() > SLICE_BYTES) {
-      context.fireChannelRead(bytes.readRetainedSlice(SLICE_BYTES));
-      if (lastCall.getAsInt() == before) {
-        return true;
-      }
-      if (!turns.mayGoOn()) {
-        return false;
+  /** Steps over the frames of the next slice, and returns its length. */
+  private int nextSlice(ByteBuf bytes) {
+    int at = bytes.readerIndex();
+    for (int frames = 0; frames < SLICE_FRAMES && at < bytes.writerIndex(); ) {
+      if (frameBytes == 0) {
+        readLength(bytes.getUnsignedByte(at++));
+      } else {
+        int taken = Math.min(frameBytes, bytes.writerIndex() - at);
+        at += taken;
+        frameBytes -= taken;
+        frames++;
       }
     }
-    return true;
+    return at - bytes.readerIndex();
+  }
+
+  private void readLength(int next) {
+    length = length << Byte.SIZE | next;
+    if (++lengthBytes == LENGTH_BYTES) {
+      frameBytes = Http2CodecUtil.FRAME_HEADER_LENGTH - LENGTH_BYTES + length;
+      length = 0;
+      lengthBytes = 0;
+    }
   }
 
   private void passOneSlice(ChannelHandlerContext context) {
@@ -81,7 +97,7 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
     if (bytes == null) {
       return;
     }
-    ByteBuf slice = bytes.readRetainedSlice(Math.min(SLICE_BYTES, bytes.readableBytes()));
+    ByteBuf slice = bytes.readRetainedSlice(nextSlice(bytes));
     if (!bytes.isReadable()) {
       held.remove().release();
     }

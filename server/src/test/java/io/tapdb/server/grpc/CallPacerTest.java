@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.tapdb.server.port.SmallAccount;
 import io.tapdb.testkit.Seeds;
 import java.time.Duration;
@@ -16,23 +17,21 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Bytes that open calls come in turns, others at once, and all in order. */
+/** Many frames come in turns, a few long ones at once, and all in order. */
 class CallPacerTest {
   private final SmallAccount clock = new SmallAccount(1 << 20);
   private final EmbeddedChannel socket = new EmbeddedChannel();
   private final ByteBuf passed = Unpooled.buffer();
   private final List<Boolean> holding = new ArrayList<>();
   private CallPacer pacer;
-  private boolean opensCalls = true;
-  private int lastCall;
   private int parts;
 
   @BeforeEach
   void connect() {
-    pacer =
-        new CallPacer(
-            clock.callerAt(socket).turns(), () -> lastCall, () -> holding.add(pacer.holdsBytes()));
-    socket.pipeline().addLast(pacer, new Http2());
+    pacer = new CallPacer(clock.callerAt(socket).turns(), () -> holding.add(pacer.holdsBytes()));
+    socket.pipeline().addLast(pacer);
+    socket.pipeline().fireChannelRead(Http2CodecUtil.connectionPrefaceBuf());
+    socket.pipeline().addLast(new Http2());
   }
 
   /** Takes a millisecond for each part. */
@@ -42,15 +41,22 @@ class CallPacerTest {
       passed.writeBytes((ByteBuf) message);
       ((ByteBuf) message).release();
       clock.pass(Duration.ofMillis(1));
-      lastCall += opensCalls ? 2 : 0;
       parts++;
     }
   }
 
+  private static ByteBuf frames(int count, int length) {
+    ByteBuf frames = Unpooled.buffer(count * (Http2CodecUtil.FRAME_HEADER_LENGTH + length));
+    byte[] rest = new byte[Http2CodecUtil.FRAME_HEADER_LENGTH - 3 + length];
+    for (int i = 0; i < count; i++) {
+      Seeds.random(i).nextBytes(rest);
+      frames.writeMedium(length).writeBytes(rest);
+    }
+    return Unpooled.wrappedBuffer(frames.array());
+  }
+
   private ByteBuf receive(int slices) {
-    byte[] bytes = new byte[slices * CallPacer.SLICE_BYTES + 7];
-    Seeds.random(slices).nextBytes(bytes);
-    ByteBuf read = Unpooled.wrappedBuffer(bytes);
+    ByteBuf read = frames(slices * CallPacer.SLICE_FRAMES + 1, 20);
     socket.pipeline().fireChannelRead(read);
     return read;
   }
@@ -70,17 +76,18 @@ class CallPacerTest {
   }
 
   @Test
-  void theBytesOfALongMessagePassAtOnce() {
-    opensCalls = false;
-    assertThat(receive(30).refCnt()).isZero();
+  void aLongMessagePassesAtOnceAndHidesNoCallsBehindIt() {
+    ByteBuf message = frames(5, 16_000);
+    // the first read ends within the length of a frame
+    socket.pipeline().fireChannelRead(message.readRetainedSlice(16_010));
+    socket.pipeline().fireChannelRead(message.readRetainedSlice(60_000));
     assertThat(parts).isEqualTo(2);
-    receive(30);
-    assertThat(parts).as("later reads are not cut at all").isEqualTo(3);
 
-    opensCalls = true;
-    receive(1);
-    receive(30);
-    assertThat(pacer.holdsBytes()).as("until calls are opened again").isTrue();
+    socket.pipeline().fireChannelRead(Unpooled.wrappedBuffer(message, frames(1000, 20)));
+
+    assertThat(pacer.holdsBytes()).isTrue();
+    assertThat((passed.readableBytes() - 5 * 16_009) % 29).as("bytes of a cut frame").isZero();
+    socket.pipeline().remove(pacer);
   }
 
   @Test
