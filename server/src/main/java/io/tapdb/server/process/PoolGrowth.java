@@ -16,8 +16,8 @@ final class PoolGrowth {
   /** A single look may have spanned a pause of the garbage collector. */
   private static final int LOOKS_WITHOUT_END = 2;
 
-  /** A task that has run for so many looks is a long one, whatever others do. */
-  static final int LOOKS_OF_LONG_TASK = 10;
+  /** A task that has run for so many looks in a pool that has not grown is a long one. */
+  private static final int LOOKS_OF_LONG_TASK = 10;
 
   /** The system counts the time of processors in steps of 10 ms. */
   private static final int LOOKS_FOR_IDLENESS = 10;
@@ -34,6 +34,10 @@ final class PoolGrowth {
   private final Sizes sizes;
   private final BooleanSupplier wereIdle;
   private int size;
+
+  /** The size that idle processors have allowed. */
+  private int least;
+
   private int looks;
   private int looksWithoutEnd;
   private long endedBefore;
@@ -48,21 +52,35 @@ final class PoolGrowth {
     this.sizes = sizes;
     this.wereIdle = wereIdle;
     this.size = sizes.first();
+    this.least = size;
     this.endedBefore = ended;
+  }
+
+  /** For how many looks a long task has run, whatever others do. */
+  int looksOfLongTask() {
+    return stretched(LOOKS_OF_LONG_TASK);
+  }
+
+  /** Threads that share processors make each other slow, which must not call for yet more. */
+  private int stretched(int usualLooks) {
+    return usualLooks * size / least;
   }
 
   /** The size from now on, given the tasks that have ended, that run or wait, and that are long. */
   int next(long ended, long pending, int longTasks) {
     looksWithoutEnd = ended == endedBefore ? looksWithoutEnd + 1 : 0;
+    // threads that were added for tasks which then end are not needed
+    size = (int) Math.max(least, size - (ended - endedBefore));
     endedBefore = ended;
     boolean asks = size < sizes.forWaiting() && looks++ % LOOKS_FOR_IDLENESS == 0;
     // the first answer is about the time before this stretch
     boolean idle = asks && wereIdle.getAsBoolean() && looks > 1;
-    if (pending > size && looksWithoutEnd >= LOOKS_WITHOUT_END) {
+    if (pending > size && looksWithoutEnd >= stretched(LOOKS_WITHOUT_END)) {
       looksWithoutEnd = 0;
       size = Math.min(2 * size, sizes.max());
     } else if (pending > size && idle) {
       size = Math.min(2 * size, sizes.forWaiting());
+      least = size;
     }
     size = Math.clamp((long) sizes.first() + longTasks, size, sizes.max());
     return size;

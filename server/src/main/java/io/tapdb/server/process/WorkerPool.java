@@ -102,18 +102,23 @@ public final class WorkerPool implements Workers {
     long endedNow = ended.get();
     long pending = submitted.get() - endedNow;
     if (pending < sizes.first()) {
-      workers.setCorePoolSize(sizes.first());
-      workers.setMaximumPoolSize(sizes.first());
+      resize(sizes.first());
       watched.set(false);
       watchIfFull();
       return;
     }
-    long longBefore = looks.incrementAndGet() - PoolGrowth.LOOKS_OF_LONG_TASK;
+    long longBefore = looks.incrementAndGet() - growth.looksOfLongTask();
     int longTasks = (int) running.values().stream().filter(begun -> begun <= longBefore).count();
     int size = growth.next(endedNow, pending, longTasks);
+    resize(size);
+    lookSoon(growth);
+  }
+
+  /** The core size may never exceed the maximum. */
+  private void resize(int size) {
+    workers.setCorePoolSize(Math.min(size, workers.getCorePoolSize()));
     workers.setMaximumPoolSize(size);
     workers.setCorePoolSize(size);
-    lookSoon(growth);
   }
 
   @Override

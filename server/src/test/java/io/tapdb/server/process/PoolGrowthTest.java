@@ -51,4 +51,13 @@ class PoolGrowthTest {
     assertThat(after(100, 0, 5)).isEqualTo(8);
     assertThat(after(100, 0, MANY)).isEqualTo(40);
   }
+
+  @Test
+  void tasksOfSomeTensOfMillisecondsDoNotMakeItGrowOnAndOn() {
+    for (int task = 0; task < 100; task++) {
+      assertThat(after(3, 0, MANY)).isLessThanOrEqualTo(16);
+      after(1, 1, MANY);
+    }
+    assertThat(after(20, 1, MANY)).isEqualTo(4);
+  }
 }
