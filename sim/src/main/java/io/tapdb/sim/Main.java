@@ -56,6 +56,11 @@ public final class Main implements Callable<Integer> {
   @Option(names = "--backups", description = "takes backups of a set, and restores them")
   private boolean backups;
 
+  @Option(
+      names = "--series",
+      description = "compares a time series collection of a set with an ordinary one")
+  private boolean series;
+
   @Option(names = "--log", description = "shows what the members of a set write to their logs")
   private boolean log;
 
@@ -79,8 +84,8 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if ((auth || links || backups) && members == ALONE) {
-      String option = auth ? "--auth" : links ? "--links" : "--backups";
+    if ((auth || links || backups || series) && members == ALONE) {
+      String option = auth ? "--auth" : links ? "--links" : backups ? "--backups" : "--series";
       System.err.println("tapdb sim: " + option + " needs a set: add --members N");
       return 2;
     }
@@ -124,6 +129,9 @@ public final class Main implements Callable<Integer> {
     }
     if (backups) {
       settings = settings.with(SetSimulation.Feature.BACKUPS);
+    }
+    if (series) {
+      settings = settings.with(SetSimulation.Feature.SERIES);
     }
     if (log) {
       settings = settings.withListener(Main::show);

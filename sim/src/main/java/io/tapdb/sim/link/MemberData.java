@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads the data of a member directly, between two events. */
-final class MemberData {
+public final class MemberData {
   private MemberData() {}
 
   /** Passes on the member's engine, unless the member would refuse a read now. */
-  static void use(SimMember member, Consumer<Engine> reader) {
+  public static void use(SimMember member, Consumer<Engine> reader) {
     if (member.isRunning() && member.view().state().isReadable()) {
       NodeData data = member.node().data();
       boolean unused = data.use(() -> reader.accept(data.engine()));
@@ -29,7 +29,7 @@ final class MemberData {
   }
 
   /** The newest replicated data. */
-  static ReadView newest(Engine engine) {
+  public static ReadView newest(Engine engine) {
     return engine.links().readView(LinkId.of(""), ReadAt.NEWEST);
   }
 

@@ -80,7 +80,8 @@ public final class Coverage {
     CLONED,
     BACKUP_KILLED,
     BACKUP_RESTORED,
-    MOMENT_RESTORED;
+    MOMENT_RESTORED,
+    BLOCKS_COMPARED;
 
     /** What happens in runs of one set. */
     public static final Set<Event> OF_SET =

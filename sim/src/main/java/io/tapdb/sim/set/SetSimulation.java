@@ -47,6 +47,8 @@ public final class SetSimulation {
     LINKS,
     /** A host that takes backups, which are restored. */
     BACKUPS,
+    /** A time series collection, and an ordinary one that gets the same writes. */
+    SERIES,
     /** Every fault replaces the primary without its noticing, which is otherwise rare. */
     TWO_PRIMARIES,
     /** Every fault replaces the primary for less time than a transaction may take. */
@@ -336,7 +338,7 @@ public final class SetSimulation {
         invariant,
         String.format(
             Locale.ROOT,
-            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s",
+            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s",
             settings.seed(),
             world.timeline.millis(),
             invariant,
@@ -346,7 +348,8 @@ public final class SetSimulation {
             settings.seconds() == SECONDS ? "" : " --steps " + settings.seconds(),
             settings.auth() ? " --auth" : "",
             settings.has(Feature.LINKS) ? " --links" : "",
-            settings.has(Feature.BACKUPS) ? " --backups" : ""),
+            settings.has(Feature.BACKUPS) ? " --backups" : "",
+            settings.has(Feature.SERIES) ? " --series" : ""),
         cause);
   }
 }

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -83,6 +84,8 @@ final class SimSet {
   /** Null without access control. */
   final Logins logins;
 
+  private final Optional<SeriesWrites> series;
+
   /** A set whose members are started with these further parameters. */
   SimSet(World world, String name, SetPlan plan, Map<String, String> parameters) {
     this.name = name;
@@ -125,6 +128,11 @@ final class SimSet {
         new Watchers(new WatchWorld(timeline, network, watching, coverage, hosts), committed);
     this.logins = world.settings.auth() ? requireLogins() : null;
     this.injector = new FaultInjector(this, world.settings);
+    this.series =
+        world.settings.has(SetSimulation.Feature.SERIES)
+            ? Optional.of(new SeriesWrites(this))
+            : Optional.empty();
+    series.ifPresent(writes -> invariants.add(new SeriesEqualsTwin(timeline, coverage)));
   }
 
   private NodeSettings nodeSettings(Map<String, String> parameters, boolean auth) {
@@ -164,6 +172,7 @@ final class SimSet {
     if (withWatchers) {
       watchers.begin();
     }
+    series.ifPresent(SeriesWrites::begin);
     injector.begin();
   }
 
@@ -172,6 +181,7 @@ final class SimSet {
     injector.end();
     clients.forEach(SimClient::rest);
     watchers.rest();
+    series.ifPresent(SeriesWrites::rest);
   }
 
   /** Whether one of its hosts is at that place. */

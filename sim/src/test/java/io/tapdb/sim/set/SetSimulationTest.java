@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -69,6 +70,22 @@ class SetSimulationTest {
         seed -> SetSimulation.Settings.of(seed).with(how);
     assertThat(run(List.of(1L, 2L, 3L, 4L), replacing))
         .allSatisfy(outcome -> assertThat(outcome.faults()).isGreaterThanOrEqualTo(MIN_FAULTS));
+  }
+
+  @Test
+  void aTimeSeriesCollectionStaysEqualToAnOrdinaryOne() throws Exception {
+    Coverage total = new Coverage();
+    List<Long> seeds = LongStream.rangeClosed(1, Long.getLong("seeds", 4)).boxed().toList();
+    run(seeds, seed -> settings(seed).with(SetSimulation.Feature.SERIES))
+        .forEach(outcome -> total.add(outcome.coverage()));
+    System.out.printf("sim: %d seeds with a time series: %s%n", seeds.size(), total);
+    assertThat(
+            total.missing(
+                Set.of(
+                    Coverage.Event.BLOCKS_COMPARED,
+                    Coverage.Event.ROLLBACK,
+                    Coverage.Event.POWER_LOSS)))
+        .isEmpty();
   }
 
   @Test
