@@ -112,6 +112,9 @@ final class RocksOptions implements AutoCloseable {
   private static Options parsed(long cacheBytes) {
     Properties settings = new Properties();
     settings.setProperty("bottommost_file_compaction_delay", REWRITE_AFTER);
+    // by default a block stays uncompressed unless it shrinks by an eighth; of columns, only the
+    // headers do
+    settings.setProperty("compression_opts", "{max_compressed_bytes_per_kb=992}");
     settings.setProperty("block_based_table_factory", tableSettings(cacheBytes));
     try (DBOptions database = new DBOptions();
         ColumnFamilyOptions family =
