@@ -2,7 +2,6 @@
 package io.tapdb.engine.column;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.Value;
 import java.util.Arrays;
 
 /**
@@ -31,7 +30,9 @@ public final class Block {
 
   private final long[] times;
   private final long[] recordIds;
-  private final ByteSink scratch = new ByteSink(256);
+
+  /** That of the row that was read last. */
+  private RowTemplate template;
 
   /**
    * What some fields leave of each shape. A query has few such: to test rows, and to return them.
@@ -158,19 +159,16 @@ public final class Block {
     return end;
   }
 
-  Value value(Column column, int row) {
-    return column.value(column.indexOf(row), scratch);
-  }
-
   /** A document with at least these fields of a row. */
   public Doc document(int row, Fields fields) {
     int[] shape = selected(shapeNumber(row), fields);
     if (shape.length == 1 && columns[shape[0]].type == Column.WHOLE) {
       return new Doc(columns[shape[0]].bytes(columns[shape[0]].indexOf(row)));
     }
-    scratch.clear();
-    writeDocument(row, shape, 0, Column.ROOT);
-    return new Doc(scratch.toByteArray());
+    if (template == null || !template.fits(shape, row)) {
+      template = new RowTemplate(this, shape, row);
+    }
+    return template.filled(row);
   }
 
   private int[] selected(int shape, Fields fields) {
@@ -198,23 +196,5 @@ public final class Block {
       selectedShapes[shape] = Arrays.copyOf(kept, count);
     }
     return selectedShapes[shape];
-  }
-
-  /** Writes the fields that have one parent, and returns the place in the shape after them. */
-  private int writeDocument(int row, int[] shape, int from, int parent) {
-    int begin = scratch.beginDocument();
-    int next = from;
-    while (next < shape.length && columns[shape[next]].parent == parent) {
-      int number = shape[next++];
-      Column column = columns[number];
-      scratch.put(bytes, column.headAt, column.headLength);
-      if (column.layout == Layout.NESTED) {
-        next = writeDocument(row, shape, next, number);
-      } else {
-        column.write(column.indexOf(row), scratch);
-      }
-    }
-    scratch.endDocument(begin);
-    return next;
   }
 }

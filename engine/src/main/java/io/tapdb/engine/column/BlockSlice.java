@@ -36,7 +36,7 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
       if (holds(column, Column.ROOT, name)) {
         boolean isPlain = column.layout != Layout.NESTED && column.type != Column.WHOLE;
         if (isPlain && block.endOfShape(from, to) == to) {
-          return row -> block.value(column, from + row);
+          return row -> column.value(from + row);
         }
         break;
       }
@@ -50,7 +50,7 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
       if (holds(column, Column.ROOT, name)) {
         return column.layout == Layout.NESTED || column.type == Column.WHOLE
             ? block.document(row, Fields.of(Set.of(name))).get(name)
-            : block.value(column, row);
+            : column.value(row);
       }
     }
     return Value.MISSING;

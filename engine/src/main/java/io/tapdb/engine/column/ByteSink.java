@@ -20,6 +20,21 @@ final class ByteSink {
     bytes = new byte[expectedBytes];
   }
 
+  static void setInt(byte[] into, int at, int number) {
+    INT.set(into, at, number);
+  }
+
+  static void setLong(byte[] into, int at, long number) {
+    LONG.set(into, at, number);
+  }
+
+  /** Leaves room for some bytes, and returns where it begins. */
+  int skip(int length) {
+    reserve(length);
+    size += length;
+    return size - length;
+  }
+
   private void reserve(int more) {
     if (size + more > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(size + more + Long.BYTES, 2 * bytes.length));

@@ -103,22 +103,28 @@ final class Column {
     return dictionary[code];
   }
 
-  /** Appends a value that is not {@link Layout#NESTED}. */
-  void write(int index, ByteSink out) {
+  /** The length of a value that is not {@link Layout#NESTED}. */
+  int length(int index) {
+    return layout == Layout.BYTES ? bytes(index).length : layout.length();
+  }
+
+  /** Writes such a value. */
+  void write(int index, byte[] into, int at) {
     if (layout == Layout.BYTES) {
       byte[] value = bytes(index);
-      out.put(value, 0, value.length);
+      System.arraycopy(value, 0, into, at, value.length);
     } else {
-      layout.join(parts(), index, out);
+      layout.join(parts(), index, into, at);
     }
   }
 
-  /** A value that is not {@link Layout#NESTED}. */
-  Value value(int index, ByteSink scratch) {
+  /** The value of a row that has one, if it is not {@link Layout#NESTED}. */
+  Value value(int row) {
+    int index = indexOf(row);
+    byte[] value = layout == Layout.BYTES ? bytes(index) : new byte[layout.length()];
     if (layout != Layout.BYTES) {
-      layout.join(parts(), index, scratch.clear());
+      write(index, value, 0);
     }
-    byte[] value = layout == Layout.BYTES ? bytes(index) : scratch.toByteArray();
     return Value.of(type, value, 0, value.length);
   }
 

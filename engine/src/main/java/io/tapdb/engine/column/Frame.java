@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.column;
 
+import static io.tapdb.engine.column.BitPacking.widthOf;
+
 import java.util.Arrays;
 
 /**
@@ -110,10 +112,6 @@ final class Frame {
     return value >= low && value <= high;
   }
 
-  private static int widthOf(long unsigned) {
-    return Long.SIZE - Long.numberOfLeadingZeros(unsigned);
-  }
-
   /** About its size. */
   long bits() {
     return bits;
@@ -124,11 +122,13 @@ final class Frame {
   }
 
   void write(ByteSink out) {
-    out.putUnsigned((long) exceptions << 7 | width);
+    out.putUnsigned(exceptions);
     out.putSigned(low);
-    if (width > 0) {
+    long most = Long.divideUnsigned(high - low, step);
+    out.putUnsigned(most);
+    if (most != 0) {
       out.putUnsigned(step);
-      pack(out);
+      BitPacking.write(steps(), most, out);
     }
     long[] places = new long[exceptions];
     long[] outliers = new long[exceptions];
@@ -142,63 +142,35 @@ final class Frame {
     IntegerCodec.write(outliers, exceptions, out);
   }
 
-  private void pack(ByteSink out) {
-    long word = 0;
-    int used = 0;
+  private long[] steps() {
+    long[] steps = new long[count];
     for (int i = 0; i < count; i++) {
       long distance = holds(values[i]) ? values[i] - low : 0;
-      long steps = step == 1 ? distance : distance / step;
-      word |= steps << used;
-      used += width;
-      if (used >= Long.SIZE) {
-        out.putFixed(word, Long.BYTES);
-        used -= Long.SIZE;
-        word = used == 0 ? 0 : steps >>> (width - used);
-      }
+      steps[i] = step == 1 ? distance : distance / step;
     }
-    out.putFixed(word, Math.ceilDiv(used, Byte.SIZE));
+    return steps;
   }
 
   /** Fills the array from an index to its end. */
   static void read(ByteSource in, long[] values, int from) {
-    int head = in.nextCount();
-    int width = head & 0x7f;
+    int exceptions = in.nextCount();
     long low = in.nextSigned();
-    if (width == 0) {
+    long most = in.nextUnsigned();
+    if (most == 0) {
       Arrays.fill(values, from, values.length, low);
     } else {
-      unpack(in, width, low, values, from);
+      long step = in.nextUnsigned();
+      long[] steps = BitPacking.read(in, values.length - from, most);
+      for (int i = from; i < values.length; i++) {
+        values[i] = low + step * steps[i - from];
+      }
     }
-    int exceptions = head >>> 7;
     if (exceptions > 0) {
       long[] places = IntegerCodec.read(in, exceptions);
       long[] outliers = IntegerCodec.read(in, exceptions);
       for (int i = 0; i < exceptions; i++) {
         values[from + (int) places[i]] = outliers[i];
       }
-    }
-  }
-
-  private static void unpack(ByteSource in, int width, long low, long[] values, int from) {
-    long step = in.nextUnsigned();
-    long mask = -1L >>> (Long.SIZE - width);
-    int unread = Math.ceilDiv((values.length - from) * width, Byte.SIZE);
-    long word = 0;
-    int left = 0;
-    for (int i = from; i < values.length; i++) {
-      long steps = word;
-      if (left >= width) {
-        word >>>= width;
-        left -= width;
-      } else {
-        word = in.nextFixed(Math.min(Long.BYTES, unread));
-        unread -= Long.BYTES;
-        steps |= word << left;
-        // in two parts, because a shift by 64 is none
-        word = word >>> (width - left - 1) >>> 1;
-        left += Long.SIZE - width;
-      }
-      values[i] = low + step * (steps & mask);
     }
   }
 }

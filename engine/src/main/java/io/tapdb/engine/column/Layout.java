@@ -68,16 +68,21 @@ enum Layout {
     }
   }
 
-  void join(long[][] from, int index, ByteSink out) {
-    if (this == OBJECT_ID) {
-      out.putFixed(reversed(from[0][index], 4), 4);
-      out.putFixed(from[1][index], 5);
-      out.putFixed(reversed(from[2][index], 3), 3);
-    } else if (this == DECIMAL) {
-      out.putFixed(from[0][index], Long.BYTES);
-      out.putFixed(from[1][index], Long.BYTES);
-    } else {
-      out.putFixed(from[0][index], length());
+  /** Writes exactly the bytes of a value of fixed length. */
+  void join(long[][] from, int index, byte[] bytes, int at) {
+    long first = from[0][index];
+    switch (this) {
+      case BOOLEAN -> bytes[at] = (byte) first;
+      case INT32 -> ByteSink.setInt(bytes, at, (int) first);
+      case OBJECT_ID -> {
+        ByteSink.setInt(bytes, at, Integer.reverseBytes((int) first));
+        ByteSink.setLong(bytes, at + 4, from[1][index] | Long.reverseBytes(from[2][index]));
+      }
+      case DECIMAL -> {
+        ByteSink.setLong(bytes, at, first);
+        ByteSink.setLong(bytes, at + Long.BYTES, from[1][index]);
+      }
+      default -> ByteSink.setLong(bytes, at, first);
     }
   }
 
