@@ -41,6 +41,8 @@ public final class SeriesBenchmark implements Callable<Integer> {
   private static final String THEIRS = "MongoDB";
   private static final String PRICES = "prices";
 
+  private static final Document NEWEST_FIRST = new Document(Prices.META, 1).append(Prices.TIME, -1);
+
   private enum Data {
     DAY,
     TEN_DAYS,
@@ -148,6 +150,7 @@ public final class SeriesBenchmark implements Callable<Integer> {
     try {
       Alternation loads = new Alternation();
       Alternation spaces = new Alternation();
+      Map<String, Long> before = new LinkedHashMap<>();
       for (Map.Entry<String, Product> each : products.entrySet()) {
         String name = each.getKey();
         SeriesSet set =
@@ -157,24 +160,47 @@ public final class SeriesBenchmark implements Callable<Integer> {
                 ServerSet.start(each.getValue(), directory.resolve(name), members, memory));
         sets.add(set);
         var unused = secondsToLoad(set, "warmUp", new Prices(scaled(1000), 1, Prices.WHOLE_DAY));
-        long before = set.space();
+        set.compact("warmUp");
+        before.put(name, set.space());
         loads.add(name, secondsToLoad(set, PRICES, prices));
         note(title + "load", name, loads, "s");
-        spaces.add(name, (set.space() - before) / 1e6);
+        spaces.add(name, (set.space() - before.get(name)) / 1e6);
         note(title + "space", name, spaces, "MB");
       }
       judgeSpeed(title + "load", loads);
-      if (sets.size() > 1) {
-        report
-            .targets()
-            .atMost(
-                title + "space to MongoDB's", SPACE_GOAL, spaces.ratio(OURS, THEIRS).median(), "");
-      }
+      judgeSpace(title + "space", spaces);
       for (SeriesQuery query : queries) {
         ask(title + query.text(), query, prices, sets);
       }
+      compareCompacted(title + "space after compact", sets, before);
     } finally {
       sets.forEach(set -> set.servers().close());
+    }
+  }
+
+  /**
+   * Right after a load, TapDB's files still hold replaced blocks, and MongoDB's have free space,
+   * which is not counted.
+   */
+  private void compareCompacted(String name, List<SeriesSet> sets, Map<String, Long> before)
+      throws IOException {
+    Alternation spaces = new Alternation();
+    for (SeriesSet set : sets) {
+      if (queries.contains(SeriesQuery.LAST)) {
+        set.collection(PRICES).dropIndex(NEWEST_FIRST);
+      }
+      set.compact(PRICES);
+      spaces.add(set.name(), (set.space() - before.get(set.name())) / 1e6);
+      note(name, set.name(), spaces, "MB");
+    }
+    judgeSpace(name, spaces);
+  }
+
+  private void judgeSpace(String name, Alternation spaces) {
+    if (spaces.has(OURS) && spaces.has(THEIRS)) {
+      report
+          .targets()
+          .atMost(name + " to MongoDB's", SPACE_GOAL, spaces.ratio(OURS, THEIRS).median(), "");
     }
   }
 
@@ -200,7 +226,7 @@ public final class SeriesBenchmark implements Callable<Integer> {
       MongoCollection<RawBsonDocument> collection = set.collection(PRICES);
       if (query == SeriesQuery.LAST) {
         // MongoDB needs it to read one bucket of each series; neither load nor space pays for it
-        collection.createIndex(new Document(Prices.META, 1).append(Prices.TIME, -1));
+        collection.createIndex(NEWEST_FIRST);
       }
       Runnable once = () -> query.on(collection, prices, random).forEach(row -> {});
       long from = System.nanoTime();

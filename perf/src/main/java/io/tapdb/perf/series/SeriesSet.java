@@ -82,6 +82,11 @@ record SeriesSet(String name, Product product, ServerSet servers) {
     IntStream.range(0, servers.size()).parallel().forEach(member -> flush(member, end));
   }
 
+  /** Has the primary give back the space of replaced blocks or buckets. */
+  void compact(String collection) {
+    database().runCommand(new Document("compact", collection).append("force", true));
+  }
+
   private void flush(int member, BsonTimestamp end) {
     try (MongoClient client = MongoClients.create("mongodb://" + servers.host(member))) {
       MongoDatabase admin = client.getDatabase("admin");
