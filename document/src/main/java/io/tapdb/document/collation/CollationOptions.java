@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The fields of a collation's specification.
@@ -26,6 +27,9 @@ record CollationOptions(String locale, Map<String, Object> values) {
 
   /** What MongoDB records as the version, and so what its dumps contain. */
   private static final String MONGODB_VERSION = "57.1";
+
+  /** Distributions build MongoDB with their own ICU, and their dumps name that one. */
+  private static final Pattern ICU_VERSION = Pattern.compile("[1-9][0-9]\\.[0-9]");
 
   /** Collations that have another name in this version of ICU than in MongoDB's. */
   private static final Map<String, String> RENAMED =
@@ -112,7 +116,7 @@ record CollationOptions(String locale, Map<String, Object> values) {
   }
 
   private static void checkVersion(String version) {
-    if (!version.equals(Collation.VERSION) && !version.equals(MONGODB_VERSION)) {
+    if (!ICU_VERSION.matcher(version).matches()) {
       throw new TapdbException(
           ErrorCode.INCOMPATIBLE_COLLATION_VERSION,
           "Requested collation version "

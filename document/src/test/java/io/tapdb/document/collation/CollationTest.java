@@ -38,6 +38,7 @@ class CollationTest {
     assertThat(of("{locale: 'da'}").spec().get("caseFirst").string()).isEqualTo("upper");
     assertThat(of("{locale: 'da', caseFirst: 'off'}").spec().get("caseFirst").string())
         .isEqualTo("off");
+    assertThat(of("{locale: 'en', version: '69.1'}")).isEqualTo(of("{locale: 'en'}"));
     assertThat(of("{locale: 'en', strength: 3, version: '57.1'}")).isEqualTo(of("{locale: 'en'}"));
     assertThat(of("{locale: 'en', strength: 2}")).isNotEqualTo(of("{locale: 'en'}"));
     Seeds.forEach(
