@@ -20,6 +20,7 @@ import io.tapdb.engine.write.MemoryApplier;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -43,6 +44,16 @@ public final class ShownCommands {
           Retention.ALLOW_DELETE,
           Retention.ALLOW_PURGE,
           Retention.EXPIRY_SWITCH);
+
+  /** What {@code collMod} takes to end an own option; the description of a change has null. */
+  private static final Map<String, Value> ENDED =
+      Map.of(
+          Retention.DISCARD,
+          Value.of("old"),
+          Retention.MAX_DOCUMENT_BYTES,
+          Value.of("off"),
+          Retention.EXPIRY_SWITCH,
+          Value.TRUE);
 
   private final Doc logged;
   private final Doc command;
@@ -144,7 +155,9 @@ public final class ShownCommands {
       boolean isOwn =
           OWN.contains(field.name())
               || (field.nameIs(CollectionEntry.EXPIRY) && !lacksIdIndex(options));
-      (isOwn ? own : shared).copy(field);
+      Value value = field.value();
+      (isOwn ? own : shared)
+          .put(field.name(), value.isNullish() ? ENDED.getOrDefault(field.name(), value) : value);
     }
     return entry(shared.build(), second.put(OWN_OPTIONS, unlessEmpty(own.build())).build());
   }

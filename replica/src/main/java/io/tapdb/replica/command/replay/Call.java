@@ -8,19 +8,26 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.command.ReplayedCommand;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * A command that an entry becomes.
  *
  * @param harmless the errors which only say that the data are ahead of the entry
+ * @param check throws if the reply shows that the entry cannot be replayed
  */
-record Call(ReplayedCommand command, Set<ErrorCode> harmless) {
+record Call(ReplayedCommand command, Set<ErrorCode> harmless, Consumer<Doc> check) {
   static Call of(String database, DocWriter command, ErrorCode... harmless) {
-    return new Call(new ReplayedCommand(database, finished(command), null), Set.of(harmless));
+    return new Call(
+        new ReplayedCommand(database, finished(command), null), Set.of(harmless), reply -> {});
   }
 
   static Call creating(UUID uuid, String database, DocWriter command) {
-    return new Call(new ReplayedCommand(database, finished(command), uuid), Set.of());
+    return new Call(new ReplayedCommand(database, finished(command), uuid), Set.of(), reply -> {});
+  }
+
+  Call checkedBy(Consumer<Doc> check) {
+    return new Call(command, harmless, check);
   }
 
   /** The request waits for its own write concern once, at its end. */

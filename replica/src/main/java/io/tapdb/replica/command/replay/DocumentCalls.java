@@ -9,6 +9,7 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.bucket.BucketReader;
 import io.tapdb.engine.catalog.TimeSeries;
@@ -85,10 +86,41 @@ final class DocumentCalls {
           "it changes a bucket of a time series, and TapDB keeps only the measurements; load this dump with tapdb restore, or dump while nothing writes to the time series");
     }
     return List.of(
-        Call.of(target.database(), Call.begin("count", target).put("query", byId(entry))),
+        Call.of(target.database(), Call.begin("count", target).put("query", byId(entry)))
+            .checkedBy(reply -> checkFound(Numbers.toLong(reply.get("n")), entry, series)),
         entry.kind() == Entry.Kind.DELETE
             ? delete(entry)
-            : update(target, byId(entry), entry.object(), false));
+            : update(
+                target, byId(entry), entry.object(), entry.upserts() && entry.object().has("_id")));
+  }
+
+  private static void checkFound(long count, Entry entry, TimeSeries series) {
+    if (count > 1) {
+      throw new TapdbException(
+          ErrorCode.COMMAND_NOT_SUPPORTED,
+          "several measurements have its _id, and it does not say which one it has changed");
+    }
+    if (count == 0 && moves(entry.object(), series)) {
+      throw new TapdbException(
+          ErrorCode.COMMAND_NOT_SUPPORTED,
+          "it changes the time or meta value of a measurement that is missing, so the dump may have passed over that one; dump while those fields do not change");
+    }
+  }
+
+  /** Whether an update is a diff that gives a measurement another place in the stored order. */
+  private static boolean moves(Doc update, TimeSeries series) {
+    Value diff = update.get("diff");
+    return !update.has("_id")
+        && diff.isDocument()
+        && Stream.of(series.timeField(), series.metaField())
+            .anyMatch(field -> field != null && changes(diff.doc(), field));
+  }
+
+  private static boolean changes(Doc diff, String field) {
+    return diff.has("s" + field)
+        || Stream.of("i", "u", "d")
+            .map(diff::get)
+            .anyMatch(section -> section.isDocument() && section.doc().has(field));
   }
 
   private List<Doc> measurements(Entry insert, TimeSeries series) {

@@ -7,7 +7,6 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -162,16 +161,17 @@ final class Replay extends TaskChain {
               : refusal;
     } else if (reply.has("writeErrors")) {
       writeFailed(call, reply.get("writeErrors").doc().documents().getFirst());
-    } else if (call.is("count") && Numbers.toLong(reply.get("n")) > 1) {
-      failure =
-          new TapdbException(
-              ErrorCode.COMMAND_NOT_SUPPORTED,
-              "several measurements have its _id, and it does not say which one it has changed");
     } else if (call.is("update") && !entries.get(first).upserts() && reply.get("n").int32() == 0) {
       failure =
           new TapdbException(
               ErrorCode.UNKNOWN_ERROR,
               "the document to update is missing, and alwaysUpsert is false");
+    } else {
+      try {
+        call.check().accept(reply);
+      } catch (TapdbException refused) {
+        failure = refused;
+      }
     }
   }
 

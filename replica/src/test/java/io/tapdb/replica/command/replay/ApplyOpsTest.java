@@ -73,6 +73,9 @@ class ApplyOpsTest {
     node.ok("{delete: 'c', deletes: [{q: {k: 3}, limit: 1}]}");
     node.ok("{collMod: 'c', index: {name: 'a', hidden: true}, validator: {a: {$exists: true}}}");
     node.ok("{create: 'v', viewOn: 'c'}");
+    node.ok(
+        "{create: 'own', capped: true, size: 4096, discard: 'new', maxDocumentBytes: 99, expiry: false}");
+    node.ok("{collMod: 'own', discard: 'old', maxDocumentBytes: 'off', expiry: true}");
     List<Doc> entries = node.drain("local", node.ok("local", "{find: 'oplog.rs'}"));
     try (TestNode other = TestNode.start()) {
       for (int round = 0; round < 2; round++) {
@@ -166,6 +169,18 @@ class ApplyOpsTest {
     node.fails(115, apply(write("d", buckets, "{_id: 1}")));
     node.fails(115, apply(write("i", "s", "{_id: 1, t: {$date: 6}}"), write("d", "s", "{_id: 1}")));
     assertThat(node.find("{find: 's'}")).hasSize(2);
+  }
+
+  @Test
+  void aMeasurementThatMovedPastTheDumpIsNotLostInSilence() {
+    node.ok("{create: 's', timeseries: {timeField: 't', metaField: 'm'}}");
+    node.ok(apply(write("u", "s", "{$v: 2, diff: {u: {x: 1}}}")));
+    node.fails(115, apply(write("u", "s", "{$v: 2, diff: {u: {t: {$date: 1}}}}")));
+    String move = write("u", "s", "{$v: 2, diff: {sm: {i: {a: 1}}}}");
+    node.fails(115, apply(move));
+
+    node.ok(apply(write("u", "s", "{_id: 1, t: {$date: 1}, m: {}}"), move));
+    assertThat(shown("{find: 's', projection: {m: 1}}")).isEqualTo("[{_id: 1, m: {a: 1}}]");
   }
 
   @Test
