@@ -3,7 +3,7 @@ package io.tapdb.tools.dump;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.definitions.Listed;
 import java.util.Comparator;
@@ -127,6 +127,10 @@ final class Contents {
 
   private Effect alter(Namespace name, Change change) {
     Dumped present = get(name);
+    if (present != null && present.listed().isView() && change.kind().equals("collMod")) {
+      put(Dumped.of(name, changed(present, change, "viewOn", "pipeline")));
+      return Effect.NONE;
+    }
     if (present == null || present.listed().isView()) {
       unknown.add(name);
       return Effect.NONE;
@@ -138,17 +142,20 @@ final class Contents {
     if (indexes == null) {
       return Effect.LOST;
     }
-    Doc options = present.listed().options();
-    if (change.body().has("validator")) {
-      options =
-          new DocWriter()
-              .copyAllBut(options, "validator")
-              .put("validator", change.body().get("validator"))
-              .build();
-    }
-    put(new Dumped(new Listed(name, options), indexes));
+    put(new Dumped(new Listed(name, changed(present, change, "validator")), indexes));
     return change.kind().equals("collMod") && change.body().without("index").size() > 1
         ? Effect.MODIFY
         : Effect.NONE;
+  }
+
+  /** The present options, with those of the named ones that a command sets. */
+  private static Doc changed(Dumped present, Change change, String... names) {
+    Doc options = present.listed().options();
+    for (String name : names) {
+      if (change.body().has(name)) {
+        options = DocEdits.with(options, name, change.body().get(name));
+      }
+    }
+    return options;
   }
 }

@@ -82,7 +82,7 @@ public record Destination(
   }
 
   private Doc suspended(Doc command) {
-    return expires || !command.has("expireAfterSeconds")
+    return expires || !(command.has("expireAfterSeconds") || command.has("expiry"))
         ? command
         : new DocWriter().copyAllBut(command, "expiry").put("expiry", false).build();
   }

@@ -74,14 +74,18 @@ final class HeldBuckets implements AutoCloseable {
 
   /** Passes on the buckets of each collection as they are now. */
   void release(Function<Namespace, Dump.Sink> sinks) {
+    places.keySet().forEach(series -> release(series, sinks.apply(series)));
+  }
+
+  boolean has(Namespace series) {
+    return places.containsKey(series);
+  }
+
+  void release(Namespace series, Dump.Sink sink) {
     replay.flush();
-    places.forEach(
-        (series, place) -> {
-          Dump.Sink sink = sinks.apply(series);
-          stage.forEach(
-              DATABASE, new DocWriter().put("find", place.collection()).build(), sink::accept);
-          sink.end();
-        });
+    Namespace place = places.remove(series);
+    stage.forEach(DATABASE, new DocWriter().put("find", place.collection()).build(), sink::accept);
+    sink.end();
   }
 
   @Override

@@ -152,9 +152,15 @@ public final class Loading implements AutoCloseable {
     replayed++;
     if (change.stream().isBuckets()) {
       buckets.apply(change, lost);
-    } else {
-      replay.add(change.on(to.nameOf(change.subject())), lost);
+      return;
     }
+    Namespace name = change.subject();
+    if (buckets.has(name)) {
+      // TapDB logs changes of measurements, which must find those of the dump
+      buckets.release(name, fillings.get(name).sink());
+      inserts.await();
+    }
+    replay.add(change.on(to.nameOf(name)), lost);
   }
 
   /** Whether the oplog changes users or roles, which is not replayed. */

@@ -135,6 +135,29 @@ class DumpRestoreTest {
   }
 
   @Test
+  void thePipedOplogOfTapdbChangesMeasurementsAndViews() {
+    byte[] archive =
+        new Dumps()
+            .with(
+                "test.s",
+                "{options: {timeseries: {timeField: 't'}, expireAfterSeconds: 1}}",
+                "{_id: 1, control: {version: 1}, data: {_id: {'0': 1, '1': 2}, t: {'0': {$date: 5}, '1': {$date: 6}}}}")
+            .with("test.ids", "{options: {viewOn: 's', pipeline: []}}")
+            .oplog(
+                "{op: 'c', ns: 'test.$cmd', o: {collMod: 's'}, o2: {ownOptions: {expiry: true}}}",
+                "{op: 'd', ns: 'test.s', o: {_id: 1}}",
+                "{op: 'i', ns: 'test.s', o: {_id: 2, t: {$date: 6}}}",
+                "{op: 'c', ns: 'test.$cmd', o: {collMod: 'ids', viewOn: 's', pipeline: [{$unset: 't'}]}}")
+            .archive();
+
+    piping(archive, () -> Tool.ok("restore", uri, "--archive", "--no-expiry"));
+
+    assertThat(documents("ids")).isEqualTo("[{_id: 2}]");
+    assertThat(client.ok("{listCollections: 1, filter: {name: 's'}}").toString())
+        .contains("\"expiry\": false");
+  }
+
+  @Test
   void shortFilesChangeNothingAndShortPipesSayWhatIsMissing() throws IOException {
     byte[] whole = new Dumps().with("test.e", UNIQUE, "{_id: 1}").with("test.f", "{}").archive();
     byte[] cut = Arrays.copyOf(whole, whole.length - 10);
@@ -143,12 +166,21 @@ class DumpRestoreTest {
             Tool.fails(1, "restore", uri, "--archive", Files.write(directory.resolve("cut"), cut)))
         .contains("is cut off");
     assertThat(documents("e")).isEqualTo("[]");
+    piping(
+        cut,
+        () ->
+            assertThat(Tool.fails(1, "restore", uri, "--archive"))
+                .contains(
+                    "\"test.e\" lacks its indexes",
+                    "\"test.f\" is not restored",
+                    "the input is cut off"));
+  }
+
+  private static void piping(byte[] input, Runnable tool) {
     InputStream usual = System.in;
-    System.setIn(new ByteArrayInputStream(cut));
+    System.setIn(new ByteArrayInputStream(input));
     try {
-      assertThat(Tool.fails(1, "restore", uri, "--archive"))
-          .contains(
-              "\"test.e\" lacks its indexes", "\"test.f\" is not restored", "the input is cut off");
+      tool.run();
     } finally {
       System.setIn(usual);
     }

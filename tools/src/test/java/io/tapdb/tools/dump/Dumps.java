@@ -20,7 +20,11 @@ import java.util.zip.GZIPOutputStream;
 
 /** Writes dumps as {@code mongodump} does. */
 final class Dumps {
-  private record Part(Namespace name, String metadata, List<Doc> documents) {}
+  private record Part(Namespace name, String metadata, List<Doc> documents) {
+    Namespace stream() {
+      return metadata.contains("timeseries") ? name.buckets() : name;
+    }
+  }
 
   private final List<Part> parts = new ArrayList<>();
 
@@ -39,7 +43,7 @@ final class Dumps {
       Path database = Files.createDirectories(root.resolve(part.name().database()));
       ByteArrayOutputStream documents = new ByteArrayOutputStream();
       part.documents().forEach(each -> documents.writeBytes(each.toByteArray()));
-      Files.write(database.resolve(part.name().collection() + ".bson"), documents.toByteArray());
+      Files.write(database.resolve(part.stream().collection() + ".bson"), documents.toByteArray());
       if (!part.metadata().isEmpty()) {
         Files.writeString(
             database.resolve(part.name().collection() + ".metadata.json"), part.metadata());
@@ -54,22 +58,22 @@ final class Dumps {
     block(
         out,
         new DocWriter().put("version", "0.1"),
-        parts.stream().map(part -> header(part).put("metadata", part.metadata()).build()).toList());
+        parts.stream()
+            .map(part -> header(part.name()).put("metadata", part.metadata()).build())
+            .toList());
     for (Part part : parts) {
       long checksum = 0;
       for (Doc each : part.documents()) {
-        block(out, header(part), List.of(each));
+        block(out, header(part.stream()), List.of(each));
         checksum = Crc64.after(checksum, each);
       }
-      block(out, header(part).put("EOF", true).put("CRC", checksum), List.of());
+      block(out, header(part.stream()).put("EOF", true).put("CRC", checksum), List.of());
     }
     return Arrays.copyOf(out.array(), out.position());
   }
 
-  private static DocWriter header(Part part) {
-    return new DocWriter()
-        .put("db", part.name().database())
-        .put("collection", part.name().collection());
+  private static DocWriter header(Namespace name) {
+    return new DocWriter().put("db", name.database()).put("collection", name.collection());
   }
 
   private static void block(ByteBuffer out, DocWriter header, List<Doc> documents) {
