@@ -60,10 +60,15 @@ final class Restorer {
   private final TapClient client;
   private final String namespace;
   private final TapCollection<RawBsonDocument> collection;
+  private final KeyFields keys;
   private final LaterWrites later;
   private final Mode mode;
   private final Consumer<String> complaints;
   private final Map<BsonValue, LostChange> batch = new LinkedHashMap<>();
+
+  /** The ids in the batch whose change fits several measurements. */
+  private final Set<BsonValue> ambiguous = new HashSet<>();
+
   private long batchBytes;
   private long restored;
   private long there;
@@ -77,10 +82,12 @@ final class Restorer {
   Restorer(
       TapClient client,
       String namespace,
+      KeyFields keys,
       LaterWrites later,
       Mode mode,
       Consumer<String> complaints) {
     this.collection = collection(client, namespace);
+    this.keys = keys;
     this.later = later;
     this.client = client;
     this.namespace = namespace;
@@ -99,7 +106,7 @@ final class Restorer {
   }
 
   Outcome run(ChangeReader changes) throws IOException {
-    // a dry run has to remember the ids that its deletes would free
+    // a dry run has to remember the keys that its deletes would free
     Set<BsonValue> freed = new HashSet<>();
     for (LostChange change = changes.next(); change != null; change = changes.next()) {
       if (batch.size() == BATCH
@@ -126,11 +133,14 @@ final class Restorer {
     }
     List<LostChange> wanted = new ArrayList<>();
     for (LostChange change : batch.values()) {
-      LostChange.Standing standing = freed.remove(change.id()) ? null : found.get(change.id());
+      LostChange.Standing standing =
+          freed.remove(keys.filter(change)) ? null : found.get(change.id());
       standing = standing == null ? change.standing(null) : standing;
       String objection = mode.force() ? null : objection(change, standing);
       if (standing == LostChange.Standing.THERE) {
         there++;
+      } else if (ambiguous.contains(change.id())) {
+        leave(change, "it fits several measurements");
       } else if (objection != null) {
         leave(change, objection);
       } else {
@@ -139,11 +149,14 @@ final class Restorer {
     }
     if (mode.dryRun()) {
       restored += wanted.size();
-      wanted.stream().filter(each -> each.after() == null).forEach(each -> freed.add(each.id()));
+      wanted.stream()
+          .filter(each -> each.after() == null)
+          .forEach(each -> freed.add(keys.filter(each)));
     } else if (!wanted.isEmpty()) {
       write(wanted);
     }
     batch.clear();
+    ambiguous.clear();
     batchBytes = 0;
   }
 
@@ -166,6 +179,7 @@ final class Restorer {
    */
   private Map<BsonValue, LostChange.Standing> look() {
     Map<BsonValue, LostChange.Standing> found = new HashMap<>();
+    Map<BsonValue, LostChange> saved = Map.copyOf(batch);
     BsonDocument ids = new BsonDocument("$in", new BsonArray(List.copyOf(batch.keySet())));
     // a change stream shows only what a majority has
     boolean isCommitted =
@@ -175,12 +189,19 @@ final class Restorer {
     try (TapCursor<RawBsonDocument> present = read.find(new BsonDocument("_id", ids)).cursor()) {
       while (present.hasNext()) {
         RawBsonDocument document = present.next();
-        LostChange change = batch.get(document.get("_id"));
-        if (change != null && change.kind() == LostChange.Kind.WITHOUT_BEFORE) {
+        LostChange change = saved.get(document.get("_id"));
+        if (change == null || !keys.concern(change, document)) {
+          continue;
+        }
+        if (change.kind() == LostChange.Kind.WITHOUT_BEFORE) {
           change = new LostChange(change.kind(), document, change.after());
           batch.put(change.id(), change);
         }
-        if (change != null) {
+        LostChange.Standing other = found.get(change.id());
+        if (other != null) {
+          ambiguous.add(change.id());
+        }
+        if (other != LostChange.Standing.THERE) {
           found.put(change.id(), change.standing(document));
         }
       }
@@ -235,7 +256,7 @@ final class Restorer {
     if (change.before() == null && !mode.force()) {
       return new BsonDocument("insert", ZERO).append("document", change.after());
     }
-    BsonDocument filter = new BsonDocument("_id", new BsonDocument("$eq", change.id()));
+    BsonDocument filter = keys.filter(change);
     if (!mode.force()) {
       filter.append("$expr", isStill(change));
     }

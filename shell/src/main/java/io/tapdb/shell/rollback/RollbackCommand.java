@@ -165,7 +165,9 @@ public final class RollbackCommand implements Runnable {
           new Restorer.Mode(mode.force(), mode.fillsGaps() || !saved.hasChanges(), mode.dryRun());
       try (LaterWrites later =
           new LaterWrites(Restorer.collection(client, target), since, content.withoutBefore())) {
-        outcome = new Restorer(client, target, later, chosen, complain).run(changes);
+        outcome =
+            new Restorer(client, target, keyFields(client, target), later, chosen, complain)
+                .run(changes);
       }
       System.out.printf(
           Locale.ROOT,
@@ -189,19 +191,29 @@ public final class RollbackCommand implements Runnable {
     if (uuid == null) {
       return Optional.empty();
     }
+    return listed(client, database, new BsonDocument("info.uuid", uuid))
+        .map(each -> each.getString("name").getValue())
+        // the UUID of a time series collection is listed with its buckets
+        .map(name -> database + "." + name.replaceFirst("^system\\.buckets\\.", ""));
+  }
+
+  private static KeyFields keyFields(TapClient client, String namespace) {
+    String[] names = namespace.split("\\.", 2);
+    return listed(client, names[0], new BsonDocument("name", new BsonString(names[1])))
+        .map(KeyFields::of)
+        .orElse(KeyFields.NONE);
+  }
+
+  private static Optional<BsonDocument> listed(
+      TapClient client, String database, BsonDocument filter) {
     BsonDocument command =
-        new BsonDocument("listCollections", new BsonInt32(1))
-            .append("filter", new BsonDocument("info.uuid", uuid));
+        new BsonDocument("listCollections", new BsonInt32(1)).append("filter", filter);
     BsonArray found =
         client
             .database(database)
             .runCommand(command, new BsonDocumentCodec())
             .getDocument("cursor")
             .getArray("firstBatch");
-    return found.stream()
-        .findFirst()
-        .map(each -> each.asDocument().getString("name").getValue())
-        // the UUID of a time series collection is listed with its buckets
-        .map(name -> database + "." + name.replaceFirst("^system\\.buckets\\.", ""));
+    return found.stream().findFirst().map(BsonValue::asDocument);
   }
 }

@@ -98,6 +98,34 @@ class RollbackCommandTest {
   }
 
   @Test
+  void measurementsWithTheSameIdAreToldApart() throws IOException {
+    client
+        .database("test")
+        .createCollection(name, Document.parse("{timeseries: {timeField: 't', metaField: 'm'}}"));
+    insert(point(1, 10), point(2, 20), point(3, 30), point(4, 49), point(5, 58), point(5, 59));
+    changes(
+        "{before: " + point(2, 20) + ", after: " + point(6, 60) + "}",
+        "{before: " + point(3, 30) + "}",
+        "{before: " + point(4, 40) + ", after: " + point(4, 41) + "}",
+        "{before: " + point(5, 50) + "}",
+        "{after: " + point(7, 70) + "}");
+
+    assertThat(tool("restore", "--dry-run").out())
+        .endsWith("3 would be put back, 0 already there, 2 left");
+    assertThat(tool("restore").out()).endsWith("3 put back, 0 already there, 2 left");
+    ToolRun forced = tool("restore", "--force");
+    assertThat(forced.out()).endsWith("1 put back, 3 already there, 1 left");
+    assertThat(forced.err()).contains("it fits several measurements");
+    assertThat(present())
+        .map(each -> each.replaceAll(".*v: |}", ""))
+        .containsExactlyInAnyOrder("10", "41", "58", "59", "60", "70");
+  }
+
+  private static String point(int time, int value) {
+    return "{_id: 1, t: {$date: " + time + "}, m: 'a', v: " + value + "}";
+  }
+
+  @Test
   void changesComeBackOnlyWhereNothingHasChangedUnlessForced() throws IOException {
     insert(
         "{_id: 1, a: 1}",
